@@ -33,6 +33,7 @@ const DOM_TESTS = ['src/**/*.dom.test.tsx'];
 /** Unit tests that mock our modules, or that spy on every simulated node in their process. */
 const MOCKING = [
   'src/backend/launch.test.ts',
+  'src/backend/server/kept.test.ts',
   'src/backend/server/sessions.test.ts',
   'src/bin/written-files.test.ts',
   'src/docker/engine/requests.test.ts',

@@ -12,6 +12,7 @@ import {
   drawOpening,
   drawPage,
   drawPuzzles,
+  drawReturning,
   drawTeach,
   drawTry,
   followStudent,
@@ -56,7 +57,8 @@ const query = new URLSearchParams(location.search);
 // These two pages show no student's work.
 if (!isEmbed && !query.has('teach')) followStudent();
 const isPuzzle = query.has('puzzle') || (query.has('puzzles') && !isEmbed);
-if (isEmbed) void (isPuzzle ? drawPuzzles : drawEmbedded)(place);
+if ('earlier' in document.documentElement.dataset) void drawReturning(place);
+else if (isEmbed) void (isPuzzle ? drawPuzzles : drawEmbedded)(place);
 else if (isPuzzle) keepSiteAfter(drawPuzzles(place));
 else if (query.has('demos')) keepSiteAfter(drawGallery(place));
 else if (query.has('teach')) keepSiteAfter(drawTeach(place));

@@ -39,7 +39,7 @@ test('the stack lab on real engines', async ({ page }) => {
 test('two incidents in a row on the same real nodes', async ({ page }) => {
   const labs = ['41-requests-hang&variation=6', '39-one-node-missing&variation=2'];
   for (const lab of labs) {
-    await openPage(page, `${joinLink()}&lab=${lab}`);
+    await openPage(page, lab === labs[0] ? `${joinLink()}&lab=${lab}` : `/?lab=${lab}`);
     if (lab !== labs[0]) await clearNodes(page);
     await page.getByRole('button', { name: 'Allow setup' }).click();
     await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible({

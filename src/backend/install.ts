@@ -2,8 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { replaceFileSync } from '../host/node/write-file';
+import { messageOf } from './faults';
 import { checkHost, missingPackages } from './host-check';
 import { LAB_MACHINES, hostLimits, settingsFor } from './host-limits';
+import { SERVICE_FILES, movePassword, writeService, type Call } from './systemd';
 
 /**
  * The systemd units of each package. Debian starts them when the package is installed, which exposes the
@@ -31,7 +33,7 @@ export function packageCommands(packages: readonly string[]): string[][] {
 }
 
 /** Installs the backend as a service. On failure, throws an Error with a message for the user. */
-export async function install(unit: string, clusters: number, driver: string): Promise<void> {
+export async function install(call: Call, clusters: number, driver: string): Promise<void> {
   if (!['/usr/bin/apt-get', '/run/systemd/system'].every((path) => existsSync(path)))
     throw new Error(
       '--install requires apt and a running systemd. On other systems, use --check to list what is missing.',
@@ -45,13 +47,29 @@ export async function install(unit: string, clusters: number, driver: string): P
   if (missing.length > 0) throw new Error(missing.join('\n'));
   raiseLimits(clusters);
   for (const note of (await checkHost(clusters, driver)).notes) console.log(`- ${note}`);
-  write('/etc/systemd/system/drydock.service', unit);
+  for (const path of writeService(call)) console.log(`+ write ${path}`);
   must(['systemctl', 'daemon-reload']);
   must(['systemctl', 'enable', 'drydock']);
   must(['systemctl', 'restart', 'drydock']);
   console.log(
     'Drydock is starting. The first start takes a few minutes. To see the join links, run: journalctl -fu drydock',
   );
+}
+
+/** Protects a proxy's password when the service starts. An upgrade only restarts it, and leaves its unit as is. */
+export function upgradeService(): void {
+  // systemd sets this variable for its services.
+  if (!process.env['INVOCATION_ID']) return;
+  const { unit, secrets } = SERVICE_FILES;
+  try {
+    if (!movePassword()) return;
+    console.log(`Moved the proxy's password from ${unit} to ${secrets}, which only root can read.`);
+    must(['systemctl', 'daemon-reload']);
+  } catch (error) {
+    console.error(
+      `Warning: other users may be able to read the proxy's password. ${messageOf(error)}`,
+    );
+  }
 }
 
 function raiseLimits(clusters: number): void {

@@ -33,8 +33,8 @@ const FLAGS = [
   [
     'keep',
     'TIME',
-    '24h',
-    'How long to keep a cluster that was powered off by one of these time limits',
+    '28d',
+    'How long to keep a powered-off cluster. If disk space is short, the oldest are deleted earlier, but not within 8 days unless you set this option',
   ],
   ['on-interrupt', 'HOW', 'ask', 'What Ctrl-C does with clusters: ask, keep or delete'],
   ['images', 'FOLDER', '', 'Folder of "docker save" archives to load on every node'],
@@ -119,7 +119,10 @@ export function usageOf(calledAs: string): string {
 }
 
 const UNITS: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
-const TIMES: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000 };
+export const DAY_MS = 86_400_000;
+const TIMES: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: DAY_MS };
+/** A week and a day, so that a cluster is there at next week's class. */
+const PROTECT_MS = 8 * DAY_MS;
 
 /** A JSON number or its digits as text. `z.coerce` would also take "", null and true. */
 const numeric = (kind: 'number' | 'whole number', low: number, high: number) =>
@@ -195,7 +198,7 @@ const OPTIONS = z.strictObject({
   idle: scaled(TIMES, '30m or 2h'),
   total: scaled(TIMES, '4h'),
   resume: scaled(TIMES, '10m'),
-  keep: scaled(TIMES, '24h'),
+  keep: scaled(TIMES, '24h or 14d'),
   'on-interrupt': z.enum(['ask', 'keep', 'delete']),
   images: z.string(),
   repo: z.array(z.string()),
@@ -218,7 +221,10 @@ const OPTIONS = z.strictObject({
   install: z.boolean(),
 });
 
-export type Options = z.infer<typeof OPTIONS>;
+export type Options = z.infer<typeof OPTIONS> & {
+  /** How long a powered-off cluster is kept even if disk space is short; 0 with an explicit `--keep`. */
+  readonly protect: number;
+};
 
 /** Parser settings for a flag that takes several values, such as the hosts of `--attach`. */
 const MANY = { type: 'string', multiple: true } as const;
@@ -338,8 +344,10 @@ export function readOptions(args: readonly string[]): Options {
   const layers = [presets, unset, fromFile, flags].map(withoutAlias);
   const { success, data, error } = OPTIONS.safeParse(Object.assign({}, ...layers));
   if (success) {
-    checkOnline(data, { ...fromFile, ...flags });
-    return checkFiles(data);
+    const given = { ...fromFile, ...flags };
+    const options = { ...data, protect: 'keep' in given ? 0 : PROTECT_MS };
+    checkOnline(options, given);
+    return checkFiles(options);
   }
   const { path, message } = error.issues[0]!;
   // Unknown flags were rejected above, so a validation issue without a path must come from the config file.

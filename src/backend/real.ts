@@ -15,7 +15,7 @@ import { ROOT_RISK } from './containers/driver';
 import { prepareDockerHost } from './containers/prepare';
 import { logFault, logUncaughtErrors, logged } from './faults';
 import { checkHost, checkVisitor, type HostCheck } from './host-check';
-import { install } from './install';
+import { install, upgradeService } from './install';
 import { checkUpstream, openDialer } from './online/check';
 import type { Dialer } from './online/dialer';
 import { Gateway, cacheFolder } from './online/gateway';
@@ -41,7 +41,7 @@ import { startHttpServer } from './server/http';
 import { Roster } from './server/roster';
 import { Sessions } from './server/sessions';
 import { countOf, ownTerminal, waitForStop, type Ending } from './stop';
-import { unitOf } from './systemd';
+import { SERVICE_FILES, hasLogin, unitOf } from './systemd';
 
 const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
 
@@ -201,15 +201,23 @@ async function reportOnHost(options: Options, visits: boolean, dialer?: Dialer):
     );
 }
 
-async function open(options: Options, buildPage?: () => void): Promise<void> {
-  if (options.systemd || options.install) {
-    const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
-    const environment = (options.online ? [...PROXY_VARIABLES, 'SSL_CERT_FILE'] : []).flatMap(
-      (name) => (process.env[name] ? [`${name}=${process.env[name]}`] : []),
+async function setUpService(options: Options): Promise<void> {
+  const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
+  const environment = (options.online ? [...PROXY_VARIABLES, 'SSL_CERT_FILE'] : []).flatMap(
+    (name) => (process.env[name] ? [`${name}=${process.env[name]}`] : []),
+  );
+  const call = { command, folder: process.cwd(), environment };
+  if (!options.systemd) return install(call, options.sessions, options.driver);
+  console.log(unitOf(call));
+  if (environment.some(hasLogin))
+    console.error(
+      `The unit leaves out the proxy's password. Write HTTPS_PROXY=URL to ${SERVICE_FILES.secrets}, with mode 600, or use --install.`,
     );
-    const unit = unitOf({ command, folder: process.cwd(), environment });
-    return options.systemd ? console.log(unit) : install(unit, options.sessions, options.driver);
-  }
+}
+
+async function open(options: Options, buildPage?: () => void): Promise<void> {
+  if (options.systemd || options.install) return setUpService(options);
+  if (!options.check) upgradeService();
   const visits = options.attach.length > 0;
   const isOnline = options.online !== '' && !options['delete-clusters'];
   const dialer = isOnline ? await openDialer(options) : undefined;

@@ -78,6 +78,12 @@ export async function drawTeach(place: HTMLElement): Promise<void> {
   draw(place);
 }
 
+/** Renders real mode's question for a browser that students have used before. */
+export async function drawReturning(place: HTMLElement): Promise<void> {
+  const { draw } = await inLanguage(import('./class/real-mode/Returning'));
+  draw(place);
+}
+
 /** Renders a course, for its students or its teacher. */
 export async function drawCourse(place: HTMLElement): Promise<void> {
   const { draw } = await inLanguage(import('./class/course/draw'));

@@ -138,6 +138,8 @@ const CLASS: ClassList = {
   waiting: 1,
   cpu: { cores: 2, pressure: 0.8, isOverloaded: true },
   announcement: '',
+  kept: [{ id: 'c2', number: 3, name: '', usedAt: HOUR_MS, diskBytes: 2 ** 28 }],
+  isDiskFull: true,
   clusters: ['Ann', ''].map((name, i) => ({
     number: i + 1,
     id: `c${i}`,

@@ -72,6 +72,7 @@ export function linkOf(role: 'teacher' | 'student', state = STATE): string {
 
 export async function join(page: Page, role: 'teacher' | 'student', nodes: number, state = STATE) {
   await openPage(page, `${linkOf(role, state)}&nodes=${nodes}`);
+  if (page.url().includes('join=')) await page.getByRole('link', { name: /^Yes, resume/ }).click();
 }
 
 /** Runs a script in a terminal, and returns the end of its output. */

@@ -264,7 +264,7 @@ export class ManagedCluster {
   }
 
   private async switchOn(member: ClusterNode): Promise<void> {
-    await member.machine.boot();
+    await member.machine.reboot();
     member.start();
     // Booting recreated the node's link to the LAN, so reapply the network faults.
     await this.breakLinks();

@@ -30,6 +30,8 @@ export interface SessionRecord {
   readonly beganAt: number;
   /** When the cluster was powered off; absent while it is running. */
   readonly endedAt?: number;
+  /** When the cluster was last used; absent unless a backend powered it off or left it. */
+  readonly usedAt?: number;
   /** Whether the cluster is a teacher's, which gets the web even before its page reconnects. */
   readonly isTeachers?: boolean;
   readonly room: ClusterRecord;

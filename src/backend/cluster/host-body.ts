@@ -45,6 +45,12 @@ const DISK_BLOCK = 4096;
  */
 const TABLES_PART = 1 / 64;
 
+/** The space that the node in this folder uses on the host's disk. */
+export function diskBytesIn(folder: string): number {
+  const stats = statSync(join(folder, 'disk.img'), { throwIfNoEntry: false });
+  return stats ? stats.blocks * 512 + stats.size * TABLES_PART : 0;
+}
+
 export class HostBody implements Body {
   /** The host PID of the node's init process; 0 while the node is powered off. */
   private pid: number;
@@ -180,8 +186,7 @@ export class HostBody implements Body {
   }
 
   diskBytes(): number {
-    const { blocks = 0, size = 0 } = statSync(this.disk, { throwIfNoEntry: false }) ?? {};
-    return blocks * 512 + size * TABLES_PART;
+    return diskBytesIn(this.plan.folder);
   }
 
   /**

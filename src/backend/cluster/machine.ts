@@ -51,6 +51,8 @@ const TRY_MS = 100;
 const PING_MS = 2000;
 const STOP_MS = 15_000;
 
+class EngineFailure extends Error {}
+
 export class Machine {
   power: 'on' | 'off' = 'off';
   frozen = false;
@@ -103,6 +105,13 @@ export class Machine {
     await this.startEngine();
   }
 
+  /** Boots a used node. Its engine may fail, as with a full disk or a bad daemon.json, which its user can fix. */
+  async reboot(): Promise<void> {
+    await this.boot().catch((error: unknown) => {
+      if (!(error instanceof EngineFailure)) throw error;
+    });
+  }
+
   async startEngine(): Promise<void> {
     const { socket } = this;
     // The script isn't on the disk, so that disks from earlier releases get it too.
@@ -115,7 +124,7 @@ export class Machine {
       await setTimeout(TRY_MS);
     }
     const log = await this.execute(['tail', '-n', '5', '/var/log/dockerd.log']);
-    throw new Error(`dockerd on ${this.plan.name} did not start: ${log.stdout.toString()}`);
+    throw new EngineFailure(`dockerd on ${this.plan.name} did not start: ${log.stdout.toString()}`);
   }
 
   /** Cuts the power: everything in the node is killed immediately. The disk is kept. */

@@ -6,6 +6,7 @@
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
+import { DAY_MS } from '../options';
 import { Roster, newMemberId, type Student } from './roster';
 
 export type Role = 'teacher' | 'student';
@@ -13,15 +14,14 @@ export type Role = 'teacher' | 'student';
 export interface Member {
   readonly id: string;
   readonly role: Role;
-  /**
-   * For a student: the ID of the teacher who used this browser before. It gives the student no extra rights.
-   */
-  readonly formerTeacher?: string;
 }
 
-export const COOKIE = 'drydock';
+const COOKIE = 'drydock';
+/** The cookie with a browser's users. It gives no rights without a link, so it can outlast the session cookie. */
+const USERS_COOKIE = 'drydock-users';
+/** The longest lifetime that browsers allow. */
+const USERS_MS = 400 * DAY_MS;
 const TOKEN_LENGTH = 22;
-const DAY_MS = 86_400_000;
 
 export class Access {
   /**
@@ -59,46 +59,44 @@ export class Access {
     return member && this.isWelcome(member) ? member : undefined;
   }
 
-  /**
-   * Decides which user a browser becomes when it opens a link. Clusters belong to users, so a shared link
-   * keeps the browser's current user, and a teacher who tries the class link stays the teacher. A student's
-   * personal link always switches to that student, since students may share a browser. The teacher's link
-   * then switches back to the same teacher.
-   */
-  identify(joined: Member, headers: IncomingHttpHeaders): Member {
-    const known = this.member(headers);
-    const teacher = known?.role === 'teacher' ? known.id : this.formerTeacher(headers);
-    const memory = teacher === undefined ? {} : { formerTeacher: teacher };
-    if (this.roster.find(joined.id)) return { ...joined, ...memory };
-    const id = known && !this.roster.find(known.id) ? known.id : joined.id;
-    if (joined.role === 'teacher' || known?.role === 'teacher')
-      return { id: teacher ?? id, role: 'teacher' };
-    return { id, role: 'student', ...memory };
+  /** The users that a browser had before, except students with personal links. The latest is first. */
+  remembered(headers: IncomingHttpHeaders): Member[] {
+    const listed = cookiesIn(headers, USERS_COOKIE).flatMap((value) => value.split('~'));
+    // Up to version 1.4.0, a student's session cookie ended with the browser's teacher.
+    const older = cookiesIn(headers, COOKIE).map((value) =>
+      value.replace(/^([^.]*\.){2}[^.]*/, 'teacher'),
+    );
+    return [...listed, ...older].flatMap((entry) => {
+      const [role, id = ''] = entry.split('.');
+      if (role !== 'teacher' && role !== 'student') return [];
+      return same(this.entryOf({ id, role }), entry) ? [{ id, role }] : [];
+    });
   }
 
-  private formerTeacher(headers: IncomingHttpHeaders): string | undefined {
-    for (const [, , , id, signature = ''] of cookiesIn(headers))
-      if (same(this.sign(`former teacher ${id}`), signature)) return id;
-    return undefined;
+  usersCookie(users: readonly Member[], secure: boolean): string {
+    const value = users.map((user) => this.entryOf(user)).join('~');
+    return `${USERS_COOKIE}=${value}; ${attributes(USERS_MS, secure)}`;
+  }
+
+  private entryOf({ id, role }: Member): string {
+    return `${role}.${id}.${this.sign(`former ${role} ${id}`)}`;
   }
 
   /**
-   * Builds the session cookie. It lasts for a day or for a cluster's lifetime, whichever is longer, even if
+   * Builds the session cookie. It lasts for a day or for `clustersMs`, whichever is longer, even if
    * the browser is closed. SameSite=Lax makes the browser send it when following a link from another site;
    * otherwise someone who clicks the class link a second time would become a new user. Lax is safe here,
    * because every request that changes something has its Origin checked.
    */
   cookie(member: Member, secure: boolean, clustersMs = 0): string {
-    const age = Math.ceil(Math.max(DAY_MS, clustersMs) / 1000);
-    const flags = `Path=/; Max-Age=${age}; HttpOnly; SameSite=Lax${secure ? '; Secure' : ''}`;
-    const { role, id, formerTeacher: former } = member;
-    const memory = former === undefined ? [] : [former, this.sign(`former teacher ${former}`)];
-    return `${COOKIE}=${[role, id, this.signatureOf(member), ...memory].join('.')}; ${flags}`;
+    const value = [member.role, member.id, this.signatureOf(member)].join('.');
+    return `${COOKIE}=${value}; ${attributes(Math.max(DAY_MS, clustersMs), secure)}`;
   }
 
   /** The authenticated user that a request comes from. */
   member(headers: IncomingHttpHeaders): Member | undefined {
-    for (const [role, id, signature] of cookiesIn(headers)) {
+    for (const value of cookiesIn(headers, COOKIE)) {
+      const [role, id, signature] = value.split('.');
       if (!id || !signature) continue;
       if (role !== 'teacher' && role !== 'student') continue;
       const member: Member = { id, role };
@@ -137,11 +135,18 @@ export class Access {
   }
 }
 
-/** Returns each Drydock session cookie in a request, split into its dot-separated fields. */
-function cookiesIn({ cookie = '' }: IncomingHttpHeaders): string[][] {
+const attributes = (ms: number, secure: boolean) =>
+  `Path=/; Max-Age=${Math.ceil(ms / 1000)}; HttpOnly; SameSite=Lax${secure ? '; Secure' : ''}`;
+
+/** Whether a cookie, given as `NAME=value`, is one of the backend's. */
+export const isOwnCookie = (text: string): boolean =>
+  [COOKIE, USERS_COOKIE].includes(text.split('=')[0]!.trim());
+
+/** Returns the value of each cookie with this name. */
+function cookiesIn({ cookie = '' }: IncomingHttpHeaders, wanted: string): string[] {
   return cookie.split(';').flatMap((part) => {
     const [name, value = ''] = part.trim().split('=');
-    return name === COOKIE ? [value.split('.')] : [];
+    return name === wanted ? [value] : [];
   });
 }
 

@@ -2,7 +2,7 @@
  * The interface through which the HTTP server gets clusters for its users: either one cluster per user, or
  * one swarm shared by all.
  */
-import type { ClassCpu, ClassList, OnlineLevel, RealBackend } from '../../host';
+import type { ClassCpu, ClassList, EarlierCluster, OnlineLevel, RealBackend } from '../../host';
 import type { RealCluster } from '../engine/cluster';
 import type { Gateway } from '../online/gateway';
 import type { Role } from './access';
@@ -36,6 +36,8 @@ export interface Clusters {
   readonly gateway?: Gateway | undefined;
   /** What this user's cluster reaches outside the server; undefined without `--online`. */
   levelOf?(member: string, isTeacher: boolean): OnlineLevel | undefined;
+  /** The user's cluster, whether it is running or kept. */
+  earlier?(member: string): EarlierCluster | undefined;
   lookInto?(member: string, listener: Listener): PageSession & { leave(): void };
   /** The class list as this teacher sees it. */
   list?(teacher: string): ClassList;

@@ -1,4 +1,5 @@
 /** Tests for the backend's HTTP server over TLS, as a class uses it, with no engines behind it. */
+import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request, type RequestOptions } from 'node:https';
@@ -30,11 +31,14 @@ const guest = vi.fn<(member: string) => void>();
 const session = { room: () => Promise.reject(new Error('none')), touch: () => undefined };
 /** The lab progress of each user who has a running cluster. */
 const running = new Map<string, Progress>();
+/** The number of each user's kept cluster. */
+const kept = new Map<string, number>();
 const clusters = {
   kindFor: () => 'rooms',
   open: new Map(),
   list: () => ({ clusters: [...running.keys()].map((id) => ({ id })) }),
   progressOf: (member: string) => running.get(member),
+  earlier: (id: string) => (kept.has(id) ? { id, number: kept.get(id), usedAt: 0 } : undefined),
   announce: said,
   end: (id: string) => Promise.resolve(ended(id)),
   of: (member: string) => (own(member), { ...session, ageMs: () => 0, leave: () => undefined }),
@@ -179,7 +183,7 @@ it("recognizes a member who returns through a link on another site, which can't 
   expect(given).toMatch(/; Max-Age=86400; HttpOnly; SameSite=Lax; Secure$/);
   const cookie = given.split(';')[0]!;
   const again = await ask(`/?join=${access.tokens.teacher}`, { headers: { cookie } });
-  expect(again.headers['set-cookie']).toEqual([given]);
+  expect(again.headers['set-cookie']).toEqual(first.headers['set-cookie']);
   // This list must include every route that changes server state.
   const changes = [
     ['POST', '/class/announcement'],
@@ -242,7 +246,7 @@ it('keeps the identity of a teacher who tries the other links', async () => {
   let cookie = '';
   const open = async (token: string) => {
     const { headers } = await ask(`/?join=${token}`, { headers: { cookie } });
-    cookie = headers['set-cookie']![0]!.split(';')[0]!;
+    cookie = headers['set-cookie']!.map((each) => each.split(';')[0]).join('; ');
     return access.member({ cookie })!;
   };
   const { id } = await open(student);
@@ -259,6 +263,47 @@ it('keeps the identity of a teacher who tries the other links', async () => {
   expect([next.role, [id, di!.id].includes(next.id)]).toEqual(['student', false]);
   expect((await ask('/class', { headers: { cookie } })).statusCode).toBe(403);
   expect(await open(teacher)).toEqual(self);
+  // Next week, the login has expired.
+  cookie = cookie.split('; ')[1]!;
+  expect(access.member({ cookie })).toBeUndefined();
+  expect(await open(student)).toMatchObject({ role: 'student' });
+  expect(await open(teacher)).toEqual(self);
+  const signature = createHmac('sha256', new Uint8Array(32)).update(`former teacher ${id}`);
+  // The cookie of version 1.4.0.
+  cookie = `${await enter('student')}.${id}.${signature.digest('base64url')}`;
+  expect(await open(teacher)).toEqual(self);
+});
+
+it('asks a browser that returns by the class link whose cluster to open', async () => {
+  let cookies: Record<string, string> = {};
+  /** Resolves to the member's ID, or to the numbers of the clusters that the question offers. */
+  const open = async (more = '', token = access.tokens.student) => {
+    const answer = await server.inject({ url: `/?join=${token}&lab=a${more}`, cookies });
+    if (answer.statusCode === 200) return answer.body.match(/(?<="number":)\d+/g)!.map(Number);
+    expect(answer.headers.location).toBe('/?lab=a');
+    expect(answer.cookies[1]!.maxAge).toBeGreaterThan(28 * 86_400);
+    cookies = Object.fromEntries(answer.cookies.map(({ name, value }) => [name, value]));
+    return access.member({ cookie: `drydock=${cookies['drydock']}` })!.id;
+  };
+  const ada = String(await open());
+  expect([await open(), await open('&as=new')]).toEqual([ada, ada]);
+  kept.set(ada, 1).set('ab12', 9);
+  expect([await open(), await open('&as=ab12'), await open(`&as=${ada}`)]).toEqual([[1], [1], ada]);
+  const bob = String(await open('&as=new'));
+  expect(bob).not.toBe(ada);
+  kept.set(bob, 2);
+  access.roster.add('9c', ['Ed'], { until: 2 ** 46 });
+  const ed = access.roster.pupils.at(-1)!;
+  kept.set(ed.id, 3);
+  expect(await open('', access.tokenOf(ed))).toBe(ed.id);
+  // Next week, the login has expired. The other cookie can't be forged.
+  const users = cookies['drydock-users']!;
+  cookies = { 'drydock-users': users.replace(bob, 'ab12') };
+  expect(await open('&as=ab12')).toEqual([1]);
+  cookies = { 'drydock-users': users };
+  expect([await open(), await open(`&as=${ada}`), await open()]).toEqual([[2, 1], ada, [1, 2]]);
+  kept.clear();
+  expect(await open()).toBe(ada);
 });
 
 test('a cluster notifies its pages of its end, a watching teacher and announcements', () => {

@@ -16,6 +16,7 @@ import type { Audit } from './audit';
 import { serveClass } from './classroom';
 import type { Clusters, Listener } from './clusters';
 import { keepAlive, partWithAll } from './heartbeat';
+import { identify } from './joining';
 import { metricsOf } from './metrics';
 import { turnAway } from './notice-page';
 import { PageLink } from './page-link';
@@ -82,6 +83,8 @@ function servePage(server: FastifyInstance, setup: HttpSetup): void {
   const text = readFileSync(join(page, 'index.html'), 'utf8');
   const failures = new Map<string, number>();
   setInterval(() => failures.clear(), MINUTE_MS).unref();
+  const send = (reply: FastifyReply, marks: readonly string[]) =>
+    reply.type('text/html').send(text.replace('<html', `<html ${marks.join(' ')}`));
   const index = ({ headers, query }: FastifyRequest, reply: FastifyReply) => {
     const member = access.member(headers);
     const isTeacher = member?.role === 'teacher';
@@ -92,11 +95,11 @@ function servePage(server: FastifyInstance, setup: HttpSetup): void {
       ...(isTeacher && clusters.list ? ['data-class="yes"'] : []),
       ...(level ? [`data-online="${level}"`] : []),
     ];
-    return reply.type('text/html').send(text.replace('<html', `<html ${marks.join(' ')}`));
+    return send(reply, marks);
   };
   server.get('/index.html', index);
-  server.get<{ Querystring: { join?: string } }>('/', (request, reply) => {
-    const { join: token } = request.query;
+  server.get<{ Querystring: { join?: string; as?: string } }>('/', (request, reply) => {
+    const { join: token, as: answer } = request.query;
     if (token === undefined) return index(request, reply);
     const member = access.join(token);
     if (!member) {
@@ -108,14 +111,26 @@ function servePage(server: FastifyInstance, setup: HttpSetup): void {
         ? turnAway(reply, 429, 'Too many attempts with invalid links. Try again in a minute.')
         : turnAway(reply, 403, LINK_ENDED);
     }
-    const kept = access.identify(member, request.headers);
+    const joining = identify(setup, member, request.headers, answer);
+    if ('choices' in joining) {
+      // The choices have only numbers and IDs that this server signed, so they need no escaping.
+      const mark = `data-earlier='${JSON.stringify(joining.choices)}'`;
+      return send(reply.header('Cache-Control', 'no-store'), [`data-backend="rooms"`, mark]);
+    }
+    const { member: kept, remembered } = joining;
     audit.note(kept.id, 'join', `${kept.role} from ${request.ip}`);
     const rest = new URLSearchParams(request.query);
     rest.delete('join');
+    rest.delete('as');
     const address = rest.size > 0 ? `/?${rest}` : '/';
     const isSecure = options.cert !== '' || options.public.startsWith('https:');
-    const cookie = access.cookie(kept, isSecure, Math.max(options.total, options.keep));
-    return reply.header('Set-Cookie', cookie).redirect(address);
+    // By default, a login doesn't last as long as its cluster, because the browser may be shared.
+    const loginMs = Math.max(options.total, options.protect > 0 ? 0 : options.keep);
+    const cookies = [
+      access.cookie(kept, isSecure, loginMs),
+      access.usersCookie(remembered, isSecure),
+    ];
+    return reply.header('Set-Cookie', cookies).redirect(address);
   });
 }
 

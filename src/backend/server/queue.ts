@@ -37,6 +37,10 @@ export class Queue {
     return new Set([...this.waiters.values()].map(({ member }) => member)).size;
   }
 
+  has(member: string): boolean {
+    return [...this.waiters.values()].some((waiter) => waiter.member === member);
+  }
+
   /**
    * Calls `start` at the page's turn. The call is synchronous, so that the next decision counts the new cluster.
    */

@@ -6,6 +6,7 @@ import { english } from '../../lib/base';
 import type { ClassCluster } from '../../host';
 import { FORMAT, type SessionRecord } from '../cluster/handover';
 import type { ManagedCluster } from '../cluster/cluster';
+import { DAY_MS } from '../options';
 import type { Activity } from './admission';
 import type { Listener } from './clusters';
 import { Progress } from './progress';
@@ -16,6 +17,8 @@ export interface Terms {
   readonly total: number;
   /** How long the cluster can still be restored after it expires; 0 means not at all. */
   readonly keep: number;
+  /** The part of that time that holds even if disk space is short. */
+  readonly protect?: number;
   /** The time limit that the teacher has set for this student, if any. */
   readonly deadline?: Deadline | undefined;
 }
@@ -56,6 +59,8 @@ export class Session {
     readonly number: number,
     readonly cluster: Promise<ManagedCluster>,
     readonly beganAt = Date.now(),
+    /** The disk space that the cluster used before this session. */
+    private readonly earlierBytes = 0,
   ) {
     cluster.then((made) => (this.ready = made)).catch(() => undefined);
   }
@@ -75,6 +80,10 @@ export class Session {
   /** The cluster, once it is ready. */
   get made(): ManagedCluster | undefined {
     return this.ready;
+  }
+
+  get diskBytes(): number {
+    return this.ready?.diskBytes ?? this.earlierBytes;
   }
 
   get listeners(): Listener[] {
@@ -124,7 +133,8 @@ export class Session {
   }
 
   /** Returns the remaining time in milliseconds. Also warns the cluster's pages before it expires. */
-  left({ idle, total, keep, deadline }: Terms): number {
+  left(terms: Terms): number {
+    const { idle, total, deadline } = terms;
     const now = Date.now();
     const unused = this.usedAt + idle - now;
     const all = this.beganAt + total - now;
@@ -136,8 +146,8 @@ export class Session {
         ? english`This cluster shuts down in ${minutes} min unless someone types in it.`
         : english`This cluster shuts down in ${minutes} min.`;
     const isNear = left < Math.min(WARN_MS, idle / 2);
-    const kept = keep > 0 ? english`You can resume it within ${durationOf(keep)}.` : '';
-    const back = left === own ? english`Your time runs out then, so save your files.` : kept;
+    const back =
+      left === own ? english`Your time runs out then, so save your files.` : promiseOf(terms);
     const warning = isNear ? sentences([when, back]) : '';
     if (warning !== this.warning) {
       this.warning = warning;
@@ -172,7 +182,15 @@ export class Session {
   }
 }
 
+/** Tells a user how long a powered-off cluster is kept; '' if it isn't. */
+function promiseOf({ keep, protect = 0 }: Terms): string {
+  if (protect > 0)
+    return english`You can resume it within ${keep / DAY_MS} days, or ${protect / DAY_MS} days if disk space runs short.`;
+  return keep > 0 ? english`You can resume it within ${durationOf(keep)}.` : '';
+}
+
 export function durationOf(ms: number): string {
+  if (ms > 2 * DAY_MS && ms % DAY_MS === 0) return `${ms / DAY_MS} d`;
   if (ms < 60_000) return `${Math.round(ms / 1000)} s`;
   const minutes = Math.round(ms / 60_000);
   return minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`;

@@ -20,7 +20,13 @@ const done = () => Promise.resolve();
 const names = (count: number) => Array.from({ length: count }, (_, i) => `s${i}`);
 const records = (count: number) =>
   names(count).map(
-    (member) => ({ member, number: 1, beganAt: Date.now(), room: {} }) as SessionRecord,
+    (member) =>
+      ({
+        member,
+        number: 1,
+        beganAt: Date.now(),
+        room: { machines: [] },
+      }) as unknown as SessionRecord,
   );
 
 /** A server on two overloaded cores, whose clusters take a second to start. */

@@ -6,36 +6,33 @@ import { english } from '../../lib/base';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import type { ClassCpu, ClassList, OnlineLevel } from '../../host';
+import type { ClassCpu, ClassList, EarlierCluster, OnlineLevel } from '../../host';
 import { writeRecord, type SessionRecord } from '../cluster/handover';
-import { inGigabytes, diskSpaceAt, type DiskShare } from '../cluster/disk-share';
+import type { DiskShare } from '../cluster/disk-share';
 import type { Driver } from '../cluster/driver';
 import { ManagedCluster, type ClusterPlan } from '../cluster/cluster';
 import { logFault, logged, messageOf } from '../faults';
 import type { Gateway } from '../online/gateway';
 import type { Uplink } from '../online/uplink';
-import type { Options } from '../options';
+import { DAY_MS, type Options } from '../options';
 import type { Audit } from './audit';
 import type { Role } from './access';
 import { holdOf, startsAtOnce, type Activity, type Hold } from './admission';
 import type { Clusters, Listener } from './clusters';
 import { PRESSURE_LIMIT, readCpu, type Cpu } from './cpu-pressure';
+import { DiskWatch } from './disk-watch';
+import { KeptClusters, bytesOf, summaryOf, type KeptRecord } from './kept';
 import type { PageSession } from './page-link';
 import type { Progress } from './progress';
 import { Queue } from './queue';
-import { durationOf, sentences, Session, type Terms } from './session';
+import { durationOf, Session, type Terms } from './session';
 import type { Roster } from './roster';
 
 const LOOK_MS = 5000;
-const TRIES_MAX = 3;
 const STOPPED = english`The server was stopped`;
-/**
- * The host's disk counts as nearly full when its free space drops below this fraction of the amount that
- * should stay free. Quotas keep clusters from causing that, so something else is filling the disk.
- */
-const SHORT_PART = 0.9;
 
 export const TIME_LIMIT = english`The cluster reached its time limit`;
+export const NO_ROOM = english`This server has no disk space for a new cluster. Ask your teacher to delete old ones`;
 
 export class Sessions implements Clusters {
   private readonly sessions = new Map<string, Session>();
@@ -48,18 +45,17 @@ export class Sessions implements Clusters {
   private readonly takeovers: Promise<unknown>[] = [];
   /** The last saved version of each cluster's state file, which is stored next to its disks. */
   private readonly saved = new Map<string, string>();
-  /** Clusters that are powered off but kept, so that the users who own them can resume them. */
-  private readonly resting = new Map<string, SessionRecord>();
+  private readonly resting: KeptClusters;
   /** Clusters that are in the process of being deleted or powered off. */
-  private readonly closing = new Map<string, Promise<void>>();
-  /** For each saved, powered-off cluster, the number of failed attempts to power it on again. */
-  private readonly failures = new Map<string, number>();
+  private readonly closing = new Map<
+    string,
+    { readonly done: Promise<void>; readonly held?: Session }
+  >();
+  private readonly disk: DiskWatch | undefined;
   private ending = 0;
   private isStopped = false;
   private lastNumber = 0;
   private announcement = '';
-  /** True while the host's disk is nearly full. */
-  private isShort = false;
   private readonly timer = setInterval(() => this.look(), LOOK_MS);
   private lookedAt = Date.now();
   started = 0;
@@ -71,9 +67,16 @@ export class Sessions implements Clusters {
     private readonly audit: Audit,
     private readonly roster: Roster,
     /** The disk quotas for clusters, if their nodes are stored on this host's disk. */
-    private readonly disk?: DiskShare,
+    share?: DiskShare,
     readonly gateway?: Gateway,
-  ) {}
+  ) {
+    this.disk = share && new DiskWatch(options.state, share, gateway?.images.cache);
+    this.resting = new KeptClusters(options, {
+      hasRoom: (running) => this.disk?.hasRoom(running) ?? true,
+      isAwaited: (member) => this.queue.has(member),
+      discard: (member, why) => this.discard(member, why).catch(logged('end')),
+    });
+  }
 
   get open(): ReadonlyMap<string, Session> {
     return this.sessions;
@@ -95,7 +98,7 @@ export class Sessions implements Clusters {
   }
 
   get diskBytes(): number | undefined {
-    return this.disk?.bytes;
+    return this.disk?.share.bytes;
   }
 
   memoryBytes(): number {
@@ -126,13 +129,13 @@ export class Sessions implements Clusters {
   of(member: string, listener: Listener, role: Role): PageSession & { leave(): void } {
     let left = false;
     const enter = async (nodes: number) => {
-      await this.closing.get(member)?.catch(() => undefined);
+      await this.closed(member);
       const deadline = this.roster.deadlineOf(member);
       if (deadline && deadline.at <= Date.now()) throw new Error(deadline.why);
       if (left) throw new Error('the page has disconnected');
       return this.queue.join({ member, listener, role }, () => {
         if (this.isStopped) throw new Error(STOPPED);
-        return this.sessions.get(member) ?? this.begin(member, nodes);
+        return this.sessions.get(member) ?? this.begin(member, nodes, role);
       });
     };
     const session = this.session(member, listener, false, enter, role === 'teacher');
@@ -191,9 +194,10 @@ export class Sessions implements Clusters {
 
   list(teacher: string): ClassList {
     const { options, driver, waiting, announcement, cpu } = this;
+    const nameOf = (member: string) => this.roster.find(member)?.name ?? '';
     const clusters = [...this.sessions.values()].map((held) => ({
       ...held.row(this.termsOf(held.member), driver.memoryBytes(held.member)),
-      name: this.roster.find(held.member)?.name ?? '',
+      name: nameOf(held.member),
       own: held.member === teacher,
     }));
     return {
@@ -201,9 +205,18 @@ export class Sessions implements Clusters {
       waiting,
       announcement,
       clusters,
+      kept: this.resting.rows(nameOf),
+      isDiskFull: this.isDiskFull,
       cpu,
       online: this.gateway?.watch(),
     };
+  }
+
+  earlier(id: string): EarlierCluster | undefined {
+    const kept = this.resting.get(id);
+    if (kept) return summaryOf(kept);
+    const held = this.sessions.get(id) ?? this.closing.get(id)?.held;
+    return held && { id, number: held.number, usedAt: held.usedAt };
   }
 
   progressOf(member: string): Progress | undefined {
@@ -218,7 +231,10 @@ export class Sessions implements Clusters {
   private quotaOf(member: string): Pick<ClusterPlan, 'nodesMax' | 'diskBytes'> {
     const { machines = Infinity, diskBytes = Infinity } = this.roster.find(member)?.terms ?? {};
     const nodesMax = Math.min(machines, this.options['nodes-max']);
-    return { nodesMax, ...(this.disk ? { diskBytes: Math.min(diskBytes, this.disk.bytes) } : {}) };
+    return {
+      nodesMax,
+      ...(this.disk ? { diskBytes: Math.min(diskBytes, this.disk.share.bytes) } : {}),
+    };
   }
 
   /** Shows an announcement on all of the class's pages; '' removes it. */
@@ -230,8 +246,8 @@ export class Sessions implements Clusters {
 
   /** Permanently deletes a user's cluster, and admits the next user in the queue. */
   async end(member: string, why: string): Promise<void> {
-    if (this.closing.has(member)) await this.closing.get(member)!.catch(() => undefined);
-    if (this.resting.has(member)) return this.forget(member);
+    if (this.closing.has(member)) await this.closed(member);
+    if (this.resting.has(member)) return this.discard(member, why);
     return this.close(member, why, async (cluster) => {
       await cluster?.end();
       await this.forget(member);
@@ -240,15 +256,20 @@ export class Sessions implements Clusters {
 
   /** Powers off a user's cluster but keeps its nodes, so that the user can resume the cluster later. */
   private rest(member: string, why: string): Promise<void> {
-    this.save(this.sessions.get(member)?.record);
+    const held = this.sessions.get(member);
+    this.save(held?.record);
     const text = this.saved.get(member);
-    if (text === undefined || this.options.keep === 0) return this.end(member, why);
+    const { keep, protect } = this.options;
+    if (text === undefined || keep === 0) return this.end(member, why);
     const record = JSON.parse(text) as SessionRecord;
-    const message = english`${why}. Its nodes are kept for ${durationOf(this.options.keep)}`;
+    const message =
+      protect > 0
+        ? english`${why}. Its nodes are kept for ${keep / DAY_MS} days, or ${protect / DAY_MS} days if disk space runs short`
+        : english`${why}. Its nodes are kept for ${durationOf(keep)}`;
     return this.close(member, message, async (cluster) => {
       await cluster?.halt();
       await this.driver.halt(member);
-      this.keep({ ...record, endedAt: Date.now() });
+      this.keep({ ...record, endedAt: Date.now(), usedAt: held!.usedAt });
     });
   }
 
@@ -264,7 +285,7 @@ export class Sessions implements Clusters {
     this.audit.note(member, 'end', why);
     for (const listener of held.listeners) listener.ended(why);
     const closed = held.cluster.catch(() => undefined).then(end);
-    this.closing.set(member, closed);
+    this.closing.set(member, { done: closed, held });
     try {
       await closed;
     } finally {
@@ -274,10 +295,21 @@ export class Sessions implements Clusters {
     }
   }
 
+  private async closed(member: string): Promise<void> {
+    await this.closing.get(member)?.done.catch(() => undefined);
+  }
+
+  /** Deletes a powered-off cluster. */
+  private discard(member: string, why: string): Promise<void> {
+    this.audit.note(member, 'delete', why);
+    const done = this.forget(member).finally(() => this.closing.delete(member));
+    this.closing.set(member, { done });
+    return done;
+  }
+
   private async forget(member: string): Promise<void> {
     this.saved.delete(member);
     this.resting.delete(member);
-    this.failures.delete(member);
     await this.driver.clear(member);
     rmSync(this.folder(member), { recursive: true, force: true });
   }
@@ -296,7 +328,7 @@ export class Sessions implements Clusters {
     }
   }
 
-  private keep(record: SessionRecord): void {
+  private keep(record: KeptRecord): void {
     this.driver.reserve?.(record.member, record.room.site);
     this.resting.set(record.member, record);
     this.save(record);
@@ -316,7 +348,7 @@ export class Sessions implements Clusters {
       ]);
       const { record } = held;
       if (!cluster || !record) continue;
-      this.save(record);
+      this.save({ ...record, usedAt: held.usedAt });
       cluster.leave();
       this.sessions.delete(held.member);
       this.audit.note(held.member, 'leave');
@@ -346,7 +378,7 @@ export class Sessions implements Clusters {
       );
       this.takeovers.push(resumed.catch(() => undefined));
       this.driver.reserve?.(member, cluster.site);
-      this.enter(new Session(member, number, resumed, beganAt)).isTeachers =
+      this.enter(new Session(member, number, resumed, beganAt, bytesOf(record))).isTeachers =
         record.isTeachers ?? false;
     }
   }
@@ -360,21 +392,14 @@ export class Sessions implements Clusters {
       if (this.sessions.get(member) === held) this.save(held.record);
     };
     const onReady = (made: ManagedCluster) => {
-      this.failures.delete(member);
       made.onChange = save;
       save();
       this.queue.advance();
     };
-    cluster.then(onReady, (error: unknown) => this.giveUp(member, error)).catch(logged('end'));
+    // A cluster that fails to resume is kept for another try, since the cause may pass.
+    const onFailure = (error: unknown) => this.rest(member, messageOf(error));
+    cluster.then(onReady, onFailure).catch(logged('end'));
     return held;
-  }
-
-  /** Handles a cluster that failed to resume. It is kept for a retry until it has failed `TRIES_MAX` times. */
-  private giveUp(member: string, error: unknown): Promise<void> {
-    const failures = (this.failures.get(member) ?? 0) + 1;
-    this.failures.set(member, failures);
-    const why = messageOf(error);
-    return failures < TRIES_MAX ? this.rest(member, why) : this.end(member, why);
   }
 
   /** Permanently deletes all clusters, including those that were powered off and kept for later. */
@@ -391,12 +416,11 @@ export class Sessions implements Clusters {
     return join(this.options.state, 'sessions', member);
   }
 
-  private begin(member: string, nodes: number): Session {
+  private begin(member: string, nodes: number, role: Role): Session {
     const kept = this.resting.get(member);
     if (kept) return this.wake(kept);
     const { options } = this;
     const folder = this.folder(member);
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
     const { memory: memoryBytes, pids, cpus } = options;
     const limits = { memoryBytes, pids, cpus, diskBytesPerSecond: options['disk-rate'] };
     const plan: ClusterPlan = {
@@ -406,7 +430,13 @@ export class Sessions implements Clusters {
       limits,
       ...this.quotaOf(member),
     };
-    const cluster = this.makeRoom().then(() => {
+    // The teacher may have deleted the user's last cluster while the user was in the queue.
+    const discarded = this.closed(member);
+    const cluster = this.makeRoom(0).then(async (hasRoom) => {
+      // The teacher is the one who can free up space, in the Class panel.
+      if (!hasRoom && options.protect > 0 && role !== 'teacher') throw new Error(NO_ROOM);
+      await discarded;
+      mkdirSync(folder, { recursive: true, mode: 0o700 });
       return ManagedCluster.create(
         plan,
         this.driver,
@@ -420,31 +450,33 @@ export class Sessions implements Clusters {
     return this.enter(held);
   }
 
-  /** Frees disk space for running clusters, which take priority over those that are powered off and kept. */
-  private async makeRoom(): Promise<void> {
-    const { disk } = this;
-    if (!disk) return;
-    const all = [...this.sessions.values()];
-    const { limitBytes = 0, bytes: cached = 0 } = this.gateway?.images.cache ?? {};
-    const owed = all.reduce(
-      (sum, { made }) => sum - (made?.diskBytes ?? 0),
-      disk.bytes * (all.length + 1) + limitBytes - cached,
+  /** Whether a student's new cluster would be refused now. */
+  private get isDiskFull(): boolean {
+    const { protect, sessions } = this.options;
+    return (
+      protect > 0 &&
+      this.sessions.size < sessions &&
+      this.resting.isStuck([...this.sessions.values(), { diskBytes: 0 }])
     );
-    const isShort = () => diskSpaceAt(this.options.state).freeBytes < disk.floorBytes + owed;
-    while (this.resting.size > 0 && isShort()) {
-      const [oldest] = [...this.resting.values()].sort((a, b) => a.endedAt! - b.endedAt!);
-      this.audit.note(oldest!.member, 'delete', 'its disk space was needed');
-      await this.forget(oldest!.member);
-    }
   }
 
-  /** Powers on a cluster that was powered off and kept. */
-  private wake({ member, number, room: cluster }: SessionRecord): Session {
+  /** Makes room for one more cluster, which already uses `diskBytes`. Resolves to whether there is enough. */
+  private makeRoom(diskBytes: number): Promise<boolean> {
+    return this.resting.makeRoom([...this.sessions.values(), { diskBytes }]);
+  }
+
+  /** Powers on a kept cluster, even if disk space is short. */
+  private wake(record: KeptRecord): Session {
+    const { member, number, room: cluster } = record;
     this.resting.delete(member);
     this.audit.note(member, 'wake');
     const plan = { ...cluster.plan, ...this.quotaOf(member) };
-    const resumed = ManagedCluster.resume({ ...cluster, plan }, this.driver, this.uplinkOf(member));
-    return this.enter(new Session(member, number, resumed));
+    const bytes = bytesOf(record);
+    const room = this.options.protect > 0 ? this.makeRoom(bytes) : Promise.resolve();
+    const resumed = room.then(() =>
+      ManagedCluster.resume({ ...cluster, plan }, this.driver, this.uplinkOf(member)),
+    );
+    return this.enter(new Session(member, number, resumed, Date.now(), bytes));
   }
 
   private measureCpu(): Cpu | undefined {
@@ -457,35 +489,10 @@ export class Sessions implements Clusters {
     return holdOf({ clusters, limit: this.options.sessions, cpu: this.measureCpu() });
   }
 
-  /** Warns users whose nodes have nearly full disks, and reports all such clusters to the teachers. */
-  private lookAtDisk({ floorBytes }: DiskShare): void {
-    const full = [...this.sessions.values()].flatMap((held) => {
-      const { fullDisks, number, member } = held;
-      const name = this.roster.find(member)?.name;
-      const warnings = fullDisks.map(
-        ({ node, percent }) => english`Warning: the disk of ${node} is ${percent}% full.`,
-      );
-      held.hint('disk', sentences(warnings));
-      return fullDisks.map(({ node, percent }) =>
-        name
-          ? english`In ${name}'s cluster, the disk of ${node} is ${percent}% full.`
-          : english`In cluster ${number}, the disk of ${node} is ${percent}% full.`,
-      );
-    });
-    const { freeBytes } = diskSpaceAt(this.options.state);
-    const isShort = freeBytes < floorBytes * SHORT_PART;
-    const host = english`This server has only ${inGigabytes(freeBytes)} of disk space left. Free up some space.`;
-    if (isShort !== this.isShort)
-      console.log(isShort ? host : 'This server has enough disk space again.');
-    this.isShort = isShort;
-    const news = sentences([isShort ? host : '', ...full]);
-    for (const held of this.sessions.values()) held.hint('class', held.isTeachers ? news : '');
-  }
-
   /** Ends the clusters whose time is up, and admits users if the CPU pressure has fallen. */
   private look(): void {
     this.queue.advance();
-    if (this.disk) this.lookAtDisk(this.disk);
+    this.disk?.warn([...this.sessions.values()], this.roster);
     const now = Date.now();
     // Cap the elapsed time, so that time the host spent suspended isn't charged to any student's quota.
     this.roster.spend([...this.sessions.keys()], Math.min(now - this.lookedAt, 2 * LOOK_MS));
@@ -498,9 +505,6 @@ export class Sessions implements Clusters {
       const why = deadline && deadline.at <= Date.now() ? deadline.why : TIME_LIMIT;
       this.rest(held.member, why).catch(logged('end'));
     }
-    const last = Date.now() - this.options.keep;
-    for (const { member, endedAt = 0 } of this.resting.values()) {
-      if (endedAt < last) this.forget(member).catch(logged('end'));
-    }
+    this.resting.expire();
   }
 }

@@ -16,7 +16,7 @@ const asked: IncomingMessage[] = [];
 
 const machine = createServer((request, response) => {
   asked.push(request);
-  const cookies = ['visits=1; Path=/', 'drydock=stolen; Path=/'];
+  const cookies = ['visits=1; Path=/', 'drydock=stolen; Path=/', 'drydock-users=; Path=/'];
   response.writeHead(request.url === '/old' ? 302 : 200, {
     'set-cookie': cookies,
     location: '/new',
@@ -146,6 +146,6 @@ it('parses a node by its name, and nothing else', () => {
     '../80',
   ];
   for (const text of bad) expect(readTarget(text), text).toBeUndefined();
-  expect(othersCookies('a=1; drydock=x; b=2')).toBe('a=1; b=2');
+  expect(othersCookies('a=1; drydock=x; b=2; drydock-users=y')).toBe('a=1; b=2');
   expect(othersCookies('drydock=x')).toBeUndefined();
 });

@@ -22,7 +22,7 @@ import type { FastifyInstance } from 'fastify';
 import { publishedPorts } from '../../api';
 import { messageOf } from '../faults';
 import type { RealCluster } from '../engine/cluster';
-import { COOKIE, ownerFor, type Access } from './access';
+import { isOwnCookie, ownerFor, type Access } from './access';
 import type { Clusters } from './clusters';
 import { turnAway } from './notice-page';
 
@@ -60,10 +60,10 @@ export function readTarget(text: string): Target | undefined {
   return match && port <= 65_535 ? { node: match[1]!, port } : undefined;
 }
 
-/** The cookie header without our cookie; undefined if no others remain. */
+/** The cookie header without our cookies; undefined if no others remain. */
 export function othersCookies(header: string | undefined): string | undefined {
   const cookies = (header ?? '').split(';').map((each) => each.trim());
-  const others = cookies.filter((each) => each !== '' && !each.startsWith(`${COOKIE}=`));
+  const others = cookies.filter((each) => each !== '' && !isOwnCookie(each));
   return others.length > 0 ? others.join('; ') : undefined;
 }
 
@@ -193,7 +193,7 @@ function forward(
   sent.once('response', (answer) => {
     clearTimeout(late);
     const { 'set-cookie': cookies = [], trailer: _, ...headers } = answer.headers;
-    const others = cookies.filter((cookie) => !cookie.startsWith(`${COOKIE}=`));
+    const others = cookies.filter((cookie) => !isOwnCookie(cookie));
     try {
       response.writeHead(answer.statusCode ?? 502, {
         ...headers,

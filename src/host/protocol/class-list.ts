@@ -21,6 +21,17 @@ export interface ClassCluster {
   readonly memoryBytes: number;
 }
 
+/** A cluster that is powered off, and kept for its user to resume. */
+export interface KeptCluster extends EarlierCluster, Pick<ClassCluster, 'name'> {
+  /** 0 if the nodes are on other hosts. */
+  readonly diskBytes: number;
+}
+
+/** The cluster of a student who has used a browser before, which that browser may resume. */
+export interface EarlierCluster extends Pick<ClassCluster, 'id' | 'number'> {
+  readonly usedAt: number;
+}
+
 export interface ClassCpu {
   readonly cores: number;
   /** The share of time in which processes waited for a core, from 0 to 1. */
@@ -76,6 +87,10 @@ export interface ClassList {
   /** The teacher's announcement, shown on every student's page; '' if there is none. */
   readonly announcement: string;
   readonly clusters: readonly ClassCluster[];
+  /** The oldest is first. */
+  readonly kept: readonly KeptCluster[];
+  /** Whether students' new clusters are refused for lack of disk space. */
+  readonly isDiskFull: boolean;
 }
 
 /** A student's quota. The backend's own limits also apply. */

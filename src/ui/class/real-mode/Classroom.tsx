@@ -8,6 +8,7 @@ import { Tabs } from '../../kit/controls/Tabs';
 import { setClass } from '../../state/page-store';
 import './classroom.css';
 import { ClusterRow } from './ClusterRow';
+import { Kept } from './Kept';
 import { LabProgress } from './LabProgress';
 import { Online } from './Online';
 import { Students } from './Students';
@@ -44,6 +45,7 @@ export function Classroom() {
         <>
           <p>{summaryOf(list)}</p>
           {list.cpu?.isOverloaded && <Overload cpu={list.cpu} />}
+          {list.isDiskFull && <DiskFull />}
           {list.online && <Online online={list.online} />}
           <Announcement key={list.announcement} text={list.announcement} done={look} />
           <Tabs label={t`Class`} tabs={TABS} selected={tab} onSelect={setTab} />
@@ -53,6 +55,7 @@ export function Classroom() {
                 <ClusterRow key={cluster.id} cluster={cluster} done={look} />
               ))}
             </ul>
+            <Kept clusters={list.kept} done={look} />
             <Students />
           </div>
           {tab === 'progress' && reports && (
@@ -77,6 +80,15 @@ function Overload({ cpu: { cores, pressure } }: { readonly cpu: ClassCpu }) {
       <strong>{t`The server is short of CPU (cores: ${cores}, pressure: ${percent}%).`}</strong>
       <p>{t`New clusters may have to wait. To serve more students, add cores, teach with the simulator, or spread the nodes across hosts with --driver swarm.`}</p>
       <p>{t`Warning: with that driver, any student can take over those hosts.`}</p>
+    </div>
+  );
+}
+
+function DiskFull() {
+  return (
+    <div role="note" className="classroom-overload">
+      <strong>{t`The server has no disk space for new clusters.`}</strong>
+      <p>{t`Students can still resume theirs. Delete powered-off clusters that nobody needs, or free up space on the server.`}</p>
     </div>
   );
 }

@@ -10,16 +10,16 @@ interface Props {
   readonly done: () => Promise<unknown>;
 }
 
-export const nameOf = ({ name, number }: ClassCluster): string => name || t`Cluster ${number}`;
+export const deleteCluster = (id: string): Promise<unknown> =>
+  fetch(`/class/clusters/${id}`, { method: 'DELETE' });
+
+export const nameOf = ({ name, number }: Pick<ClassCluster, 'name' | 'number'>): string =>
+  name || t`Cluster ${number}`;
 
 export function ClusterRow({ cluster, done }: Props) {
   const { id, number, name, own, from } = cluster;
   const viewLabel = name === '' ? t`View cluster ${number}` : t`View ${name}’s cluster`;
   const endLabel = name === '' ? t`End cluster ${number}` : t`End ${name}’s cluster`;
-  const end = async () => {
-    await fetch(`/class/clusters/${id}`, { method: 'DELETE' });
-    await done();
-  };
   return (
     <li>
       <strong translate="no">{nameOf(cluster)}</strong>
@@ -30,7 +30,11 @@ export function ClusterRow({ cluster, done }: Props) {
           'verb',
         )`View`}</a>
       )}
-      <Sure text={inContext('verb')`End`} label={endLabel} act={end} />
+      <Sure
+        text={inContext('verb')`End`}
+        label={endLabel}
+        act={() => deleteCluster(id).then(done)}
+      />
     </li>
   );
 }

@@ -34,6 +34,10 @@ const LIST: ClassList = {
     ],
     refused: [{ name: 'files.test', why: "--allow doesn't list it", count: 3 }],
   },
+  kept: [
+    { id: 'c2', number: 2, name: '', usedAt: new Date(2040, 0, 9, 8).getTime(), diskBytes: GB / 2 },
+  ],
+  isDiskFull: true,
   clusters: [
     {
       id: 'c1',
@@ -77,6 +81,13 @@ test('the panel shows the load, and ends a cluster on the second click', async (
   expect(changes()).toEqual([]);
   await click('End Ann’s cluster: confirm');
   expect(changes()).toEqual([['DELETE /class/clusters/c1', null]]);
+});
+
+test('a powered-off cluster can be deleted to make room', async () => {
+  await expectText(/no disk space for new clusters.*Cluster 2last used 2040-01-09 08:00 · 512 MB/);
+  await click('Delete cluster 2');
+  await click('Delete cluster 2: confirm');
+  expect(changes()).toEqual([['DELETE /class/clusters/c2', null]]);
 });
 
 test('an announcement is withdrawn or replaced, but is never blank', async () => {

@@ -1,0 +1,91 @@
+/** Powered-off clusters on real engines: those of an earlier release, broken ones, and those of a shared browser. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { readRecords } from '../../../src/backend/cluster/handover';
+import { openPage, type } from '../../helpers/terminal';
+import { publishSmall } from './content';
+import { BACKEND, downloads, join, linkOf, run, start, stop, withInternet } from './harness';
+import { FAULT, REQUESTS, STATE } from './places';
+import { newStudent, runAs } from './student';
+
+const ONLINE = ['--online', 'images'];
+/** A built checkout of an earlier release. */
+const RELEASE = process.env['DRYDOCK_RELEASE'];
+const IMAGE = 'library/node:22';
+
+const records = () => readRecords(`${STATE}/sessions`);
+
+/** Replaces the backend with one that powers off all clusters, and stops that one too. */
+async function endLesson(command = BACKEND): Promise<void> {
+  await stop();
+  await start([...ONLINE, '--total', '1s'], command);
+  await expect.poll(() => records().every(({ endedAt }) => endedAt)).toBe(true);
+  await stop();
+}
+
+withInternet();
+
+test('the state folder and the cache of an earlier release resume', async () => {
+  test.skip(!RELEASE, 'Set DRYDOCK_RELEASE to a built checkout of that release');
+  publishSmall(IMAGE);
+  const earlier = BACKEND.map((word) => word.replace(/^src\//, `${RELEASE}/src/`));
+  await start(ONLINE, earlier);
+  const lastWeek = await newStudent();
+  const work = `echo an essay >work; docker run --name mine ${IMAGE}; docker swarm init --advertise-addr eth0`;
+  expect(await runAs(lastWeek, work)).toMatch(/Hello from[^]*Swarm initialized/);
+  await endLesson(earlier);
+  await start(ONLINE, earlier);
+  const today = await newStudent();
+  const engine = /pid \d+/.exec(
+    await runAs(today, 'echo pid $(cat /run/docker.pid) | tee pid'),
+  )![0];
+  await stop();
+  expect(readFileSync(`${STATE}/cache/tags.json`, 'utf8')).toContain(IMAGE);
+
+  writeFileSync(FAULT, '429');
+  writeFileSync(REQUESTS, '');
+  await start(ONLINE);
+  expect(await runAs(today, 'grep "pid $(cat /run/docker.pid)" pid | cat')).toContain(engine);
+  const cached = await runAs(today, `docker pull ${IMAGE} | cat; docker run --rm ${IMAGE}`);
+  expect(cached).toMatch(/Pull complete[^]*Hello from/);
+  expect(downloads()).toEqual([]);
+  const leader = 'for i in $(seq 30); do docker node ls 2>&1 | grep Leader && break; sleep 1; done';
+  const found = await runAs(lastWeek, `cat work; docker start -a mine; ${leader}`);
+  expect(found).toMatch(/an essay[^]*Hello from[^]*Leader/);
+});
+
+test('two students share a browser, and each resumes a cluster that they broke', async ({
+  page,
+  browser,
+}) => {
+  const choose = async (name: string) => {
+    await openPage(page, `${linkOf('student')}&nodes=1`);
+    await page.getByRole('link', { name }).click();
+  };
+  await start(ONLINE);
+  await join(page, 'student', 1);
+  await run(page, 'echo of Ada >work; echo { >/etc/docker/daemon.json');
+  await choose('No, I’m a different student');
+  const fill = 'fallocate -l $(df --output=avail -B1 /var | tail -1) big; cat /dev/zero >rest';
+  expect(await run(page, 'cat work; echo of Bob >work')).toContain('No such file');
+  await type(page, 'node1', fill, 'No space left');
+  await page.goto('about:blank');
+  await endLesson();
+  // The login lasts only a day.
+  await page.context().clearCookies({ name: 'drydock' });
+
+  await start(ONLINE);
+  const teacher = await (await browser.newContext()).newPage();
+  await join(teacher, 'teacher', 1);
+  await teacher.getByRole('button', { name: 'Class', exact: true }).click();
+  await teacher.getByText('Powered off and kept (2)').click();
+  await expect(teacher.getByRole('button', { name: 'Delete cluster 2' })).toBeVisible();
+  const repair =
+    'systemctl restart docker; docker run --rm busybox cat /etc/hostname >/dev/null && cat work';
+  await choose('Yes, resume cluster 1');
+  expect(await run(page, `rm /etc/docker/daemon.json; ${repair}`)).toContain('of Ada');
+  await choose('Yes, resume cluster 2');
+  await type(page, 'node1', 'rm big rest; echo gone$?', 'gone0');
+  expect(await run(page, repair)).toContain('of Bob');
+  await teacher.context().close();
+});

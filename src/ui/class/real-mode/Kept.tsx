@@ -1,0 +1,38 @@
+/** The powered-off clusters in the teacher's panel. Deleting one frees its disk space. */
+import { formatNumber, t } from '../../../i18n';
+import type { KeptCluster } from '../../../host';
+import { Sure } from './Buttons';
+import { deleteCluster, nameOf } from './ClusterRow';
+import { localTime } from './lists';
+
+interface Props {
+  readonly clusters: readonly KeptCluster[];
+  /** Reloads the list. */
+  readonly done: () => Promise<unknown>;
+}
+
+export function Kept({ clusters, done }: Props) {
+  if (clusters.length === 0) return null;
+  return (
+    <details className="classroom-kept">
+      <summary>{t`Powered off and kept (${clusters.length})`}</summary>
+      <ul>
+        {clusters.map((cluster) => {
+          const { id, number, name, usedAt, diskBytes } = cluster;
+          const size = diskBytes > 0 ? [`${formatNumber(Math.round(diskBytes / 2 ** 20))} MB`] : [];
+          return (
+            <li key={id}>
+              <strong translate="no">{nameOf(cluster)}</strong>
+              <small>{[t`last used ${localTime(usedAt)}`, ...size].join(' · ')}</small>
+              <Sure
+                text={t`Delete`}
+                label={name === '' ? t`Delete cluster ${number}` : t`Delete ${name}’s cluster`}
+                act={() => deleteCluster(id).then(done)}
+              />
+            </li>
+          );
+        })}
+      </ul>
+    </details>
+  );
+}
