@@ -15,6 +15,7 @@ import {
   type Row,
 } from '../../../labs/class';
 import './grid.css';
+import { useSeen } from './use-seen';
 import { cellText, focusOf, lookOf, placeOf, stuckFor, type Look } from './words';
 
 /** A student, by the ID of their row, and one of their steps. */
@@ -38,6 +39,8 @@ const NAME_PX = 420;
 const STACKED_NAME_PX = 230;
 const WORDS_PX = 96;
 const MARKS_PX = 18;
+/** The rows whose cells are drawn before they are in sight. */
+const FIRST_ROWS = 32;
 
 function layoutOf(width: number, steps: number) {
   const isStacked = width < ONE_LINE_PX;
@@ -99,10 +102,11 @@ export function ClassGrid({ columns, rows, selected, onSelect }: Props) {
           </tr>
         </thead>
         <tbody>
-          {rows.map((row) => (
+          {rows.map((row, i) => (
             <Line
               key={row.id}
               row={row}
+              isNearTop={i < FIRST_ROWS}
               onSelect={onSelect}
               titles={titles}
               detail={detail}
@@ -117,6 +121,7 @@ export function ClassGrid({ columns, rows, selected, onSelect }: Props) {
 
 interface LineProps extends Pick<Props, 'onSelect'> {
   readonly row: Row;
+  readonly isNearTop: boolean;
   readonly titles: readonly string[];
   readonly detail: Detail;
   /** The selected column, if the row is selected. */
@@ -136,13 +141,14 @@ const MARKS: Readonly<Partial<Record<Look, ReactNode>>> = {
 const reveal = (button: HTMLElement | null) => button?.scrollIntoView({ block: 'nearest' });
 
 /** A row has one tab stop. The student's panel offers the steps to the keyboard. */
-const Line = memo(function Line({ row, titles, detail, column, onSelect }: LineProps) {
+const Line = memo(function Line({ row, isNearTop, titles, detail, column, onSelect }: LineProps) {
   useLanguage();
   const { id, name, cells, notes, isOnline, hasHandUp } = row;
+  const [ref, wasSeen] = useSeen(isNearTop);
   const place = placeOf(row);
   const step = place && titles[place.column];
   return (
-    <tr data-selected={column !== undefined}>
+    <tr ref={ref} data-selected={column !== undefined}>
       <th scope="row">
         <button
           ref={column === undefined ? undefined : reveal}
@@ -169,7 +175,7 @@ const Line = memo(function Line({ row, titles, detail, column, onSelect }: LineP
           <small>{row.score ?? `${scoreOf(cells) ?? '–'}/${titles.length}`}</small>
         </button>
       </th>
-      {titles.map((title, i) => {
+      {(wasSeen ? titles : []).map((title, i) => {
         const cell = cells[i] ?? NO_CELL;
         const look = lookOf(cell, row);
         const text = cellText(cell, look);
