@@ -184,6 +184,10 @@ function report(
   const unfinished = rows.filter(({ points }) => points === undefined);
   if (unfinished.some(({ cells }) => grading.scoreOf(cells) === undefined))
     notes.push('Steps marked - were not graded, so their row has no score.');
+  if (unfinished.some(({ cells }) => cells.some(gradebook.awaitsPoints)))
+    notes.push(
+      "To give points for written answers, drop these files or the --book file on the teacher's page. --csv has their text.",
+    );
   if (unfinished.some(({ result }) => result?.isOutOfTime))
     notes.push('Use a higher --limit to grade them.');
   const refusals = refused.map(({ file, cause }) => `${file}: ${cause}`);
@@ -199,10 +203,11 @@ function report(
     line('NAME', 'PASSED', numbers),
     ...rows.map(({ name, cells }) => {
       const marks = cells.map(({ state }) => MARKS[state]);
-      return line(name, `${grading.scoreOf(cells) ?? '-'}/${cells.length}`, marks);
+      return line(name, `${grading.finalScoreOf(cells) ?? '-'}/${cells.length}`, marks);
     }),
     '',
     '+ passed   x not passed   g solved by the guide   ? not confirmed   . not started',
+    ...(gradebook.openStepsOf(assignment).length > 0 ? ['w written answer without points   p partial credit'] : []),
     ...section('Steps:', steps),
     ...section('Most common errors (students):', errors),
     ...section('Notes:', notes),

@@ -2,6 +2,7 @@
  * The teacher's corrections and comments, and the points that a row gets with them. A correction was made for one
  * result. If that result changes, the row has no total until the teacher keeps or drops the correction.
  */
+import { Fingerprint } from '../../lib/base';
 import { groupBy } from '../../model';
 import type { Assignment, Cell } from '../class';
 import type { Gradebook } from './book';
@@ -42,13 +43,17 @@ type Place = Pick<RecordOf<'points'>, 'step' | 'at'>;
 type Points = Place & Pick<RecordOf<'points'>, 'points' | 'outOf' | 'result'>;
 type Comment = Place & Pick<RecordOf<'comment'>, 'comment'>;
 
+/** A written answer's state follows from its points, so only its text can be the result. */
+const outcomeOf = ({ state, written }: Cell) =>
+  written ? new Fingerprint().text(written.text).digest() : state;
+
 /** What a correction of one step, or of the total, was made for. */
 const resultOf = (cells: readonly Cell[], step: number | undefined): string =>
-  (step === undefined ? cells : cells.slice(step, step + 1)).map(({ state }) => state).join();
+  (step === undefined ? cells : cells.slice(step, step + 1)).map(outcomeOf).join();
 
 /** The points of a step without a correction. */
 function earnedBy({ state }: Cell, worth: number): number | undefined {
-  if (state === 'ungraded') return undefined;
+  if (state === 'ungraded' || state === 'written') return undefined;
   return state === 'passed' ? worth : 0;
 }
 

@@ -9,6 +9,7 @@ import { sumOf } from './points';
 import type { BookPage } from './rows';
 import { counts } from './rulings';
 import type { Student } from './students';
+import { openStepsOf } from './written';
 
 /** New columns go last, because scripts may read the others by position. */
 export function assignmentCsv({ assignment, rows, possible }: BookPage): string {
@@ -40,8 +41,23 @@ export function assignmentCsv({ assignment, rows, possible }: BookPage): string 
         .join(' | '),
     ]),
   ];
-  const table = tableOf(columnsOf(partsOf(assignment, '')), rows);
-  return writeCsv(table.map((line, i) => [...line, ...added[i]!]));
+  const columns = columnsOf(partsOf(assignment, ''));
+  const open = openStepsOf(assignment).map(({ step }) => step);
+  const written = [
+    open.flatMap((step) =>
+      ['answer', 'points', 'comment'].map(
+        (field) => `${columns[step]!.lab}: ${columns[step]!.title} (${field})`,
+      ),
+    ),
+    ...rows.map(({ cells, earned, correction }) =>
+      open.flatMap((step) => [
+        cells[step]!.written?.text ?? '',
+        earned[step] ?? '',
+        correction?.comments[step] ?? '',
+      ]),
+    ),
+  ];
+  return writeCsv(tableOf(columns, rows).map((line, i) => [...line, ...added[i]!, ...written[i]!]));
 }
 
 export function termTable(

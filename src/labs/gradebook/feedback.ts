@@ -7,6 +7,7 @@ import {
   numberedTitle,
   SAVED_WORDS,
   STATE_LABELS,
+  type Assignment,
   type Column,
   type GradeWords,
 } from '../class';
@@ -16,6 +17,7 @@ import { sumOf } from './points';
 import type { BookPage, BookRow } from './rows';
 import type { Student } from './students';
 import { flagText, pointsText } from './words';
+import { openStepsOf, paragraphsIn } from './written';
 
 // untranslated: CSS
 const STYLE = `
@@ -85,11 +87,10 @@ function section(
     const { state, error, cause, failing } = cell;
     // The key isn't shown, because an exam may be used again.
     const answers = answersIn(assignment, i, cell, (text) => words.passage(columns[i]!, text));
+    const isCorrected = typeof correction?.points[i] === 'number' && !cell.written;
     const details = [
-      tag(
-        'p',
-        typeof correction?.points[i] === 'number' && t`Your teacher set the points for this step.`,
-      ),
+      ...writtenAnswer(assignment, row, i, (text) => words.passage(columns[i]!, text)),
+      tag('p', isCorrected && t`Your teacher set the points for this step.`),
       tag('p', failing && words.failing(columns[i]!, failing, row)),
       ...answers.map(({ ask, text, answer }) =>
         tag('p', t`${ask} Your answer: ${text} (${verdictText(answer)})`),
@@ -114,4 +115,22 @@ function section(
     ...[...(result?.notes ?? []), ...own].map((note) => tag('p', translated(note))),
     `<table><tr>${headings.join('')}</tr>${steps.join('\n')}</table>`,
   ].join('\n');
+}
+
+/** The sample answer isn't shown, like a key. */
+function writtenAnswer(
+  assignment: Assignment,
+  { cells, correction }: BookRow,
+  step: number,
+  passage: (text: string) => string,
+): string[] {
+  const { written } = cells[step]!;
+  if (!written) return [];
+  const open = openStepsOf(assignment).find((each) => each.step === step);
+  const comment = correction?.comments[step];
+  return [
+    tag('p', paragraphsIn(open?.questionIn(written.variation)?.markdown ?? '', passage)),
+    tag('blockquote', written.text),
+    tag('p', comment && t`Your teacher’s comment: ${comment}`),
+  ];
 }

@@ -10,6 +10,7 @@ import { caveatOf, claiming, matchesIn } from './matching';
 import { rounded } from './points';
 import type { BookPage, BookRow } from './rows';
 import type { Finding } from './words';
+import { allComments } from './written';
 
 /** The column that gets each assignment's grades, by assignment ID. */
 export type Placement = ReadonlyMap<string, number | 'new'>;
@@ -136,18 +137,19 @@ function fillColumn(
   const matches = matchesIn(sheet, page, findings);
   if (
     commentColumn === undefined &&
-    [...matches.values()].some(({ row }) => row.correction?.comment)
+    [...matches.values()].some(({ row }) => allComments(page.assignment, row))
   )
     findings.push({ kind: 'no-comment-column', title });
   if ([...matches.values()].some(({ by }) => by === 'group'))
     findings.push({ kind: 'by-group', title });
   let count = 0;
   for (const [i, match] of matches) {
-    const { points, flags, correction, outdated } = match.row;
+    const { points, flags, outdated } = match.row;
+    const said = allComments(page.assignment, match.row);
     const line = lines[i]!;
     const about = { title, name: sheet.students[i]!.name };
-    if (commentColumn !== undefined && correction?.comment) {
-      const comment = feedbackCell(correction.comment);
+    if (commentColumn !== undefined && said !== '') {
+      const comment = feedbackCell(said);
       if (!['', comment].includes(line[commentColumn]!.trim()))
         findings.push({ kind: 'replaced-comment', ...about });
       line[commentColumn] = comment;

@@ -19,3 +19,4 @@ export * from './rulings';
 export * from './students';
 export * from './stuck';
 export * from './words';
+export * from './written';

@@ -9,6 +9,7 @@ import { nameKey } from './names';
 import { sumOf } from './points';
 import { counts, lacksAttempts, ruled } from './rulings';
 import { flagText, type Flag } from './words';
+import { withVerdicts } from './written';
 
 export interface BookRow extends Row, Entry, Grade {
   readonly flags: readonly Flag[];
@@ -46,11 +47,13 @@ function pageOf(book: Gradebook, assignment: Assignment, shared: ReadonlySet<str
   const gradeOf = grading(book, assignment.id, stepPoints, cellsOf);
   const rows = entries.map((entry): BookRow => {
     const { upload, result } = entry;
-    const cells = cellsOf(result);
-    const grade = gradeOf(entry, cells);
+    const replayed = cellsOf(result);
+    const grade = gradeOf(entry, replayed);
+    const cells = withVerdicts(replayed, grade, stepPoints);
     const { correction, outdated } = grade;
     const flags = [...compare(entry), ...ownFlags(entry, book.rulesOf(assignment.id))];
-    if (correction?.total !== undefined || correction?.points.some((each) => each !== null))
+    const isCorrected = correction?.points.some((each, i) => each !== null && !cells[i]!.written);
+    if (correction?.total !== undefined || isCorrected)
       flags.push({ kind: 'corrected' });
     for (const { step } of outdated)
       flags.push(

@@ -6,6 +6,7 @@ import { nameKey } from './names';
 import { sumOf } from './points';
 import type { BookPage, BookRow } from './rows';
 import type { Lack } from './words';
+import { awaitsPoints } from './written';
 
 export interface Student {
   readonly id: string;
@@ -63,6 +64,7 @@ function lackOf([row, other]: readonly BookRow[]): Lack['kind'] | undefined {
   if (other) return 'namesakes';
   if (!row || row.points !== undefined) return undefined;
   if (row.outdated.length > 0) return 'changed';
+  if (row.cells.some(awaitsPoints)) return 'written';
   return row.upload.submission ? 'ungraded' : 'no-file';
 }
 

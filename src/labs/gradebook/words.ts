@@ -140,7 +140,7 @@ export const findingText = (finding: Finding): string => word(FINDINGS, finding)
 
 /** The reason why a student has no total for the assignment with this title. */
 export interface Lack {
-  readonly kind: 'namesakes' | 'changed' | 'no-file' | 'ungraded';
+  readonly kind: 'namesakes' | 'changed' | 'no-file' | 'ungraded' | 'written';
   readonly title: string;
   readonly name: string;
 }
@@ -149,6 +149,7 @@ const LACKS: Wording<Lack> = {
   namesakes: ({ title, name }) => t`${name} (${title}): several submissions have this name.`,
   changed: ({ title, name }) => t`${name} (${title}): a result has changed since you corrected it.`,
   'no-file': ({ title, name }) => t`${name} (${title}): no valid file was uploaded.`,
+  written: ({ title, name }) => t`${name} (${title}): a written answer has no points yet.`,
   ungraded: ({ title, name }) => t`${name} (${title}): a step isn’t graded.`,
 };
 export const lackText = (lack: Lack): string => word(LACKS, lack);

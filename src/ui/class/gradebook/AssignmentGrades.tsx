@@ -1,6 +1,6 @@
 /** The grades of one assignment, which are also the printed report. */
 import { useGradeWords } from '../grid/grade-words';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { useLanguage } from '../../kit/language';
 import { dateLocale, english, inContext, t } from '../../../i18n';
 import { fileName, numberedTitle, type Column } from '../../../labs/class';
@@ -8,6 +8,7 @@ import {
   assignmentCsv,
   MAX_POINTS,
   obstacleText,
+  openStepsOf,
   questionsAt,
   stuckOn,
   stuckText,
@@ -27,6 +28,7 @@ import { useExport } from './exporting';
 import { Questions } from './Questions';
 import { replay, useReplays } from './replays';
 import { RowActions } from './RowActions';
+import { StudentWritten, WrittenAnswers, WrittenButton } from './WrittenAnswers';
 
 const TODAY = new Date();
 
@@ -36,11 +38,26 @@ interface Props {
   readonly onSelect: (selected: Selected | undefined) => void;
 }
 
-export function AssignmentGrades({ page, selected, onSelect }: Props) {
+export function AssignmentGrades(props: Props) {
+  const { page } = props;
+  const { assignment } = page;
+  const columns = useMemo(() => columnsFor(assignment), [assignment]);
+  const [shown, onShow] = useState<number>();
+  const open = openStepsOf(assignment).find(({ step }) => step === shown);
+  if (open)
+    return <WrittenAnswers key={shown} page={page} columns={columns} open={open} onShow={onShow} />;
+  return <Sheet {...props} columns={columns} onShow={onShow} />;
+}
+
+interface SheetProps extends Props {
+  readonly columns: readonly Column[];
+  /** Shows the written answers of a step. */
+  readonly onShow: (step: number | undefined) => void;
+}
+
+function Sheet({ page, columns, selected, onSelect, onShow }: SheetProps) {
   const { assignment, possible } = page;
   const { title } = assignment;
-  const columns = useMemo(() => columnsFor(assignment), [assignment]);
-
   const shownIn = useLanguage();
   const rows = useMemo(() => {
     const numbers = new Intl.NumberFormat(shownIn);
@@ -53,7 +70,7 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
   return (
     <div className="teach-sheet">
       <section className="book-aside">
-        <Header page={page} />
+        <Header page={page} onShow={onShow} />
         <Questions pages={[page]} />
         {rows.length > 0 ? (
           <ClassGrid columns={columns} rows={rows} selected={selected} onSelect={onSelect} />
@@ -85,6 +102,7 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
             />
           }
         >
+          <StudentWritten page={page} row={row} columns={columns} step={selected.column} />
           <RowActions
             key={`${row.id} ${selected.column}`}
             page={page}
@@ -102,7 +120,7 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
   );
 }
 
-function Header({ page }: Pick<Props, 'page'>) {
+function Header({ page, onShow }: Pick<SheetProps, 'page' | 'onShow'>) {
   const { assignment, rows } = page;
   const { title } = assignment;
   const { exporting, lacks } = useExport([page]);
@@ -117,6 +135,7 @@ function Header({ page }: Pick<Props, 'page'>) {
         <h1>{rows.length > 0 ? submissionCount(rows.length) : inContext('verb')`Grade`}</h1>
         <span>{book.termOf(assignment.id)}</span>
         <time className="teach-date">{TODAY.toLocaleDateString(dateLocale())}</time>
+        <WrittenButton page={page} onShow={onShow} />
         {rows.length > 0 && <Button onClick={exportCsv}>{t`Export CSV`}</Button>}
         {rows.length > 0 && <Button onClick={exporting(() => print())}>{t`Print report`}</Button>}
         <Button onClick={remove}>{t`Remove assignment`}</Button>

@@ -83,6 +83,11 @@ function Changed({ page, row, outdated }: Props & { readonly outdated: Outdated 
   const number = (step ?? 0) + 1;
   const result = STATE_LABELS[row.cells[step ?? 0]!.state];
   const comment = row.correction?.comment;
+  // A new written answer is graded on its own screen.
+  if (step !== undefined && row.cells[step]!.written)
+    return (
+      <p>{t`${name} (${title}): the written answer in graded step ${number} has changed, so it needs points again.`}</p>
+    );
   return (
     <Question
       text={
