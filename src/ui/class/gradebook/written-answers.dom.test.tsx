@@ -1,0 +1,29 @@
+/** Grading written answers by keyboard. */
+import { render } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { readGolden } from '../../../testing/compatibility/golden';
+import { click, expectAlert, expectText, upload, user } from '../../../testing/dom';
+import { openGradebook } from './add-files';
+import { useBook } from './book-store';
+import { Grade } from './Grade';
+
+const rows = () => useBook.getState().pages![0]!.rows;
+
+test('the screen starts at the first answer without points, and Enter moves between answers', async () => {
+  await openGradebook();
+  render(<Grade />);
+  await upload('Add files', 'gradebook.jsonl', readGolden('written-1', 'gradebook.jsonl'));
+  await click('Grade written answers (1)');
+  await expectText(/Graded: 1 of 2.*lasts until.*<img src=x.*No answer, so 0 points: Cy/s);
+  await user.keyboard('5{Enter}');
+  await expectAlert('from 0 to 4');
+  await user.keyboard('{Backspace}0,5{Tab}Read it again.{Shift>}{Enter}{/Shift}4{Enter}');
+  await expectText('Graded: 2 of 2');
+  expect(rows().map(({ points, correction }) => [points, correction?.comments[1]])).toEqual([
+    [5, 'Say <who> removes it.'],
+    [1.5, 'Read it again.'],
+    [1, undefined],
+  ]);
+  await user.keyboard('{Enter}{Enter}');
+  await expectText('Review written answers');
+});
