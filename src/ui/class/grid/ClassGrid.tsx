@@ -1,7 +1,7 @@
 /** The grid of students by steps. It always fits its width: the narrower the cells, the less they say. */
 import { labText } from '../../../labs';
 import { useGradeWords } from './grade-words';
-import { Check, Ellipsis, Hand, Minus, TriangleAlert, WandSparkles, X } from 'lucide-react';
+import { Check, Ellipsis, Hand, Minus, PenLine, TriangleAlert, WandSparkles, X } from 'lucide-react';
 import { memo, useMemo, type CSSProperties, type ReactNode } from 'react';
 import { useLanguage } from '../../kit/language';
 import { useSize } from '../../kit/use-size';
@@ -134,6 +134,8 @@ const MARKS: Readonly<Partial<Record<Look, ReactNode>>> = {
   working: <Ellipsis size={14} />,
   assisted: <WandSparkles size={14} />,
   ungraded: <Minus size={14} />,
+  written: <PenLine size={14} />,
+  partial: '½',
   stuck: '!',
   unconfirmed: '?',
 };
