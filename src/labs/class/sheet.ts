@@ -188,6 +188,9 @@ export const isStuck = (cell: Cell): boolean => cell.state === 'working' && took
 export const passedIn = (cells: readonly Cell[]): number =>
   cells.filter(({ state }) => state === 'passed').length;
 
+/** Whether a student has nothing left to do in a step. */
+export const isDone = ({ state }: Cell): boolean => state === 'passed' || state === 'written';
+
 /** The number of steps passed. Undefined if a step is ungraded, because the number could be too low. */
 export const scoreOf = (cells: readonly Cell[]): number | undefined =>
   cells.some(({ state }) => state === 'ungraded') ? undefined : passedIn(cells);

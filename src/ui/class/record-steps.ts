@@ -38,6 +38,10 @@ export function recordSteps(source: RecordOf): void {
 /** Updates the record without waiting for a change in this tab. */
 export const recordNow = (): void => record();
 
+/** Records the answer to the open question on the screen. The latest edit wins, even after one on a faster clock. */
+export const recordWritten = (text: string): void =>
+  record(({ written }) => ({ written: { text, at: Math.max(Date.now(), (written?.at ?? 0) + 1) } }));
+
 function tick(): void {
   const { lab, progress } = useLab.getState();
   record((work) => {

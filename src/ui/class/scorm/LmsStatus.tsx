@@ -7,7 +7,7 @@ import { setDesk } from '../../state/page-store';
 import { cellsOf, isOpenPart, showTrouble, useDesk } from '../student/desk-store';
 import { EARLIER_ATTEMPT, keptWork } from '../student/records';
 import type { Bridge } from './bridge';
-import { finishLms, takePackagedAssignment, useLms } from './follow-lms';
+import { finishLms, scoredSteps, takePackagedAssignment, useLms } from './follow-lms';
 import type { Delivery, LmsSession } from './session';
 
 const NOTES = localized(() => ({
@@ -34,7 +34,8 @@ export function LmsStatus({ bridge: { session }, onHandIn }: Props) {
   const { passed, delivery, isFinished } = useLms();
   const { parts } = useDesk();
   const [isFinishing, setFinishing] = useState(false);
-  const steps = parts.flatMap(({ counted }) => counted).length;
+  const steps = parts.flatMap(scoredSteps).length;
+  const hasWritten = steps < parts.flatMap(({ counted }) => counted).length;
   const here = passedIn(parts.flatMap(cellsOf));
   if (!session)
     return (
@@ -45,22 +46,24 @@ export function LmsStatus({ bridge: { session }, onHandIn }: Props) {
     if (isFinishing || (question && !confirm(question))) return;
     setFinishing(true);
     showTrouble('');
-    if (!session.isExam || (await onHandIn())) {
+    if (!(session.isExam || hasWritten) || (await onHandIn())) {
       await finishLms(session);
       if (!session.isFinished)
         showTrouble(t`You haven’t finished yet. Try Finish again in a moment.`);
     }
     setFinishing(false);
   };
+  const hasScore = !session.isExam && steps > 0;
   return (
     <>
       <p role="status">
-        {session.isExam && delivery !== 'failed'
+        {!hasScore && delivery !== 'failed'
           ? t`Your LMS receives only your completion status, not a score. Your teacher grades the file that you hand in.`
           : SCORE[delivery](passed, steps)}{' '}
+        {hasScore && hasWritten && t`That score leaves out your written answers. To have them graded, click Hand in, and send the file to your teacher.`}{' '}
         {here < passed &&
           t`This browser has the work for only ${here} of them, and Hand in saves only that.`}{' '}
-        {session.passingScore !== undefined &&
+        {hasScore && session.passingScore !== undefined &&
           t`You need ${session.passingScore}% to pass. Click Finish when you’re done, which ends this attempt.`}{' '}
         {!session.hasCredit && NOTES.noCredit} {isFinished && NOTES.finished}
       </p>

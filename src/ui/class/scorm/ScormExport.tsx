@@ -2,6 +2,7 @@
 import { useState, type FormEvent } from 'react';
 import { formatNumber, t, translated } from '../../../i18n';
 import { fileName, type Assignment } from '../../../labs/class';
+import { openStepsOf } from '../../../labs/gradebook';
 import { download } from '../../kit/download';
 import { makePackage } from './make-package';
 
@@ -30,7 +31,9 @@ export function ScormExport({ assignment }: { readonly assignment: Assignment })
   };
   const purpose = assignment.exam
     ? t`For an LMS such as Moodle. It reports only who has finished.`
-    : t`For an LMS such as Moodle. It reports each score.`;
+    : openStepsOf(assignment).length > 0
+      ? t`For an LMS such as Moodle. Its score leaves out open questions, so also collect the students’ files.`
+      : t`For an LMS such as Moodle. It reports each score.`;
   return (
     <form className="class-row" onSubmit={(event) => void save(event)}>
       <button

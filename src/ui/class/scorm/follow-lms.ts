@@ -1,5 +1,6 @@
 /** The student's side of a SCORM package: it opens the package's assignment, and reports progress to the LMS. */
 import { create } from 'zustand';
+import { openQuestionIn } from '../../../labs';
 import { NAME_MAX, readAssignment } from '../../../labs/class';
 import type { Assignment, Cell, Part } from '../../../labs/class';
 import { useLab } from '../../lab-state/lab-store';
@@ -32,15 +33,22 @@ function noteSession({ passed, delivery, isFinished, hasReachedLms, attempt }: L
   if (hasReachedLms && attempt !== '') void write(ATTEMPT, attempt);
 }
 
+/** The counted steps that make up the score. Only the teacher can grade an open question. */
+export const scoredSteps = ({ lab, counted }: Part): number[] =>
+  counted.filter((step) => !openQuestionIn(lab.steps[step]));
+
+const scoredCells = (part: Part) =>
+  cellsOf(part).filter((_, i) => scoredSteps(part).includes(part.counted[i]!));
+
 /** Like `cellsOf`, but a step that the LMS has as passed counts, even if it was done in another browser. */
 export function countedCells(part: Part): Cell[] {
   const before = useDesk.getState().parts.slice(0, part.terms.part);
-  const first = before.flatMap(({ counted }) => counted).length;
-  return cellsOf(part).map((cell, i) =>
-    scormPackage?.session?.hasPassed(first + i)
-      ? { ...cell, state: 'passed', failing: undefined }
-      : cell,
-  );
+  const first = before.flatMap(scoredSteps).length;
+  return cellsOf(part).map((cell, i) => {
+    const scored = scoredSteps(part).indexOf(part.counted[i]!);
+    const hasPassed = scored >= 0 && scormPackage?.session?.hasPassed(first + scored);
+    return hasPassed ? { ...cell, state: 'passed', failing: undefined } : cell;
+  });
 }
 
 export async function finishLms(session: LmsSession): Promise<void> {
@@ -76,7 +84,7 @@ export async function followLms(bridge: Bridge): Promise<void> {
   if (session) {
     const report = () => {
       if (useDesk.getState().assignment?.id !== id) return;
-      const passed = parts.flatMap(cellsOf).map(({ state }) => state === 'passed');
+      const passed = parts.flatMap(scoredCells).map(({ state }) => state === 'passed');
       const part = parts.findIndex(isOpenPart);
       const { step } = useLab.getState().progress;
       const location = part < 0 ? undefined : `${part + 1}.${step + 1}`;

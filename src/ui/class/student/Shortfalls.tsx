@@ -3,7 +3,7 @@
  */
 import { useMemo } from 'react';
 import { formatList, t } from '../../../i18n';
-import { columnsOf, type Cell, type Part } from '../../../labs/class';
+import { columnsOf, isDone, type Cell, type Part } from '../../../labs/class';
 import { useGradeWords } from '../grid/grade-words';
 import { useDesk } from './desk-store';
 
@@ -22,7 +22,7 @@ export function Shortfalls({
   const words = useGradeWords(columns);
   const steps = columns.map((column, i) => ({ column, ...cells[i]! }));
   const unopened = steps.filter(({ state }) => state === 'none');
-  if (unopened.length === steps.length || steps.every(({ state }) => state === 'passed'))
+  if (unopened.length === steps.length || steps.every(isDone))
     return null;
   return (
     <dl className="class-shortfalls" aria-label={t`Steps that don’t count yet`}>

@@ -3,7 +3,7 @@ import { labText } from '../../../labs';
 import { useState } from 'react';
 import { rich } from '../../kit/language';
 import { form, localized, plural, t, translated } from '../../../i18n';
-import { passedIn, termsIn, type Part } from '../../../labs/class';
+import { isDone, termsIn, type Part } from '../../../labs/class';
 import { openRunStore } from '../../runs/open-store';
 import { useRuns } from '../../state/run/runs-state';
 import { openTabRun } from '../../state/run/tab-run';
@@ -163,7 +163,7 @@ function NameForm({ close }: { readonly close: () => void }) {
 function PartLine({ part }: { readonly part: Part }) {
   const { lab, counted, terms } = part;
   const cells = countedCells(part);
-  const passed = passedIn(cells);
+  const passed = cells.filter(isDone).length;
   const total = counted.length;
   return (
     <li>

@@ -8,6 +8,7 @@ import { labToSave, restoreLab } from '../../guide/setup/lab-loading';
 import { prepareStep } from '../../guide/steps/lab-steps';
 import { answerQuestion, isBusy, rewindWork, useLab } from '../../lab-state/lab-store';
 import type { LabState } from '../../lab-state/lab-store';
+import { keepInAssignment } from '../../lab-state/written-store';
 import { currentRun } from '../../runs/go-on';
 import { useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
@@ -21,6 +22,7 @@ import { faultsIn } from './exam-faults';
 import { followRecords, read } from './record-storage';
 import { ASSIGNMENT, keptAssignment, keptName, keptRuns } from './records';
 import { TabWork } from './tab-work';
+import { answerPlace } from './written-answers';
 
 /** The open lab's record. Each tab has its own, because each has its own run. */
 let open: { files: unknown; record: (TabWork & LabRecord) | undefined } | undefined;
@@ -72,6 +74,7 @@ function begin(files: LabState['files']): (TabWork & LabRecord) | undefined {
       if (currentRun() === undefined) void saveUnusedRun();
     }
     showAnswers(work);
+    keepInAssignment((step) => (work === openWork() ? answerPlace(assignment, work, step) : undefined));
   };
   return Object.assign(work, { updated });
 }

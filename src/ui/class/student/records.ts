@@ -2,9 +2,9 @@
 import * as z from 'zod/mini';
 import {
   cellsOfRuns,
+  isDone,
   LAB_WORK,
   partsOf,
-  passedIn,
   passesIn,
   plainName,
   readAssignment,
@@ -209,7 +209,7 @@ export async function forgetAssignment(id: string, isInClass = false): Promise<v
 /** The student's own account of the counted steps. */
 export function progressIn(assignment: Assignment) {
   const cells = ownAssignment(assignment).parts.flatMap((part) => keptCells(part));
-  return { passed: passedIn(cells), of: cells.length };
+  return { passed: cells.filter(isDone).length, of: cells.length };
 }
 
 /** The progress in each assignment that this browser has opened, by ID. */
