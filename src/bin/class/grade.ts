@@ -207,7 +207,9 @@ function report(
     }),
     '',
     '+ passed   x not passed   g solved by the guide   ? not confirmed   . not started',
-    ...(gradebook.openStepsOf(assignment).length > 0 ? ['w written answer without points   p partial credit'] : []),
+    ...(gradebook.openStepsOf(assignment).length > 0
+      ? ['w written answer without points   p partial credit']
+      : []),
     ...section('Steps:', steps),
     ...section('Most common errors (students):', errors),
     ...section('Notes:', notes),

@@ -24,7 +24,10 @@ const perStep = <T extends z.ZodMiniType>(item: T) =>
 
 /** A large gradebook has 100,000 cells, so those with only numbers skip the schema, which is far slower. */
 function isCell(cell: Cell | null): boolean {
-  if (!cell || (cell.error ?? cell.cause ?? cell.failing ?? cell.quiz ?? cell.written) !== undefined)
+  if (
+    !cell ||
+    (cell.error ?? cell.cause ?? cell.failing ?? cell.quiz ?? cell.written) !== undefined
+  )
     return CELL.safeParse(cell).success;
   const { state, seconds, hints, misses, at = 0 } = cell;
   return (

@@ -53,8 +53,7 @@ function pageOf(book: Gradebook, assignment: Assignment, shared: ReadonlySet<str
     const { correction, outdated } = grade;
     const flags = [...compare(entry), ...ownFlags(entry, book.rulesOf(assignment.id))];
     const isCorrected = correction?.points.some((each, i) => each !== null && !cells[i]!.written);
-    if (correction?.total !== undefined || isCorrected)
-      flags.push({ kind: 'corrected' });
+    if (correction?.total !== undefined || isCorrected) flags.push({ kind: 'corrected' });
     for (const { step } of outdated)
       flags.push(
         step === undefined ? { kind: 'changed-total' } : { kind: 'changed', step: step + 1 },

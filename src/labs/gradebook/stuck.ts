@@ -42,7 +42,9 @@ export function stuckOn(rows: readonly Row[], column: number): StuckStep {
     .filter(
       ({ cell }) => cell.state !== 'none' && cell.state !== 'ungraded' && !isJumpedOver(cell),
     );
-  const stuck = started.filter(({ cell }) => (cell.state === 'failed' && !cell.written) || tookLong(cell));
+  const stuck = started.filter(
+    ({ cell }) => (cell.state === 'failed' && !cell.written) || tookLong(cell),
+  );
   const seconds = stuck.map(({ cell }) => cell.seconds).sort((a, b) => a - b);
   const middle = (seconds.length - 1) / 2;
   const obstacles = [...groupBy(stuck, ({ cell }) => obstacleOf(cell).key).values()].map(

@@ -40,7 +40,9 @@ export const recordNow = (): void => record();
 
 /** Records the answer to the open question on the screen. The latest edit wins, even after one on a faster clock. */
 export const recordWritten = (text: string): void =>
-  record(({ written }) => ({ written: { text, at: Math.max(Date.now(), (written?.at ?? 0) + 1) } }));
+  record(({ written }) => ({
+    written: { text, at: Math.max(Date.now(), (written?.at ?? 0) + 1) },
+  }));
 
 function tick(): void {
   const { lab, progress } = useLab.getState();

@@ -45,7 +45,9 @@ export function WrittenAnswers({ onShow, ...props }: ScreenProps) {
   const { step } = open;
   const screen = useRef<HTMLElement>(null);
   const answered = page.rows.filter(({ cells }) => cells[step]!.written);
-  const silent = page.rows.filter(({ cells, earned }) => !cells[step]!.written && earned[step] === 0);
+  const silent = page.rows.filter(
+    ({ cells, earned }) => !cells[step]!.written && earned[step] === 0,
+  );
   const variations = groupBy(answered, ({ cells }) => cells[step]!.written!.variation);
   useEffect(() => {
     const find = (selector: string) => screen.current!.querySelector<HTMLElement>(selector);

@@ -1,7 +1,16 @@
 /** The grid of students by steps. It always fits its width: the narrower the cells, the less they say. */
 import { labText } from '../../../labs';
 import { useGradeWords } from './grade-words';
-import { Check, Ellipsis, Hand, Minus, PenLine, TriangleAlert, WandSparkles, X } from 'lucide-react';
+import {
+  Check,
+  Ellipsis,
+  Hand,
+  Minus,
+  PenLine,
+  TriangleAlert,
+  WandSparkles,
+  X,
+} from 'lucide-react';
 import { memo, useMemo, type CSSProperties, type ReactNode } from 'react';
 import { useLanguage } from '../../kit/language';
 import { useSize } from '../../kit/use-size';

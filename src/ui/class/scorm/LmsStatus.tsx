@@ -60,10 +60,13 @@ export function LmsStatus({ bridge: { session }, onHandIn }: Props) {
         {!hasScore && delivery !== 'failed'
           ? t`Your LMS receives only your completion status, not a score. Your teacher grades the file that you hand in.`
           : SCORE[delivery](passed, steps)}{' '}
-        {hasScore && hasWritten && t`That score leaves out your written answers. To have them graded, click Hand in, and send the file to your teacher.`}{' '}
+        {hasScore &&
+          hasWritten &&
+          t`That score leaves out your written answers. To have them graded, click Hand in, and send the file to your teacher.`}{' '}
         {here < passed &&
           t`This browser has the work for only ${here} of them, and Hand in saves only that.`}{' '}
-        {hasScore && session.passingScore !== undefined &&
+        {hasScore &&
+          session.passingScore !== undefined &&
           t`You need ${session.passingScore}% to pass. Click Finish when you’re done, which ends this attempt.`}{' '}
         {!session.hasCredit && NOTES.noCredit} {isFinished && NOTES.finished}
       </p>

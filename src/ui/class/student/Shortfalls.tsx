@@ -22,8 +22,7 @@ export function Shortfalls({
   const words = useGradeWords(columns);
   const steps = columns.map((column, i) => ({ column, ...cells[i]! }));
   const unopened = steps.filter(({ state }) => state === 'none');
-  if (unopened.length === steps.length || steps.every(isDone))
-    return null;
+  if (unopened.length === steps.length || steps.every(isDone)) return null;
   return (
     <dl className="class-shortfalls" aria-label={t`Steps that don’t count yet`}>
       {steps.map(

@@ -74,7 +74,9 @@ function begin(files: LabState['files']): (TabWork & LabRecord) | undefined {
       if (currentRun() === undefined) void saveUnusedRun();
     }
     showAnswers(work);
-    keepInAssignment((step) => (work === openWork() ? answerPlace(assignment, work, step) : undefined));
+    keepInAssignment((step) =>
+      work === openWork() ? answerPlace(assignment, work, step) : undefined,
+    );
   };
   return Object.assign(work, { updated });
 }
