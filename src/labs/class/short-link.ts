@@ -28,7 +28,7 @@ const SHORT = z.object({
 /** A version of a built-in lab. */
 export type BuiltInSource = readonly [id: string, digest: string];
 
-/** Like `assignmentHash`. `sources` names each lab that is an unchanged built-in lab, or the students' copy of one. */
+/** Like `assignmentHash`. `sources` names each lab that is a built-in lab, or the students' copy of one. */
 export function shortHash(whole: Assignment, sources: readonly (BuiltInSource | undefined)[]) {
   // A built-in lab comes with its solutions.
   if (whole.exam || !sources.some(Boolean)) return assignmentHash(whole);

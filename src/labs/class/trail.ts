@@ -28,7 +28,9 @@ export function trailOf(
       .filter(([, { given }]) => lab.isExam || given !== undefined)
       .map(([question, { first, at }]) => [step, question, first, at]),
   );
-  return [...commands, ...answers].map((event) =>
+  // A written answer can be edited, so only its start is a mark.
+  const written = Object.values(steps).flatMap((work) => work.written?.since ?? []);
+  return [...commands, ...answers, ...written].map((event) =>
     new Fingerprint()
       .text(JSON.stringify([terms.part, event]))
       .digest()

@@ -15,8 +15,8 @@ export const shortened = (long: string): string =>
 export const STEP_ERROR = z.object({ command: text(TEXT_MAX), message: text(TEXT_MAX), at: count });
 export type StepError = z.infer<typeof STEP_ERROR>;
 
-/** The answer to an open question. `at` is the Unix time of its last edit, in milliseconds. */
-const WRITTEN = z.object({ text: text(ANSWER_MAX), at: count });
+/** The answer to an open question. `at` and `since` are the Unix times of its last and first edit, in ms. */
+const WRITTEN = z.object({ text: text(ANSWER_MAX), at: count, since: z.optional(count) });
 
 export const STEP_WORK = z.object({
   startedAt: count,

@@ -38,11 +38,14 @@ export function recordSteps(source: RecordOf): void {
 /** Updates the record without waiting for a change in this tab. */
 export const recordNow = (): void => record();
 
-/** Records the answer to the open question on the screen. The latest edit wins, even after one on a faster clock. */
-export const recordWritten = (text: string): void =>
-  record(({ written }) => ({
-    written: { text, at: Math.max(Date.now(), (written?.at ?? 0) + 1) },
-  }));
+/** Records the answer to the open question on the screen. */
+export function recordWritten(text: string): void {
+  record(({ written }) => {
+    // The latest edit wins, even if the one before it came from a computer with a faster clock.
+    const at = Math.max(Date.now(), (written?.at ?? 0) + 1);
+    return { written: { text, at, since: written?.since ?? at } };
+  });
+}
 
 function tick(): void {
   const { lab, progress } = useLab.getState();

@@ -13,6 +13,7 @@ test('the screen starts at the first answer without points, and Enter moves betw
   await openGradebook();
   render(<Grade />);
   await upload('Add files', 'gradebook.jsonl', readGolden('written-1', 'gradebook.jsonl'));
+  await click('Volumes');
   await click('Grade written answers (1)');
   await expectText(/Graded: 1 of 2.*lasts until.*<img src=x.*No answer, so 0 points: Cy/s);
   await user.keyboard('5{Enter}');

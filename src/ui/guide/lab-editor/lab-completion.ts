@@ -144,7 +144,7 @@ async function wordOptions(
     const [, type, node] =
       /^(\w*)(?: (\w*))?$/.exec(line.slice(fence.before.length + fence.mark.length)) ?? [];
     if (node !== undefined && type === 'question')
-      return [node, [{ label: 'open', detail: t`students answer in their own words` }]];
+      return [node, [{ ...option('open'), detail: t`students answer in their own words` }]];
     if (node !== undefined)
       return /^(run|type|file|check|assume|setup)$/.test(type!)
         ? [node, await named('node')]
