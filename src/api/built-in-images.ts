@@ -13,6 +13,7 @@ export type PullFailure =
   | 'login-limit'
   /** The real Docker Hub limits the server's pulls. */
   | 'rate-limit'
+  /** The real Docker Hub is down, refuses public images, or sends damaged data. */
   | 'unreachable'
   /** The server's own limits: `--pulls`, `--transfer`, `--cache`, and the number of requests. */
   | 'pulls'

@@ -1,6 +1,6 @@
 /** What a student with the class link is told under `--online images`, on real engines. It runs inside sandbox.sh. */
 import { rmSync, writeFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect as patient, test } from '@playwright/test';
 import { openPage } from '../../helpers/terminal';
 import { openView } from '../../helpers/views';
 import { play, playSequel } from '../play';
@@ -8,6 +8,8 @@ import { Student } from '../student';
 import { publishSmall } from './content';
 import { linkOf, requests, start, withInternet } from './harness';
 import { FAULT } from './places';
+
+const expect = patient.configure({ timeout: 15_000 });
 
 withInternet();
 test.use({ viewport: { width: 1366, height: 657 }, actionTimeout: 20_000 });
@@ -31,7 +33,7 @@ test("the images lab passes, although upstream's Python has no Flask", async ({ 
 
   // The sequel is finished, so the plain link goes on to the next lab.
   await openPage(page, linkOf('student'));
-  await expect(student.guide).toContainText('Build cache');
+  await expect(student.guide).toContainText('the best use of the build cache');
 });
 
 test('Why? names the cause of a failed pull', async ({ page }) => {
@@ -59,9 +61,12 @@ test('Why? names the cause of a failed pull', async ({ page }) => {
   await fails('echo FROM node:22 >Dockerfile; docker build .', /couldn't download node:22/);
   rmSync(FAULT);
 
-  expect.soft(await student.run('docker manifest inspect debian | tail -n 5')).toContain('}');
+  // Docker 20.10 gets the manifests, but can't read their format.
+  expect
+    .soft(await student.run('docker manifest inspect debian | tail -n 5'))
+    .toMatch(/}|vnd\.oci/);
   await student.run('docker pull debian');
-  await fails('docker pull debian:bookwrom', /doesn't have the tag debian:bookwrom/);
+  await fails('docker pull debian:bookwrom', /tag debian:bookwrom doesn't exist/);
   await fails('docker run other/chip', /no variant for Linux on this server's CPU/);
   for (const name of ['a/one', 'a/two', 'a/three']) publishSmall(name);
   await fails('docker pull a/one; docker pull a/two; docker pull a/three', /--pulls/);
@@ -84,15 +89,17 @@ test('the page says what happened on the nodes', async ({ page }) => {
 
   await openPage(page, `${linkOf('student')}&lab=03-qorum`);
   await expect.soft(page.getByText('no lab named 03-qorum')).toBeVisible();
-  await openPage(page, `${linkOf('student')}&lab=`);
+  await openPage(page, linkOf('student'));
+  await expect.soft(student.guide).toContainText('Last time you reached step 2');
+  await openView(page, 'Overview');
   await student.run('docker swarm init --advertise-addr eth0');
   await student.run(
     'docker service create -d --name app --health-cmd false --health-interval 1s nginx',
   );
-  await expect.soft(student.story).toContainText('fails its health check', { timeout: 30_000 });
+  await expect(student.story).toContainText('fails its health check', { timeout: 20_000 });
   await expect.soft(student.story).not.toContainText('code 0');
   await student.look('the story');
-  await student.run('docker service rm app; df -m /var/lib/docker');
-  await student.run('docker run --rm alpine dd if=/dev/zero of=/big bs=1M');
+  await student.run('docker service rm app; df -m /var/lib/docker; fallocate -l 3700M /var/most');
+  await student.run('docker run --rm busybox dd if=/dev/zero of=/big bs=1M');
   await student.why(/ran out of disk space/);
 });

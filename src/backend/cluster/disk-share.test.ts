@@ -27,12 +27,12 @@ it("never gives a cluster's nodes more than its share in total", () => {
 
 it('states the space per node, and advises a quota that leaves each node enough', () => {
   expect(describeQuota(3.2 * GIB, 4 * GIB)).toBe(
-    'Each cluster can use 3.2 GB of disk space: 0.8 GB per node with 3 nodes (2.4 GB with one), and 0.8 GB for pushed images.',
+    'Each cluster gets 3.2 GB of disk space. That leaves 0.7 GB free per node with 3 nodes (2.3 GB with one), and 0.8 GB for pushed images.',
   );
   expect(describeQuota(12 * GIB, 4 * GIB)).toContain(
-    '3.0 GB per node with 3 nodes (4.0 GB with one)',
+    '2.9 GB free per node with 3 nodes (3.9 GB with one)',
   );
-  expect(adviceOnDisk(4 * GIB, 6 * GIB).join()).toMatch(/each gets 1\.5 GB.*Allow 8\.0 GB/);
+  expect(adviceOnDisk(4 * GIB, 6 * GIB).join()).toMatch(/each has 1\.4 GB.*Allow 8\.0 GB/);
   expect(adviceOnDisk(4 * GIB, 8 * GIB)).toEqual([]);
   expect(adviceOnDisk(GIB, GIB)).toHaveLength(2);
 });

@@ -33,6 +33,8 @@ const FLOOR_MOST_BYTES = 10 * GIB;
 export const HUB_PART = 0.25;
 /** Room for an image such as node:22, which takes 1.1 GB, and a build on it. */
 const ROOMY_NODE_BYTES = 2 * GIB;
+/** What a new node's filesystem and its own files take. */
+const NEW_NODE_BYTES = 0.1 * GIB;
 
 export function diskSpaceAt(folder: string): DiskSpace {
   const { bavail, bsize, blocks } = statfsSync(folder);
@@ -66,31 +68,31 @@ export function inGigabytes(bytes: number): string {
   return `${(bytes / GIB).toFixed(1)} GB`;
 }
 
-/** The space that each of a cluster's empty nodes gets. `diskBytes` is the size of a node's disk. */
-const perNode = (clusterBytes: number, diskBytes: number, nodes: number) =>
-  Math.min(diskBytes, (clusterBytes * (1 - HUB_PART)) / nodes);
+/** The free space on each of a cluster's new nodes. `diskBytes` is the size of a node's disk. */
+function freePerNode(clusterBytes: number, diskBytes: number, nodes: number): string {
+  const share = Math.min(diskBytes, (clusterBytes * (1 - HUB_PART)) / nodes);
+  return inGigabytes(Math.max(0, share - NEW_NODE_BYTES));
+}
 
 /** A cluster's quota, and how it is split. */
 export function describeQuota(clusterBytes: number, diskBytes: number): string {
-  const [several, one] = [LAB_MACHINES, 1].map((nodes) =>
-    inGigabytes(perNode(clusterBytes, diskBytes, nodes)),
-  );
+  const free = (nodes: number) => freePerNode(clusterBytes, diskBytes, nodes);
   return (
-    `Each cluster can use ${inGigabytes(clusterBytes)} of disk space: ${several} per node with ${LAB_MACHINES} nodes ` +
-    `(${one} with one), and ${inGigabytes(clusterBytes * HUB_PART)} for pushed images.`
+    `Each cluster gets ${inGigabytes(clusterBytes)} of disk space. That leaves ${free(LAB_MACHINES)} free per node ` +
+    `with ${LAB_MACHINES} nodes (${free(1)} with one), and ${inGigabytes(clusterBytes * HUB_PART)} for pushed images.`
   );
 }
 
 /** Warnings about nodes that are too small for ordinary images. */
 export function adviceOnDisk(diskBytes: number, clusterBytes = Infinity): string[] {
-  const each = perNode(clusterBytes, Infinity, LAB_MACHINES);
   const wanted = (ROOMY_NODE_BYTES * LAB_MACHINES) / (1 - HUB_PART);
+  const free = freePerNode(clusterBytes, diskBytes, LAB_MACHINES);
   const quota =
-    `With ${LAB_MACHINES} nodes, each gets ${inGigabytes(each)} of disk space, and ordinary images need ${inGigabytes(ROOMY_NODE_BYTES)}. ` +
+    `With ${LAB_MACHINES} nodes, each has ${free} free, which is too little for ordinary images. ` +
     `Allow ${inGigabytes(wanted)} per cluster: add disk space, or lower --sessions or --cache.`;
   const ceiling = `A node's disk of ${inGigabytes(diskBytes)} is too small for ordinary images. Raise --disk to 4g.`;
   return [
-    ...(each < ROOMY_NODE_BYTES ? [quota] : []),
+    ...(clusterBytes < wanted ? [quota] : []),
     ...(diskBytes < ROOMY_NODE_BYTES ? [ceiling] : []),
   ];
 }

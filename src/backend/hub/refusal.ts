@@ -1,4 +1,5 @@
 /** A registry's error responses (distribution registry/api/errcode), from which engines build their messages. */
+import type { PullFailure } from '../../api';
 
 export const CHALLENGE = 'Bearer realm="https://auth.docker.io/token",service="registry.docker.io"';
 const LIMIT =
@@ -6,21 +7,7 @@ const LIMIT =
   'upgrading: https://www.docker.com/increase-rate-limit';
 
 /** The cause of a failed pull from upstream. An engine's error message often hides it. */
-export type Reason =
-  | 'no-tag'
-  /** The repository is private or doesn't exist. */
-  | 'no-access'
-  | 'rate-limit'
-  /** Upstream is down, refuses public images, or sends damaged data. */
-  | 'unreachable'
-  | 'pulls'
-  | 'transfer'
-  /** Another limit of the cluster, such as its open connections. */
-  | 'budget'
-  /** The address rule or the proxy refused one of upstream's hosts. */
-  | 'refused-host'
-  /** The cache has no room. */
-  | 'too-large';
+export type Reason = Exclude<PullFailure, 'no-platform' | 'login-limit'>;
 
 const REASONS: Readonly<Record<number, Reason>> = {
   401: 'no-access',

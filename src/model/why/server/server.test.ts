@@ -118,7 +118,7 @@ test.each(Object.entries(EXAMPLES))('%s', async (rule, examples) => {
 test.each([
   ['web', 'docker run --rm alpine dd', fullAt('/dev/shm/big'), /It printed/],
   ['web', 'docker run --rm --tmpfs /a alpine dd', fullAt('/a/big'), /It printed/],
-  ['offline', 'docker pull localhost:5000/a:1', 'manifest unknown', /doesn't have the tag/],
+  ['offline', 'docker pull localhost:5000/a:1', 'manifest unknown', /tag .* doesn't exist/],
   ['offline', BUILD, 'manifest for localhost:5000/a:1 not found', /It printed/],
   ['offline', 'curl web', 'curl: (6) Could not resolve host: web', /It printed/],
   ['offline', 'docker exec a wget', "wget: bad address 'tasks.app'", /It printed/],
@@ -167,8 +167,9 @@ test.each([
 test('a mistyped tag has nothing to do with the tags that the node has', async () => {
   const pulls = [failed('debian:bookwrom', 'no-tag')];
   const images = { '/images/json': [{ RepoTags: ['debian:latest'] }] };
-  expect(await lastLink('images', 'docker pull debian:bookwrom', '', pulls, images)).toContain(
-    "doesn't have the tag `debian:bookwrom`",
+  const rule = 'tag missing in a real registry';
+  expect(await lastLink('images', 'docker pull debian:bookwrom', '', pulls, images)).toMatch(
+    new RegExp(`^${rule}: The tag .debian:bookwrom. doesn't exist.*\\(cause`),
   );
 });
 

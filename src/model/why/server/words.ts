@@ -35,6 +35,8 @@ export const SERVER_WORDS = {
     t`The server's image cache has no room for \`${image}\`. The server's \`--cache\` option sets its size.`,
   'server-refused-host': ({ image }: Values<'image'>) =>
     t`The server may not connect to a host that serves \`${image}\`. Its proxy, or its \`--allow\` and \`--deny\` options, exclude that host.`,
+  'server-no-tag': ({ image }: Values<'image'>) =>
+    t`The tag \`${image}\` doesn't exist in the registry. Check its spelling.`,
   'server-no-platform': ({ image }: Values<'image'>) =>
     t`\`${image}\` exists, but has no variant for Linux on this server's CPU architecture.`,
   'server-high-id': () =>

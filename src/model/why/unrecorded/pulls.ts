@@ -43,19 +43,28 @@ export async function failedPull(q: Inquiry, command: CommandFacts): Answer {
   const failed = commandFailed(q, command);
   const { call } = failedPart(command);
   if (!failed || call?.usage || call?.isRemote) return undefined;
-  const { image, failure } = (await recordedFor(q, command, call)) ?? quotedIn(command) ?? {};
+  const { image, failure } = (await recordedFor(q, command, call)) ?? quotedIn(q, command) ?? {};
   if (!image || !failure) return undefined;
   const refused = explainHubFailure(command.node, image, failure);
   if (refused) return because(failed.symptom, refused);
   // An online server has asked the real Docker Hub.
-  const mayExist = q.source.reach === 'offline' && !registryHost(image);
+  const mayExist = (q.source.reach ?? 'offline') === 'offline' && !registryHost(image);
   const why = failure === 'no-tag' ? failure : 'no-repository';
   const found = await explainRegistry(failed.site, { kind: 'pull-failed', why, image, mayExist });
   const isUnknown = hasFact(found, 'registry-lacks', 'registry-no-repository', 'registry-no-tag');
   const meant = isUnknown ? meantImage(q, image) : undefined;
   const typo = call && explainTypo(failed.site, call, [image, meant], 'docker images');
-  return because(failed.symptom, because(found, typo));
+  const isMistyped = !typo && hasFact(found, 'registry-no-tag');
+  return because(
+    failed.symptom,
+    isMistyped ? missingTag(command.node, image) : because(found, typo),
+  );
 }
+
+/** The registry answered 404, although an engine's "manifest unknown" mentions no tag. */
+const missingTag = rule('tag missing in a real registry', (node: string, image: string) =>
+  cause(link({ kind: 'server-no-tag', image }, node, `docker pull ${image}`)),
+);
 
 async function recordedFor(q: Inquiry, command: CommandFacts, call: DockerCall | undefined) {
   // With `--platform`, the engine wants another variant than the server's.
@@ -82,9 +91,11 @@ async function recordedFor(q: Inquiry, command: CommandFacts, call: DockerCall |
   return last && { image: imageOf(last), failure: last.failure };
 }
 
-function quotedIn({ apiErrors }: CommandFacts) {
+function quotedIn(q: Inquiry, { apiErrors }: CommandFacts) {
   const error = apiErrors.at(-1);
-  if (error?.action !== 'pull' || !registryHost(error.name)) return undefined;
+  if (error?.action !== 'pull' || !NOT_FOUND.test(error.message)) return undefined;
+  // An older simulator build has no record either.
+  if (q.source.reach && !registryHost(error.name)) return undefined;
   const failure: PullFailure = error.message.includes('access denied') ? 'no-access' : 'no-tag';
   return { image: error.name, failure };
 }
