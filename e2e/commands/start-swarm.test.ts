@@ -1,5 +1,8 @@
 /** Tests of `startSwarm`, with which a user's own test drives a cluster. */
-import { expect, test } from 'vitest';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { startSwarm } from '../../src/bin/testing';
 
 test('invalid options and commands are rejected with a message', async () => {
@@ -7,8 +10,15 @@ test('invalid options and commands are rejected with a message', async () => {
     "--managers (9) can't be greater than --nodes (3)",
   );
   await expect(startSwarm({ run: '/nosuch' })).rejects.toThrow('no such file: /nosuch');
+  await expect(startSwarm({ node: 5 } as object)).rejects.toThrow(
+    'startSwarm has no option "node"',
+  );
+  await expect(startSwarm({ images: ['a/b=app'] as never })).rejects.toThrow('images must map');
   const swarm = await startSwarm({ nodes: 1, speed: 0 });
   try {
+    await expect(swarm.exec('ls', { input: '' } as object)).rejects.toThrow('no option "input"');
+    await expect(swarm.wait(1, { timeout: 5 } as object)).rejects.toThrow('no option "timeout"');
+    await expect(swarm.exec('ls', { cwd: '/nosuch' })).rejects.toThrow('cwd is not a folder');
     expect((await swarm.exec('docker info -f {{.ServerVersion}}')).stdout).toBe('29.7.2\n');
     await expect(swarm.chaos('crash node7')).rejects.toThrow('no such node: node7');
     await expect(swarm.wait('nonsense')).rejects.toThrow('unknown wait: nonsense');
@@ -56,4 +66,48 @@ test('a test sets the container start time', async () => {
   } finally {
     await swarm.stop();
   }
+});
+
+test("a test uses its project's images and files", async () => {
+  const project = mkdtempSync(join(tmpdir(), 'drydock-project-'));
+  onTestFinished(() => rmSync(project, { recursive: true }));
+  const at = (path: string) => join(project, path);
+  const files = {
+    'app/Dockerfile': 'FROM nginx:alpine\nCOPY page /usr/share/nginx/html/index.html\n',
+    'app/page': 'mine\n',
+    'site/index.html': '',
+    'out/result': '',
+    'node_modules/large/index.js': '',
+    'stack.yml':
+      'services:\n  web: { image: shop/web:1, ports: [80:80], deploy: { mode: global } }',
+  };
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(at(path)), { recursive: true });
+    writeFileSync(at(path), text);
+  }
+  const images = { 'shop/web:1': at('app') };
+  const swarm = await startSwarm({
+    nodes: 2,
+    managers: 1,
+    speed: 0,
+    images,
+    writable: [at('out')],
+  });
+  onTestFinished(() => swarm.stop());
+  const output = async (command: string, options = {}) => {
+    const { stdout, stderr, exitCode } = await swarm.exec(command, options);
+    return exitCode === 0 ? stdout : stderr;
+  };
+  expect(await output(`docker run -q -v ${at('site')}:/src alpine ls /src`)).toBe('index.html\n');
+  await output(`docker run -v ${at('out')}:/out alpine sh -c 'echo done > /out/result'`);
+  expect(readFileSync(at('out/result'), 'utf8')).toBe('done\n');
+  expect(await output(`docker build -q ${at('app')}`, { node: 'node2' })).toMatch(/^sha256:/);
+
+  const cwd = project;
+  await output('sed -i s/80:80/8080:80/ stack.yml', { cwd });
+  await output('docker stack deploy -c stack.yml shop', { cwd });
+  await swarm.wait('service shop_web 2/2');
+  await swarm.wait('ok curl -s localhost:8080 | grep mine');
+  expect(await output('ls', { cwd })).toBe('app\nout\nsite\nstack.yml\n');
+  expect(readFileSync(at('stack.yml'), 'utf8')).toBe(files['stack.yml']);
 });

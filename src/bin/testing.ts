@@ -3,6 +3,7 @@
  * exits when the process that started it does.
  */
 import { fork, type ChildProcess } from 'node:child_process';
+import { resolve as resolvePath } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const COMMAND = fileURLToPath(new URL('command.js', import.meta.url));
@@ -34,6 +35,39 @@ export interface SwarmOptions {
   readonly writable?: readonly string[];
   /** URLs of the registries from which npm and pip in containers may download packages. */
   readonly registries?: readonly string[];
+  /**
+   * Images that every node can pull, each with the folder of its Dockerfile: `{ 'shop/web:1': 'app' }`. The first
+   * pull builds the image. A name without a tag serves every tag.
+   */
+  readonly images?: Readonly<Record<string, string>>;
+}
+
+export interface ExecOptions {
+  /** Default: the first node. */
+  readonly node?: string | undefined;
+  readonly stdin?: string | undefined;
+  /**
+   * A folder on this computer to run the command in. Every node gets a copy of it at the same path, without `.git`
+   * and `node_modules`. Default: the node's home folder.
+   */
+  readonly cwd?: string;
+}
+
+export interface WaitOptions {
+  readonly node?: string | undefined;
+  readonly seconds?: number | undefined;
+}
+
+/** A misspelled option would otherwise leave a test running on another cluster than it describes. */
+function refuseOthers(method: string, others: object): void {
+  const [name] = Object.keys(others);
+  if (name !== undefined) throw new TypeError(`${method} has no option "${name}"`);
+}
+
+function imageArguments(images: SwarmOptions['images'] = {}): string[] {
+  if (Object.prototype.toString.call(images) !== '[object Object]')
+    throw new TypeError("images must map names to folders, as in { 'shop/web:1': 'app' }");
+  return Object.entries(images).map(([name, folder]) => `--image=${name}=${resolvePath(folder)}`);
 }
 
 export interface SwarmNode {
@@ -123,10 +157,11 @@ export interface Explanation {
   readonly untriedFix?: NonNullable<Explanation['fix']>;
 }
 
-/** Starts a cluster. Resolves once it is fully ready. */
+/** Starts a cluster. Resolves once it is fully ready, and rejects if an option is unknown or invalid. */
 export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
-  const { nodes, managers, seed, speed, date, run, engineVersion, containerStart } = options;
-  const { writable = [], registries = [] } = options;
+  const { nodes, managers, seed, speed, date, run, engineVersion, ...rest } = options;
+  const { containerStart, writable = [], registries = [], images, ...others } = rest;
+  refuseOthers('startSwarm', others);
   const flags = Object.entries({ nodes, managers, seed, speed, date, run });
   const args = flags.flatMap(([name, value]) =>
     value === undefined ? [] : [`--${name}`, String(value)],
@@ -135,6 +170,7 @@ export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
   if (containerStart !== undefined) args.push(`--container-start=${containerStart}`);
   for (const folder of writable) args.push('--writable', folder);
   for (const address of registries) args.push('--registry', address);
+  args.push(...imageArguments(images));
   // Don't pass the test runner's Node.js flags to the child process.
   const plain = { silent: true, execArgv: [] };
   const server = fork(COMMAND, ['serve', '--port', '0', ...args], plain);
@@ -145,6 +181,8 @@ export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
     server.once('error', reject);
     server.once('exit', () => reject(new Error(`the cluster did not start: ${said.trim()}`)));
   });
+  // Warnings, such as the files that were left out of an image.
+  if (said !== '') console.warn(said.trim());
   return new Swarm(server, ports);
 }
 
@@ -168,9 +206,15 @@ export class Swarm {
       (stream as { unref?: () => void } | null)?.unref?.();
   }
 
-  /** Runs a command line on a node, by default the first one. */
-  exec(command: string, { node = '', stdin = '' } = {}): Promise<CommandAnswer> {
-    return this.ask('exec', { command, stdin, ...(node && { node }) });
+  /**
+   * Runs a command line on a node. If `docker` is given an absolute path on this computer, such as a bind mount, a
+   * build context or a stack file, that path is copied to the nodes first.
+   */
+  async exec(command: string, options: ExecOptions = {}): Promise<CommandAnswer> {
+    const { node, stdin = '', cwd, ...others } = options;
+    refuseOthers('exec', others);
+    const folder = cwd === undefined ? {} : { cwd: resolvePath(cwd) };
+    return this.ask('exec', { command, stdin, ...folder, ...(node && { node }) });
   }
 
   /**
@@ -186,7 +230,9 @@ export class Swarm {
    * 3/3", "node node2 Down" or "ok COMMAND". Rejects if the condition isn't met, as seen from `node`, within
    * `seconds` of cluster time (default: 90).
    */
-  async wait(what: string | number, { node = '', seconds = 90 } = {}): Promise<void> {
+  async wait(what: string | number, options: WaitOptions = {}): Promise<void> {
+    const { node, seconds = 90, ...others } = options;
+    refuseOthers('wait', others);
     const body = typeof what === 'number' ? { seconds: what } : { for: what, seconds };
     await this.ask('wait', { ...body, ...(node && { node }) });
   }

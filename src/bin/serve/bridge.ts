@@ -32,6 +32,8 @@ const MAX_BODY_BYTES = 512 * 1024 * 1024;
 export interface Surroundings {
   /** Returns the request for the engine, or an error if it can't be served. */
   before(node: string, request: ApiRequest): Promise<ApiRequest | ApiError>;
+  /** Returns the command line for the node, or an error if its local files can't be given to the node. */
+  beforeCommand(command: string, cwd: string | undefined): Promise<string | ApiError>;
   started(node: string): Promise<void>;
   /**
    * Returns a promise for pending work that must finish before the client gets the response; undefined if

@@ -2,7 +2,8 @@
  * The control endpoints that `serve` offers in addition to the Engine API, under `/_drydock/`:
  *
  *   POST /_drydock/chaos   "crash node2"         or {"line": "crash node2"}
- *   POST /_drydock/exec    "docker node ls"      or {"command": "cat", "stdin": "text", "node": "node2"}
+ *   POST /_drydock/exec    "docker node ls"      or {"command": "cat", "stdin": "text", "node": "node2",
+ *                                                     "cwd": "/a/local/folder"}
  *   POST /_drydock/wait    "service web 3/3"     or {"for": "service web 3/3", "node": "node2",
  *                                                     "seconds": 60}
  *   POST /_drydock/wait    "10"                  or {"seconds": 10}
@@ -22,7 +23,7 @@ import { SECOND_US } from '../../lib/base';
 import { parseSubject, SUBJECT_TYPES } from '../../model/why';
 import { writeRun } from '../../ui/state/run/write-run';
 import { UnknownWait } from './conditions';
-import { readBody } from './bridge';
+import { readBody, type Surroundings } from './bridge';
 import { namesOf } from './cluster';
 import { waitOn } from './wait';
 import { explainOn } from './why';
@@ -41,7 +42,7 @@ type Route = (
   host: SimulatedHost,
   node: string,
   text: string,
-  query: URLSearchParams,
+  more: { readonly query: URLSearchParams; readonly around: Surroundings | undefined },
 ) => Promise<Answer>;
 
 const told = (status: number, value: unknown): Answer => ({
@@ -59,13 +60,13 @@ const ROUTES: ReadonlyMap<string, Route> = new Map<string, Route>([
       return told(result.exitCode === 0 ? 200 : 400, result);
     },
   ],
-  ['POST /_drydock/exec', runCommand],
+  ['POST /_drydock/exec', (host, node, text, { around }) => runCommand(host, node, text, around)],
   ['POST /_drydock/wait', wait],
   ['POST /_drydock/clock', setClock],
   ['GET /_drydock/clock', async (host) => good(await clockOf(host))],
   ['GET /_drydock/run', saveRun],
   ['GET /_drydock/traffic', traffic],
-  ['GET /_drydock/why', (host, _node, _text, query) => why(host, query)],
+  ['GET /_drydock/why', (host, _node, _text, { query }) => why(host, query)],
 ]);
 
 export async function serveControl(
@@ -73,12 +74,13 @@ export async function serveControl(
   node: string,
   request: IncomingMessage,
   response: ServerResponse,
+  around?: Surroundings,
 ): Promise<void> {
   const [path, query] = (request.url ?? '').split(/\?(.*)/);
   const text = ((await readBody(request)) ?? Buffer.alloc(0)).toString('utf8').trim();
   const route = ROUTES.get(`${request.method} ${path}`);
   const answer = route
-    ? await route(host, node, text, new URLSearchParams(query))
+    ? await route(host, node, text, { query: new URLSearchParams(query), around })
     : bad(`unknown endpoint: expected one of ${[...ROUTES.keys()].join(', ')}`, 404);
   response.writeHead(answer.status, { 'Content-Type': 'application/json' });
   response.end(answer.text);
@@ -112,10 +114,18 @@ async function why(host: SimulatedHost, query: URLSearchParams): Promise<Answer>
   return explanation ? good(explanation) : bad(`no such object: ${object}`, 404);
 }
 
-async function runCommand(host: SimulatedHost, own: string, text: string): Promise<Answer> {
-  const { command = '', stdin = '', node = own } = wordsOf(text, 'command');
+async function runCommand(
+  host: SimulatedHost,
+  own: string,
+  text: string,
+  around: Surroundings | undefined,
+): Promise<Answer> {
+  const { command: line = '', stdin = '', node = own, cwd } = wordsOf(text, 'command');
   if (!(await namesOf(host)).includes(node)) return bad(`no such node: ${node}`);
+  const command = (await around?.beforeCommand(line, cwd)) ?? line;
+  if (typeof command !== 'string') return bad(command.message, command.status);
   const { exitCode = null, stdout, stderr } = await host.exec({ node, command, stdin });
+  await around?.settled();
   lastOutput.set(host, { ...lastOutput.get(host), [node]: stdout + stderr });
   return good({ exitCode, stdout, stderr });
 }

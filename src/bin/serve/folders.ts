@@ -4,14 +4,16 @@
  * --writable` is synced in both directions; nothing else on this computer is ever written. System paths
  * (/etc, /usr, ...) refer to the simulated node's own files.
  */
-import { posix } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { posix, resolve } from 'node:path';
 import type { ApiError, ApiRequest, ContainerSummary } from '../../api';
-import { NO_BYTES } from '../../lib/base';
+import { NO_BYTES, singleQuote } from '../../lib/base';
 import type { SimulatedHost } from '../../host';
 import { InTurn } from './in-turn';
 import { LIMIT, resolvePath } from './local-files';
-import { isWithin, readMounts } from './mount-paths';
-import { MountedFolder } from './mounted-folder';
+import { isWithin, nodePathOf, readMounts } from './mount-paths';
+import { MountedFolder, type Lending } from './mounted-folder';
+import { namedPaths } from './named-paths';
 
 /**
  * The pause between scans for local changes lasts at least `PAUSE_MS`, and at least `PAUSES` times as long as
@@ -54,13 +56,43 @@ export class Folders {
       const place = resolvePath(local);
       // If remote clients may not mount this local path, treat it as a path on the node's own disk.
       if (!this.lendsAll && !this.isWritable(place)) continue;
-      const folder = this.folderOf(source, place);
+      const folder = this.folderOf(source, place, this.lendingOf(place));
       folder.isVolume ||= isVolume;
       for (const target of isService ? this.nodes : [node]) folder.mountOn(target);
       if (await folder.exchange(true)) continue;
       return { status: 501, message: `not simulated: ${local} as a bind mount: ${LIMIT}` };
     }
     return { ...request, body: mounts.body };
+  }
+
+  /**
+   * Runs before a command line that runs on a node, where no request passes through `before`. Gives every node the
+   * folder `cwd` and the paths that the line names. Returns the line to run, or an error.
+   */
+  async beforeCommand(command: string, cwd: string | undefined): Promise<string | ApiError> {
+    const paths = namedPaths(command).filter(({ local, isMount }) => {
+      const isWritable = this.isWritable(resolvePath(local));
+      return existsSync(local) ? this.lendsAll || isWritable : isMount && isWritable;
+    });
+    const home = cwd === undefined ? undefined : resolve(cwd);
+    if (home !== undefined) {
+      if (!this.lendsAll && !this.isWritable(resolvePath(home)))
+        return { status: 403, message: `with --host, cwd must be in a --writable folder: ${home}` };
+      if (!statSync(home, { throwIfNoEntry: false })?.isDirectory())
+        return { status: 400, message: `cwd is not a folder: ${home}` };
+      paths.unshift({ source: nodePathOf(home), local: home, isMount: false });
+    }
+    await this.exchange(true);
+    for (const { source, local, isMount } of paths) {
+      const place = resolvePath(local);
+      const folder = this.folderOf(source, place, isMount ? this.lendingOf(place) : 'copy');
+      for (const node of this.nodes) folder.mountOn(node);
+      if (await folder.exchange(true)) continue;
+      // It would otherwise stand in for the smaller folders inside it.
+      this.folders = this.folders.filter((each) => each !== folder);
+      return { status: 501, message: `can't copy ${local} to the nodes: ${LIMIT}` };
+    }
+    return home === undefined ? command : `cd ${singleQuote(nodePathOf(home))} || exit; ${command}`;
   }
 
   /**
@@ -94,6 +126,10 @@ export class Folders {
     return this.writable.some((folder) => isWithin(place, folder));
   }
 
+  private lendingOf(place: string): Lending {
+    return this.isWritable(place) ? 'writable' : 'read-only';
+  }
+
   private shared(): readonly MountedFolder[] {
     return this.folders.filter(({ isWritable }) => isWritable);
   }
@@ -102,17 +138,16 @@ export class Folders {
    * Returns the mounted folder that contains `source`, adding one if necessary. A new mounted folder replaces
    * any that are inside it.
    */
-  private folderOf(source: string, place: string): MountedFolder {
-    const isWritable = this.isWritable(place);
-    const alike = this.folders.filter((folder) => folder.isWritable === isWritable);
+  private folderOf(source: string, place: string, lending: Lending): MountedFolder {
+    const alike = this.folders.filter((folder) => folder.lending === lending);
     const known = alike.find((folder) => isWithin(source, folder.source, posix));
     if (known) return known;
-    const made = new MountedFolder(this.host, source, place, isWritable, this.say);
+    const made = new MountedFolder(this.host, source, place, lending, this.say);
     this.folders = this.folders.filter(
       (folder) => !alike.includes(folder) || !isWithin(folder.source, source, posix),
     );
     this.folders.push(made);
-    if (isWritable && !this.timer) this.rest(PAUSE_MS);
+    if (made.isWritable && !this.timer) this.rest(PAUSE_MS);
     return made;
   }
 

@@ -27,7 +27,7 @@ export async function listen(
       return;
     }
     const served = (request.url ?? '').startsWith('/_drydock/')
-      ? serveControl(host, node, request, response)
+      ? serveControl(host, node, request, response, around)
       : bridgeRequest(host, node, request, response, around);
     served.catch(() => response.destroy());
   });

@@ -65,9 +65,12 @@ function namesIn(folder: string): readonly string[] {
 
 /**
  * Reads the tree at a path, with folders before their contents. The key of the root is ''. Returns undefined
- * if the tree is too large. Unreadable entries are skipped.
+ * if the tree is too large. Unreadable entries are skipped, and so are those with a name in `skipped`.
  */
-export function readTree(top: string): Map<string, LocalFile> | undefined {
+export function readTree(
+  top: string,
+  skipped: readonly string[] = [],
+): Map<string, LocalFile> | undefined {
   const found = new Map<string, LocalFile>();
   const open = [''];
   let bytes = 0;
@@ -77,7 +80,8 @@ export function readTree(top: string): Map<string, LocalFile> | undefined {
     found.set(path, file);
     bytes += file.size;
     if (found.size > MAX_FILES || bytes > MAX_BYTES) return undefined;
-    if (file.type === 'dir') for (const name of namesIn(top + path)) open.push(`${path}/${name}`);
+    const names = file.type === 'dir' ? namesIn(top + path) : [];
+    for (const name of names) if (!skipped.includes(name)) open.push(`${path}/${name}`);
   }
   return found;
 }

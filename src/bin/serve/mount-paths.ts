@@ -49,12 +49,12 @@ export function readMounts(body: Uint8Array, paths: PlatformPath = native): Moun
       body = new TextEncoder().encode(JSON.stringify(creation));
     for (const given of named) {
       const mapped = isWindows ? onNode(given) : given;
-      const source = posix.normalize(mapped).replace(/(?<=.)\/$/, '');
+      const source = normalized(mapped);
       // Windows users write `//var/run/docker.sock` and `//c/Users`, which aren't network paths.
-      if (source === '/' || OF_THE_MACHINE.test(source)) continue;
+      if (isOfTheMachine(source)) continue;
       if (isWindows && /\\|^\/\/(?![a-z](\/|$))/i.test(mapped)) return withoutDrive(given);
-      const local = isWindows ? onWindows(source) : source;
-      if (local && source.startsWith('/')) sources.set(source, local);
+      const local = localPathOf(source, paths);
+      if (local) sources.set(source, local);
     }
   } catch {
     sources.clear();
@@ -74,6 +74,19 @@ function replaceSources(
   if (DriverOpts?.device && /(^|,)r?bind(,|$)/.test(DriverOpts.o ?? ''))
     DriverOpts.device = replace(DriverOpts.device);
 }
+
+/** The path on a node of a folder on this computer. */
+export const nodePathOf = (local: string): string => (native === win32 ? onNode(local) : local);
+
+/** The local path of a normalized path on a node. Undefined if it is relative, or belongs to the node. */
+export function localPathOf(source: string, paths: PlatformPath = native): string | undefined {
+  if (!source.startsWith('/') || isOfTheMachine(source)) return undefined;
+  return paths === win32 ? onWindows(source) : source;
+}
+
+const isOfTheMachine = (source: string) => source === '/' || OF_THE_MACHINE.test(source);
+
+export const normalized = (path: string): string => posix.normalize(path).replace(/(?<=.)\/$/, '');
 
 function onNode(source: string): string {
   const [prefix, drive] = DRIVE.exec(source) ?? [];

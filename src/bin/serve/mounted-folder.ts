@@ -42,6 +42,10 @@ interface Copy {
 
 type Tree = ReadonlyMap<string, TreeEntry>;
 
+/** A `copy` is for a command to work in. It lacks `UNCOPIED`, and keeps a node's edits until the original changes. */
+export type Lending = 'writable' | 'read-only' | 'copy';
+const UNCOPIED = ['.git', 'node_modules'];
+
 export class MountedFolder {
   /**
    * True if the folder is the storage of a volume, so that containers refer to it by volume name rather than
@@ -60,9 +64,13 @@ export class MountedFolder {
     readonly source: string,
     /** Its real path on this computer. */
     private readonly place: string,
-    readonly isWritable: boolean,
+    readonly lending: Lending,
     private readonly say: (line: string) => void,
   ) {}
+
+  get isWritable(): boolean {
+    return this.lending === 'writable';
+  }
 
   /** Adds a node, which gets a copy of the folder starting with the next sync. */
   mountOn(node: string): void {
@@ -94,12 +102,13 @@ export class MountedFolder {
   private async round(looksHere: boolean): Promise<boolean> {
     const changed: [string, Tree][] = [];
     const ready = [...this.copies].filter(([, { giving }]) => !giving);
-    for (const [node, copy] of ready) {
+    const isCopy = this.lending === 'copy';
+    for (const [node, copy] of isCopy ? [] : ready) {
       const tree = await this.treeOf(node, copy);
       if (tree) changed.push([node, tree]);
     }
     if (changed.length === 0 && !looksHere) return true;
-    const here = readTree(this.place);
+    const here = readTree(this.place, isCopy ? UNCOPIED : []);
     if (!here && this.isFollowed && this.isWritable)
       this.say(`stopped syncing ${this.source} to the cluster: ${LIMIT}`);
     this.isFollowed = here !== undefined;

@@ -34,6 +34,10 @@ export class ThisComputer implements Surroundings {
     return this.folders.before(node, request);
   }
 
+  beforeCommand(command: string, cwd: string | undefined): Promise<string | ApiError> {
+    return this.folders.beforeCommand(command, cwd);
+  }
+
   started(node: string): Promise<void> {
     return this.ports.refresh(node);
   }
