@@ -1,16 +1,16 @@
 /** A cluster that reports which simulator code and npm package archives its nodes load. */
 import { scenarioWith, type Scenario } from '../sim/loop';
 import { MessageHost } from './client/message-host';
-import type { Question } from './sources/questions';
+import type { Ask } from './sources/questions';
 import type { SimulatedHost } from './protocol/sim-host';
 import { connectWorker } from './connections/worker-connection';
 
 /**
- * Creates a factory for clusters that report each load to `onRequest`. Each cluster starts paused, and runs in
- * one worker.
+ * Creates a factory for clusters that report each load to `onRequest`, which also answers their other requests.
+ * Each cluster starts paused, and runs in one worker.
  */
 export const createWatchedHost =
-  (onRequest: (job: Question) => void) =>
+  (onRequest: Ask) =>
   (change: Partial<Scenario>): SimulatedHost => {
     const scenario = scenarioWith(change);
     const host = new MessageHost(
@@ -19,6 +19,6 @@ export const createWatchedHost =
         () => new Worker(new URL('../../workers/cluster.ts', import.meta.url), { type: 'module' }),
       ),
     );
-    host.fetchOutside = (job) => Promise.resolve(void onRequest(job));
+    host.fetchOutside = onRequest;
     return host;
   };

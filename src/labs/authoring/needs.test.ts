@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { readSnapshots } from '../../backend/snapshots/read';
 import { InlineCluster } from '../../host/inline';
 import { parseLab } from '../format/read-lab';
 import { NEEDS_US, needsScript } from './needs';
@@ -83,4 +84,13 @@ test.each([
 ])('finds what %j needs', (text, loop) => {
   const lab = parseLab('x', `## One\n\`\`\`run node1\n${text}\n\`\`\`\n`);
   expect(needsScript(lab)).toContain(`for x in ${loop}`);
+});
+
+test("the course's own image isn't missing", { tags: ['slow'] }, () => {
+  const stack = 'services:\n  web:\n    image: school/app:1\n  other:\n    image: school/app:2';
+  const lab = parseLab('x', `## One\n~~~file node1 stack.yml\n${stack}\n~~~\n`);
+  const snapshots = readSnapshots({ image: ['school/app:1=docs/store'] }, '.');
+  const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real', snapshots });
+  const told = cluster.exec('node1', scriptCommand(needsScript(lab)), { timeoutUs: NEEDS_US });
+  expect(told.stdout).toBe('the image school/app:2\n');
 });

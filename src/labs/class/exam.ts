@@ -38,6 +38,12 @@ export function studentFiles(files: FileList, allowsSolutions = false): [string,
   return [...withoutSolutions(used, allowsSolutions)];
 }
 
+/** Whether a copy of a lab has solutions besides the commands that it shows. */
+export function hasSolutions(files: FileList): boolean {
+  const given = new Map(files);
+  return withoutSolutions(given) !== given;
+}
+
 /** The assignment as students get it. Except in an exam, it grades like the teacher's copy. */
 export const studentCopy = oncePer((assignment: Assignment): Assignment => {
   if (assignment.exam) return assignment.exam === 'teacher' ? sealed(assignment) : assignment;

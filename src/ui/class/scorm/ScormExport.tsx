@@ -5,6 +5,7 @@ import { fileName, type Assignment } from '../../../labs/class';
 import { openStepsOf } from '../../../labs/gradebook';
 import { download } from '../../kit/download';
 import { makePackage } from './make-package';
+import { packageNotes } from './package-notes';
 
 export function ScormExport({ assignment }: { readonly assignment: Assignment }) {
   const [isBusy, setBusy] = useState(false);
@@ -15,15 +16,11 @@ export function ScormExport({ assignment }: { readonly assignment: Assignment })
     const passingScore = Number(new FormData(event.currentTarget).get('passing')) || undefined;
     setBusy(true);
     try {
-      const { zip, unsolved } = await makePackage({ ...assignment, passingScore }, setStatus);
+      const { zip, needs } = await makePackage({ ...assignment, passingScore }, setStatus);
       const file = fileName([assignment.title, 'scorm'], 'zip');
       download(file, zip, 'application/zip');
-      const notes = unsolved.map(
-        (title) =>
-          t`“${title}” has no solution that passes, so the package has every runtime and server, but may lack npm packages.`,
-      );
       const size = formatNumber(zip.length / 1e6, 1);
-      setStatus([t`Downloaded ${file} (${size} MB).`, ...notes].join(' '));
+      setStatus([t`Downloaded ${file} (${size} MB).`, ...packageNotes(needs)].join(' '));
     } catch (error) {
       setStatus(t`The package can’t be made: ${translated((error as Error).message)}.`);
     }

@@ -23,11 +23,12 @@ export async function makePackage(assignment: Assignment, onProgress: (text: str
   const copied = await copyFiles(paths, (count) =>
     onProgress(t`Copying files… ${Math.floor((10 * count) / paths.length) * 10}%`),
   );
-  const written = Object.entries(writtenFiles(await packagedCopy(assignment), plan, paths)).map(
+  const copy = await packagedCopy(assignment);
+  const written = Object.entries(writtenFiles(copy, plan, paths, needs.snapshots)).map(
     ([path, text]) => [path, strToU8(text)] as const,
   );
   const zip = await zipOf(new Map<string, Uint8Array>([...written, ...copied]));
-  return { zip, unsolved: needs.unsolved };
+  return { zip, needs };
 }
 
 async function copyFiles(paths: readonly string[], onProgress: (count: number) => void) {

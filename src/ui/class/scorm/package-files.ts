@@ -2,6 +2,7 @@
  * The contents of a SCORM 1.2 package: the site's files that it needs, and the files that are written for it.
  * Untranslated: markup, and an error that terminals print.
  */
+import { SNAPSHOT_INDEX, SNAPSHOTS } from '../../../host/sources/snapshots';
 import { english } from '../../../i18n';
 import { openQuestionIn, translationsOf } from '../../../labs';
 import { cardTitled } from '../../../labs/built-in/catalog-index';
@@ -20,12 +21,14 @@ const LAUNCH_PAGE = 'index.html';
 const LEFT_OUT = english`this SCORM package includes only what the labs of its assignment need`;
 
 /** The paths to copy from the site. */
-export function siteFiles(plan: PackagePlan, { parts, packs, unsolved }: Needs): string[] {
+export function siteFiles(plan: PackagePlan, needs: Needs): string[] {
+  const { parts, packs, snapshots, unsolved } = needs;
   const needed = unsolved.length > 0 ? Object.keys(plan.parts) : [...parts];
   const paths = [
     ...plan.files,
     ...needed.flatMap((part) => plan.parts[part]!),
     ...[...packs].map((pack) => `packs/${pack}.pack`),
+    ...[...snapshots].map(({ file }) => `${SNAPSHOTS}/${file}`),
   ];
   return [...new Set(paths)];
 }
@@ -82,6 +85,7 @@ export function writtenFiles(
   assignment: Assignment,
   plan: PackagePlan,
   copied: readonly string[],
+  snapshots: Needs['snapshots'] = new Set(),
 ): Record<string, string> {
   const json = writeAssignment(studentCopy(assignment)).replaceAll('<', '\\u003c');
   const files = {
@@ -99,6 +103,7 @@ export function writtenFiles(
     ),
     // The simulator reads this when a runtime or a pack is missing (host/packs/left-out.ts).
     'left-out.json': JSON.stringify({ why: LEFT_OUT }),
+    [SNAPSHOT_INDEX]: JSON.stringify([...snapshots]),
     // The guide shows this error in place of a built-in lab.
     ...Object.fromEntries(
       plan.labs

@@ -12,18 +12,23 @@ const REMEMBER_MS = 60_000;
 
 let index: Promise<unknown> | undefined;
 
-async function lookUp(job: SourceJob) {
+export type ListedSnapshot = SnapshotName & { readonly file: string };
+
+/** Empty if the site has no index, or can't be reached. */
+export async function siteSnapshots(): Promise<ListedSnapshot[]> {
+  if (!location.protocol.startsWith('http')) return [];
   index ??= fetch(SNAPSHOT_INDEX, { cache: 'no-cache', signal: AbortSignal.timeout(INDEX_MS) })
     .then((response) => response.json())
     .finally(() => setTimeout(() => (index = undefined), REMEMBER_MS));
-  return findSnapshot((await index) as (SnapshotName & { file: string })[], job);
+  return index
+    .then((all) => (all as ListedSnapshot[]).filter(({ file }) => SNAPSHOT_FILE.test(file)))
+    .catch(() => []);
 }
 
 /** Undefined if the site has no such snapshot. */
 export async function fromSite(job: SourceJob): Promise<SourceAnswer | undefined> {
-  if (!location.protocol.startsWith('http')) return undefined;
-  const found = await lookUp(job).catch(() => undefined);
-  if (!found || !SNAPSHOT_FILE.test(found.file)) return undefined;
+  const found = findSnapshot(await siteSnapshots(), job);
+  if (!found) return undefined;
   const bytes = await fetch(`${SNAPSHOTS}/${found.file}`)
     .then((response) => (response.ok ? response.arrayBuffer() : undefined))
     .catch(() => undefined);
