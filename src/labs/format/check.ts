@@ -93,8 +93,10 @@ function parseWith(table: typeof SENTENCES, sentence: string): Check | undefined
 
 /** Returns the example sentence that shares the most words with the input. */
 export function similarSentence(sentence: string): string | undefined {
-  const all = sentence.toLowerCase().split(' ');
-  const own = new Set(all);
+  // Any number matches an example's, and what Docker calls replicas, most sentences call tasks.
+  const wordsOf = (text: string) => text.replace(/\b\d+\b/g, '0').split(' ');
+  const all = wordsOf(sentence.toLowerCase());
+  const own = new Set(all.flatMap((word) => (/^replicas?$/.test(word) ? [word, 'tasks'] : word)));
   // If few words match, fall back to an example that starts with the same word, and so is about the same kind
   // of object.
   let best = SENTENCES.find(([example]) => example.startsWith(`${all[0]} `))?.[0];
@@ -105,7 +107,7 @@ export function similarSentence(sentence: string): string | undefined {
     ...LOAD_SENTENCES,
     ...STORE_SENTENCES,
   ]) {
-    const words = example.split(' ');
+    const words = wordsOf(example);
     const common = words.filter((word) => own.has(word)).length;
     const score = common / Math.sqrt(words.length);
     if (score > most) [best, most] = [example, score];

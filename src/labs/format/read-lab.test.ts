@@ -130,6 +130,10 @@ test.each([
     '## One\n```check\nservice web runs 3 tasks\n```',
     '3: unknown check: service web runs 3 tasks. A similar valid check: service web has 5 running tasks',
   ],
+  [
+    '## One\n```check\nservice shop_web has 3 running replicas\n```',
+    '3: unknown check: service shop_web has 3 running replicas. A similar valid check: service web has 5 running tasks',
+  ],
 ])('%j is reported in plain language', (text, told) => {
   expect(problemsOf(text)[0]).toContain(told);
 });

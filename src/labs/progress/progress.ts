@@ -7,12 +7,12 @@ import { SECOND_US } from '../../lib/base';
 import { commandFacts, type CommandFacts } from '../../model/commands/facts';
 import { isChaosLine } from '../commands/chaos-line';
 import { areRightChoices, isRightAnswer } from '../lab/answers';
-import type { Reason } from '../../sim/conditions';
 import { NOT_YET, type LabView, type CheckResult } from '../../sim/conditions/view';
 import { stripControls } from '../../sim/script/prompt';
 import { clickAnswers } from '../lab/click-answers';
 import type { NodePair } from '../lab/trade-names';
 import { allows } from './help';
+import { undiagnosed } from './undiagnosed';
 import {
   isExperimentOnly,
   openQuestionIn,
@@ -195,18 +195,6 @@ export function noteEntered(
 
 const isUnfounded = ({ isOffTrack, runs = {} }: LabProgress) =>
   isOffTrack || Object.values(runs).some(({ lacksFiles }) => lacksFiles);
-
-/** The reasons that only say why a goal can't be judged yet. Any other may be the answer to an exam's task. */
-const WAITS = new Set<Reason['kind']>([
-  'playing',
-  'unplayable',
-  'not-steady',
-  'no-traffic',
-  'update-not-measured',
-]);
-
-const undiagnosed = ({ reason, ...result }: CheckResult): CheckResult =>
-  reason && WAITS.has(reason.kind) ? { ...result, reason } : result;
 
 /** Whether a command tried to change something. Traces don't show file edits, so any other program counts. */
 export const isAttempt = ({ isAction, docker, status }: CommandFacts): boolean =>

@@ -29,6 +29,7 @@ const REASONS: Wording<Reason> = {
     t`${count} failed; change the settings of ${name}, and update it again with --force`,
   'update-not-measured': ({ name }) =>
     t`the traffic didn't cover the whole update; update ${name} again with --force`,
+  'traffic-incomplete': () => t`the traffic didn't cover the whole update`,
   'no-stack': ({ name }) => t`no stack is named ${name}`,
   'not-steady': ({ name }) => t`waiting until ${name} is up to date, with all its replicas running`,
   fatal: ({ failure, cause }) => t`${translated(failure)}. ${translated(cause)}`,

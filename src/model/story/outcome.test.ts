@@ -30,6 +30,16 @@ test('failing requests are no good news, even if every task runs', { tags: ['slo
   expect(outcomeOf(start('chaos mend', 8)()).join()).toMatch(/^good/);
 });
 
+test('a redeployed stack ends with the service that was updated', { tags: ['slow'] }, () => {
+  const { start } = swarm();
+  const deploy = (tag: string) =>
+    `echo 'services: {db: {image: redis}, web: {image: "nginx:${tag}"}}' | docker stack deploy -c - shop`;
+  start(deploy('1.28'), 20);
+  expect(outcomeOf(start(deploy('1.29'), 30)())).toEqual([
+    expect.stringMatching(/^good: .*shop_web/),
+  ]);
+});
+
 const PAUSED = 'broken: A new task failed, so Swarm paused the update of web';
 
 describe('a paused update', () => {

@@ -144,7 +144,10 @@ function goodEnding(
   // In `docker run ... && curl ...`, the last part is the point.
   if (last?.topic === 'command' && !isRunning && toneOf(last) !== 'plain') return undefined;
   const objects = states.filter(({ fact }) => fact.kind !== 'led');
-  const state = objects.find((one) => toneOf(one) === 'good') ?? objects[0] ?? states[0];
+  const good = objects.filter((one) => toneOf(one) === 'good');
+  // A stack's deployment writes all its services, but the news is the one that it changed.
+  const changed = good.find(({ fact }) => fact.kind === 'updated' || fact.kind === 'rolled-back');
+  const state = changed ?? good[0] ?? objects[0] ?? states[0];
   if (state) return state;
   const { rate = 0, port = 0, targets } = model.requests?.report ?? {};
   if (!last && facts?.faults.some(({ verb }) => verb === 'traffic'))

@@ -28,7 +28,7 @@ export type Reason =
   | { readonly kind: 'store-failed'; readonly violation: Violation; readonly trial?: string }
   | { readonly kind: 'store-untested'; readonly problem: StoreProblem }
   | { readonly kind: 'store-held'; readonly count: number }
-  | { readonly kind: 'playing' | 'unplayable' }
+  | { readonly kind: 'playing' | 'unplayable' | 'traffic-incomplete' }
   | { readonly kind: 'old-task' | 'change-accepted'; readonly name: string }
   | { readonly kind: 'other-sender' | 'other-network'; readonly name: string }
   | { readonly kind: 'other-node'; readonly name: string; readonly node: string }
