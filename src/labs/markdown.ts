@@ -12,5 +12,12 @@ export { readPicture } from './format/picture';
 export { plainText } from './format/plain-text';
 export { LAB_FILE, Problems, type LabProblem } from './format/problems';
 export { settingValue } from './format/setting-value';
-export { formatNamed, isKnown, namesOf, newerName, type Name } from './format/vocabulary';
+export {
+  formatNamed,
+  hasTables,
+  isKnown,
+  namesOf,
+  newerName,
+  type Name,
+} from './format/vocabulary';
 export { INDEX_FILE, isScenarioIndex } from './import/scenario-file';

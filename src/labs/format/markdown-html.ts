@@ -50,12 +50,26 @@ export function markdownHtml(markdown: string, translate?: Translate): string {
   }
 }
 
-/** For slides, articles and courses. Labs have no tables, because their translations go by paragraph. */
-export function htmlWithTables(markdown: string, translate?: Translate): string {
-  parser.enable('table');
+// Otherwise `app.py` would be a site in Paraguay.
+parser.set({ linkify: true }).linkify.set({ fuzzyLink: false, fuzzyEmail: false });
+
+/** For slides, articles, courses and labs from format 2 on. With `linksUrls`, a bare URL is a link. */
+export function htmlWithTables(markdown: string, translate?: Translate, linksUrls = false): string {
+  const extensions = linksUrls ? ['table', 'linkify'] : ['table'];
+  parser.enable(extensions);
   try {
     return markdownHtml(markdown, translate);
   } finally {
-    parser.disable('table');
+    parser.disable(extensions);
   }
+}
+
+/** The texts that `htmlWithTables` asks to have translated: each cell of a table is one. */
+export function textsWithTables(markdown: string): string[] {
+  const texts: string[] = [];
+  htmlWithTables(markdown, (text) => {
+    texts.push(text);
+    return { text: '' };
+  });
+  return texts;
 }

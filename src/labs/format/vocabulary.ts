@@ -127,6 +127,10 @@ export const isKnown = <K extends Kind>(kind: K, name: string, format: number): 
 export const namesOf = <K extends Kind>(kind: K, format = LATEST_FORMAT): Name<K>[] =>
   Object.keys(VOCABULARY[kind]).filter((name) => isKnown(kind, name, format));
 
+/** Whether a lab's text has tables, and links that can be clicked. In format 1, both stay text. */
+export const hasTables = ({ format = 1 }: { readonly format?: number | undefined }): boolean =>
+  format > 1;
+
 /** The message for a name that only a later format has. */
 export function newerName(kind: Kind, name: string, format: number): string | undefined {
   const needed = formatOf(kind, name) ?? 0;

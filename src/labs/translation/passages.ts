@@ -4,11 +4,13 @@ import type { Demo } from '../../sim/loop/demos/demo';
 import { observationsIn } from '../checks/observation';
 import { readDemo } from '../demos/read-demo';
 import { readWhatIf } from '../format/what-if';
+import { textsWithTables } from '../format/markdown-html';
 import { markdownNodes } from '../format/markdown-nodes';
 import { passageText } from '../format/passage-text';
 import { PLACEHOLDER } from '../format/placeholders';
 import { LAB_FILE, Problems } from '../format/problems';
 import { readLab, type LabFiles } from '../format/read-lab';
+import { hasTables } from '../format/vocabulary';
 import type { Lab, LabPart, LabQuestion, LabStep } from '../lab/lab';
 import { viewsNamedIn } from './passage-problem';
 
@@ -30,13 +32,23 @@ export const plainPassages = (note: string, ...texts: Text[]): Passage[] =>
       return { source, notes: [note, ...views].filter(Boolean) };
     });
 
+interface Paragraph extends Passage {
+  /** The passages that replace it in a lab that has tables. */
+  readonly cells?: Passage[];
+}
+
+const paragraphs = (note: string, text: string): Paragraph[] =>
+  plainPassages(note, text).map((passage) =>
+    text.includes('|')
+      ? { ...passage, cells: plainPassages(note, ...textsWithTables(text)) }
+      : passage,
+  );
+
 /** One passage for each paragraph, heading and list item. */
 export const prose = (note: string, ...texts: Text[]): Passage[] =>
   texts
     .flatMap((text = '') => markdownNodes(text.split('\n'), new Problems('')))
-    .flatMap((node) =>
-      'text' in node && node.kind !== 'code' ? plainPassages(note, node.text) : [],
-    );
+    .flatMap((node) => ('text' in node && node.kind !== 'code' ? paragraphs(note, node.text) : []));
 
 function whatIfPassages(text = ''): Passage[] {
   const { titles = [], parameter, words } = readWhatIf(text.split('\n')) ?? {};
@@ -96,7 +108,7 @@ export const headPassages = ({ title, summary }: Lab): Passage[] => [
   ...plainPassages('Summary', summary),
 ];
 
-export const labPassages = (lab: Lab): Passage[] => [
+const labParagraphs = (lab: Lab): Paragraph[] => [
   ...headPassages(lab),
   ...prose('', lab.intro),
   ...lab.steps.flatMap(stepPassages),
@@ -105,6 +117,9 @@ export const labPassages = (lab: Lab): Passage[] => [
   ...plainPassages('Experiment', lab.experiment?.ask),
   ...whatIfPassages(lab.experiment?.text),
 ];
+
+export const labPassages = (lab: Lab): Passage[] =>
+  labParagraphs(lab).flatMap(({ cells, ...whole }) => (hasTables(lab) && cells) || whole);
 
 export const demoPassages = ({ title, summary, group, beats, whatIf }: Demo): Passage[] => [
   ...plainPassages('Group of demos', group),

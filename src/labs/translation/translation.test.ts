@@ -91,3 +91,12 @@ test("an exam's translation has no hint, feedback, comment or old text", () => {
   expect(po).not.toMatch(/docker run|privados|reenvía|respuesta|antigua|en línea|\{app\}/);
   expect(readPo(po).map(({ translation }) => translation)).toContain('Ninguna');
 });
+
+test.each([
+  [1, ['| Service | Its job | |---|---| | `web` | Serves pages |']],
+  [2, ['Service', 'Its job', 'Serves pages']],
+])('in format %i, a table has these passages', (format, sources) => {
+  const table = '| Service | Its job |\n|---|---|\n| `web` | Serves pages |';
+  const lab = parseLab('x', `---\nformat: ${format}\n---\n## A\n\n${table}\n`);
+  expect(labPassages(lab).map(({ source }) => source)).toEqual(sources);
+});

@@ -7,6 +7,7 @@ import MarkdownIt, { type Token } from 'markdown-it';
 import { full as emoji } from 'markdown-it-emoji';
 import { BOX_KINDS, KEPT_TAGS, highlightsOf, type BoxKind } from '../../../labs';
 import { withLocalLinks } from '../text/local-links';
+import { outsideLink } from '../text/outside-link';
 
 export interface Surroundings {
   /** The URL to load for a picture's address, if it may be loaded. */
@@ -90,20 +91,16 @@ rules['image'] = (tokens, i, options, env) => {
   return `<img ${privately}${width ? ` width="${width}"` : ''} alt="${alt}" src="${escapeHtml(source)}">`;
 };
 
-/** An IP address or a name without a dot means a computer in the lesson, not one on the reader's network. */
-const PUBLIC_HOST = /^(?!.*\.(?:localhost|local|internal|test)$)[\w.-]+\.[a-z][\w-]*$/;
-
 /** The HTML before and after a link's text. */
 function linkAround(address: string, text: string, { step }: Surroundings): [string, string] {
   const index = step(address);
   if (index !== undefined) return [`<a href="?step=${index + 1}" data-step="${index}">`, '</a>'];
   if (!/^https?:\/\//i.test(address)) return ['', ''];
-  const url = URL.canParse(address) ? new URL(address) : undefined;
-  if (!url || !PUBLIC_HOST.test(url.hostname))
+  const link = outsideLink(address, text);
+  if (!link)
     return ['', text === address ? '' : ` (<code translate="no">${escapeHtml(address)}</code>)`];
-  const isShown = text === address && address.startsWith(url.origin) && url.username === '';
-  const host = isShown ? '' : `<small translate="no"> (${escapeHtml(url.host)})</small>`;
-  const opening = `<a href="${escapeHtml(url.href)}" target="_blank" rel="noopener noreferrer">`;
+  const host = link.host ? `<small translate="no"> (${escapeHtml(link.host)})</small>` : '';
+  const opening = `<a href="${escapeHtml(link.href)}" target="_blank" rel="noopener noreferrer">`;
   return [opening, `${host}</a>`];
 }
 

@@ -226,14 +226,15 @@ function Part({ step, at, html, isAction }: PartProps) {
 function useTexts(intro: string, { parts }: LabStep): readonly string[] {
   const isForeign = useLab((s) => s.isForeign);
   const isExam = useLab((s) => s.lab.isExam);
+  const format = useLab((s) => s.lab.format);
   const language = useLanguage();
   return useMemo(() => {
     const texts = parts.map((part) =>
       'markdown' in part && part.kind !== 'open' ? part.markdown : '',
     );
-    const html = [intro, ...texts].map((text) => htmlOf(text, isForeign));
+    const html = [intro, ...texts].map((text) => htmlOf(text, { isForeign, format }));
     return isExam ? html : explainWords(html, language);
-  }, [intro, parts, isForeign, isExam, language]);
+  }, [intro, parts, isForeign, format, isExam, language]);
 }
 
 export function StepHelp({ lab, step, progress }: Props) {

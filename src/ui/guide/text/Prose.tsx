@@ -5,7 +5,7 @@ import { language } from '../../../i18n';
 import { useLanguage } from '../../kit/language';
 import { labText, langOf } from '../../../labs';
 import { useMemo, type KeyboardEvent, type MouseEvent } from 'react';
-import { markdownHtml, escapeHtml } from '../../../labs/markdown';
+import { escapeHtml, hasTables, htmlWithTables, markdownHtml } from '../../../labs/markdown';
 import { VIEW_LINKS } from '../../views/links';
 import { showCard } from '../../state/page-store';
 import { useLab } from '../../lab-state/lab-store';
@@ -23,12 +23,26 @@ export function openNamedView(markdown: string): void {
 
 const titleOf = (name: string) => (language() === 'en' ? name : VIEW_LINKS.get(name)!.title());
 
-export function htmlOf(markdown: string, isForeign: boolean, say = labText): string {
-  const made = markdownHtml(markdown, (text) => ({
+/** A wide table scrolls, also by keyboard. A site's policy may block the style that aligns a cell. */
+const withPlainTables = (html: string) =>
+  html
+    .replaceAll('<table>', '<table tabindex="0">')
+    .replace(/<(t[hd]) style="text-align:/g, '<$1 class="');
+
+export function htmlOf(
+  markdown: string,
+  { isForeign, format }: { readonly isForeign: boolean; readonly format: number | undefined },
+  say = labText,
+): string {
+  const translate = (text: string) => ({
     text: say(text),
     lang: say(text) === text ? langOf(text) : undefined,
-  }));
-  return withViewButtons(isForeign ? withLocalLinks(plainHtml(made)) : made);
+  });
+  const isRich = hasTables({ format });
+  const made = isRich
+    ? withPlainTables(htmlWithTables(markdown, translate, isForeign))
+    : markdownHtml(markdown, translate);
+  return withViewButtons(isForeign ? withLocalLinks(plainHtml(made, isRich)) : made);
 }
 
 export function withViewButtons(html: string): string {
@@ -47,11 +61,12 @@ interface Props {
 
 export function Prose({ markdown, say }: Props) {
   const isForeign = useLab((s) => s.isForeign);
+  const format = useLab((s) => s.lab.format);
   const active = useLanguage();
   const html = useMemo(
-    () => htmlOf(markdown, isForeign, say),
+    () => htmlOf(markdown, { isForeign, format }, say),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- `say` depends on the language
-    [markdown, isForeign, say, active],
+    [markdown, isForeign, format, say, active],
   );
   return <ProseHtml html={html} />;
 }

@@ -29,8 +29,8 @@ const termsOf = memoized(1, (_language: string) => {
   return { entries, pattern: new RegExp(`(?:${chinese})(?!${SUFFIX})|${spaced}`, 'giu') };
 });
 
-/** Headings, links, buttons, bold text and code are left alone. */
-const SKIPPED = /^<(\/?)(code|pre|a|button|strong|h\d)\b/;
+/** Headings, links, buttons, bold text and code are left alone. A table would cut the definition off. */
+const SKIPPED = /^<(\/?)(code|pre|a|button|strong|table|h\d)\b/;
 const BOLD = /<strong>([^<]*)<\/strong>/g;
 
 /** Takes a step's texts in order. A term in bold is skipped, because the text explains it. */
