@@ -5,8 +5,7 @@
 import { languageOfFile, poFile } from '../../labs/format/po-files';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { isGradable } from '../../labs/class/assignment';
-import { examFlaws } from '../../labs/class/exam';
+import { examSteps, gradableSteps } from '../../labs/class/assigned-lab';
 import { COURSES, type CourseLab, type Week } from '../../labs/format/course';
 import { readDemo } from '../../labs/demos/read-demo';
 import { decodeTextFile } from '../../labs/files';
@@ -116,7 +115,6 @@ export class CourseFolder {
   }
 
   async lab(id: string, use: LabUse, fail: Fail): Promise<CourseLab | undefined> {
-    const isAssigned = use !== 'practice';
     const own = this.ownLab(id);
     if (own?.fault !== undefined) return fail(own.fault);
     const files = own ? usedFiles(own.text, own.beside) : await readBuiltIn(id);
@@ -126,13 +124,17 @@ export class CourseFolder {
     const { lab, problems } = readLab(id, text, files);
     if (own) this.report(problems, (file) => (own.beside.size > 0 ? `${id}/${file}` : id));
     if (!lab) return undefined;
-    // The course's own labs always open as assignments, which is how the page tracks progress in them.
-    if ((own || isAssigned) && lab.managers)
-      return fail(`"${id}" starts as a ready-made swarm, which can't be graded`);
-    if ((own || isAssigned) && !lab.steps.some(isGradable))
-      return fail(`"${id}" needs a check or a question`);
-    if (use === 'exam' && examFlaws([...files]).every(Boolean))
-      return fail(`"${id}" has no step that can count in an exam`);
+    try {
+      // The course's own labs always open as assignments, which is how the page tracks progress in them.
+      const counted = own || use !== 'practice' ? gradableSteps(lab) : [];
+      if (use === 'exam') examSteps({ files: [...files], lab, counted });
+    } catch (error) {
+      return fail(
+        own
+          ? `${id}: ${(error as Error).message}`
+          : `the built-in lab "${id}" can't be graded as an ${use}: list it under labs instead`,
+      );
+    }
     return { id, title: lab.title, minutes: lab.minutes, ...(own && { files: [...files] }) };
   }
 

@@ -4,9 +4,8 @@
  */
 import { join, posix } from 'node:path';
 import { parseRun } from '../../host';
-import { assignedLab } from '../../labs/class/assigned-lab';
-import { isGradable, readAssignment, writeAssignment } from '../../labs/class/assignment';
-import type { Assignment } from '../../labs/class/assignment';
+import { assignedLab, checkedAssignment, gradableSteps } from '../../labs/class/assigned-lab';
+import { readAssignment, writeAssignment, type Assignment } from '../../labs/class/assignment';
 import { courseAssignmentId } from '../../labs/class/every-term';
 import { EXAM_SETTINGS, studentCopy, studentFiles } from '../../labs/class/exam';
 import { beginningOf } from '../../labs/class/run-checks';
@@ -15,6 +14,7 @@ import type { Course, CourseLab, Week } from '../../labs/format/course';
 import { isMarkdown, plainPath } from '../../labs/format/paths';
 import { LAB_FILE, SOLUTION_FILE } from '../../labs/format/problems';
 import { parseLab } from '../../labs/format/read-lab';
+import type { Lab } from '../../labs/lab/lab';
 import { filesDigest } from '../../labs/released/digest';
 import { digestIn, NEWEST_LABS } from '../../labs/released/releases';
 import { readRun } from '../../ui/state/run/read-run';
@@ -36,23 +36,26 @@ interface Reading {
   readonly files: ReadonlyMap<string, unknown>;
 }
 
-async function examLab({ id, files: own }: CourseLab): Promise<Assignment['labs'][number]> {
+type IsSolvable = (variant: Lab) => Promise<boolean>;
+
+// The simulator is large, and only an exam needs it.
+const playsThrough: IsSolvable = async (lab) => (await import('../labs/solvable')).isSolvable(lab);
+
+async function examLab({ id, files: own }: CourseLab, isSolvable: IsSolvable) {
   const files = own ?? [...(await readBuiltIn(id, digestIn(BUILT_IN_RELEASE, id)))];
   const lab = parseLab(id, new Map(files).get(LAB_FILE)!, new Map(files));
-  const counted = lab.steps.flatMap((step, i) => (isGradable(step) ? i : []));
+  const counted = gradableSteps(lab);
   const start = lab.run === undefined ? undefined : readRun(lab.run);
   if (typeof start === 'string') throw new Error(`${id}: ${start}`);
-  // The simulator is large, and only an exam needs it.
-  const { isSolvable } = await import('../labs/solvable');
   return {
     beginning: start && beginningOf(parseRun(start.run)!),
     ...(await assignedLab({ files, lab, counted }, { varies: false, isExam: true }, isSolvable)),
   };
 }
 
-async function teacherCopy(course: Course, week: Week): Promise<Assignment> {
+async function teacherCopy(course: Course, week: Week, isSolvable: IsSolvable) {
   const labs: Assignment['labs'] = [];
-  for (const lab of week.assignment) labs.push(await examLab(lab));
+  for (const lab of week.assignment) labs.push(await examLab(lab, isSolvable));
   const exam: Assignment = {
     drydock: 'assignment',
     id: courseAssignmentId({ ...course, release: NEWEST_LABS }, week.id),
@@ -65,7 +68,7 @@ async function teacherCopy(course: Course, week: Week): Promise<Assignment> {
     multilingual: true,
     labs,
   };
-  return readAssignment(writeAssignment(exam));
+  return checkedAssignment(exam);
 }
 
 /** Throws if the course publishes an exam's answers in another way: by a link, or as a practice lab. */
@@ -85,33 +88,36 @@ function checkPrivate({ root, course, files }: Reading, week: Week, exam: Course
     );
 }
 
+/** Returns a week for the site and, for an author's exam, the path and text of the teacher's copy. */
+export async function servedWeek(reading: Reading, week: Week, isSolvable = playsThrough) {
+  const own = week.assignment.find(({ files }) => files);
+  if (!own || !week.isExam) {
+    const assignment = week.assignment.map((lab) =>
+      lab.files ? { ...lab, files: studentFiles(lab.files) } : lab,
+    );
+    return { week: { ...week, assignment }, teacherCopies: [] };
+  }
+  for (const lab of week.assignment) if (lab.files) checkPrivate(reading, week, lab);
+  const source = plainPath(own.id).replace(/\/$/, '');
+  const stem = isMarkdown(source) ? source.replace(/\.\w+$/, '') : source;
+  const file = join(reading.root, week.id, stem + TEACHER_COPY);
+  const exam = await teacherCopy(reading.course, week, isSolvable);
+  const examCopy = writeAssignment(readAssignment(writeAssignment(studentCopy(exam))));
+  const copy: [path: string, text: string] = [file, writeAssignment(exam)];
+  return {
+    week: { ...week, assignment: week.assignment.map(({ files: _, ...lab }) => lab), examCopy },
+    teacherCopies: [copy],
+  };
+}
+
 /** Returns the course for the site, and the text of each teacher's copy by its path. */
 export async function withoutAnswers(reading: Reading) {
-  const { root, course } = reading;
-  const teacherCopies = new Map<string, string>();
+  const teacherCopies: [path: string, text: string][] = [];
   const weeks: Week[] = [];
-  for (const week of course.weeks) {
-    const own = week.assignment.find(({ files }) => files);
-    if (!own || !week.isExam) {
-      const assignment = week.assignment.map((lab) =>
-        lab.files ? { ...lab, files: studentFiles(lab.files) } : lab,
-      );
-      weeks.push({ ...week, assignment });
-      continue;
-    }
-    for (const lab of week.assignment) if (lab.files) checkPrivate(reading, week, lab);
-    const source = plainPath(own.id).replace(/\/$/, '');
-    const stem = isMarkdown(source) ? source.replace(/\.\w+$/, '') : source;
-    const file = join(root, week.id, stem + TEACHER_COPY);
-    const exam = await teacherCopy(course, week);
-    teacherCopies.set(file, writeAssignment(exam));
-    // The students' copy spells out each variation, so it can be too large where the teacher's isn't.
-    const examCopy = writeAssignment(readAssignment(writeAssignment(studentCopy(exam))));
-    weeks.push({
-      ...week,
-      assignment: week.assignment.map(({ files: _, ...lab }) => lab),
-      examCopy,
-    });
+  for (const week of reading.course.weeks) {
+    const served = await servedWeek(reading, week);
+    weeks.push(served.week);
+    teacherCopies.push(...served.teacherCopies);
   }
-  return { course: { ...course, weeks }, teacherCopies };
+  return { course: { ...reading.course, weeks }, teacherCopies };
 }

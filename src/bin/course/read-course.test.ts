@@ -57,7 +57,7 @@ it.each([
   ['1-start/week.md', '01-first', '1-first', '3: "1-first-container" is neither'],
   ['1-start/week.md', 'port-taken', 'homework.md', '2: "homework.md" is neither'],
   ['1-start/week.md', 'homework.md', '../course.md', '4: "../course.md" is neither'],
-  ['1-start/week.md', 'homework.md', '12-scale', '4: "12-scale" starts as a ready-made'],
+  ['1-start/week.md', 'homework.md', '12-scale', '4: the built-in lab "12-scale" can'],
   ['1-start/plan.md', '30 min', '35 min', '5: headings such as'],
   ['1-start/plan.md', '#2', '#3', '3: there is no slide 3'],
   ['1-start/plan.md', '=port-taken', '=port', '3: there is no built-in demo'],
@@ -73,7 +73,7 @@ it.each([
     '4: "homework.md" has no',
   ],
   ['1-start/week.md', 'labs:', 'exam:', '3: a week has either'],
-  ['1-start/week.md', 'assignment:', 'exam:', '4: "homework.md" has no step that can count'],
+  ['1-start/week.md', 'assignment:', 'exam:', '4: homework.md: “Homework” has no step that'],
   ['1-start/homework.md', 'exists on', 'is on', '15: unknown check'],
 ])('reports the line in %s when “%s” becomes “%s”', async (file, from, to, message) => {
   const root = changed(file, (text) => text.replace(from, to));
@@ -94,6 +94,7 @@ it('publishes only the files that the course names', async () => {
   );
   await expect(courseFiles([root, GOLDEN])).rejects.toThrow('another course');
   expect(findLabs(root)).toEqual([]);
+  expect(JSON.parse(String(files.get('courses/index.json')))).toMatchObject([{ isOwn: true }]);
 });
 
 it('publishes slides with the diagram of the lab that they name', async () => {

@@ -93,6 +93,9 @@ async function readWeek(found: Findings, id: string, minutes: number | undefined
   };
 }
 
+export const nameTaken = (id: string): string =>
+  `the site has another course named "${id}". Rename the folder`;
+
 /**
  * The files that publish these courses on a site that already has `listed`, and the teacher's copies of their
  * exams, which must stay off it. The courses among `samples` keep their solutions. Throws all errors at once.
@@ -103,11 +106,16 @@ export async function courseFiles(
   samples: readonly string[] = [],
 ) {
   const readings = await Promise.all(roots.map(readCourse));
-  const entries = readings.map(({ course: { id, title, markdown } }) => ({ id, title, markdown }));
+  const entries = readings.map(({ course: { id, title, markdown } }): CourseEntry => ({
+    id,
+    title,
+    markdown,
+    ...(!samples.includes(id) && { isOwn: true }),
+  }));
   const index = [...entries, ...listed];
   const errors = readings.flatMap(({ root, course, problems }) => {
     if (index.filter(({ id }) => id === course.id).length > 1)
-      return `${root}: the site has another course named "${course.id}". Rename the folder`;
+      return `${root}: ${nameTaken(course.id)}`;
     return problems.flatMap(({ isError, file, line, text }) =>
       isError ? `${join(root, file)}:${line}: ${text}` : [],
     );

@@ -11,6 +11,13 @@ const OURS = /^\{"drydock":"assignment",.*"everyTermOf":/;
 const realPath = (path: string): string =>
   existsSync(path) ? realpathSync.native(path) : join(realPath(dirname(path)), basename(path));
 
+/** Throws if a file of the user's has the path of a teacher's copy. */
+export function checkReplaceable(file: string): void {
+  const stats = lstatSync(file, { throwIfNoEntry: false });
+  if (stats && !(stats.isFile() && OURS.test(decodeTextFile(readFileSync(file)))))
+    throw new Error(`${file} is in the way of the teacher's copy of the exam. Rename it.`);
+}
+
 /** Writes none if one would be in or beside the site, or would replace a file of the user's. */
 export function writeTeacherCopies(
   copies: readonly (readonly [path: string, text: string])[],
@@ -23,9 +30,7 @@ export function writeTeacherCopies(
       throw new Error(
         `${file} has an exam's answers, and would be in or beside the site. Write the site to another folder.`,
       );
-    const stats = lstatSync(file, { throwIfNoEntry: false });
-    if (stats && !(stats.isFile() && OURS.test(decodeTextFile(readFileSync(file)))))
-      throw new Error(`${file} is in the way of the teacher's copy of the exam. Rename it.`);
+    checkReplaceable(file);
   }
   for (const [file, text] of copies) {
     replaceFileSync(file, text, PRIVATE);

@@ -53,7 +53,7 @@ test("each error names its file, and a broken scenario doesn't stop the others",
   );
   expect(output).toContain('WRONG  index.json, line 2: not valid JSON');
   expect(output).toContain('WRONG  b.md, line 1: this lab has no steps');
-  expect(output).toMatch(/c\.md: Grüße\s+1 read, 2 failed$/);
+  expect(output).toMatch(/c\.md: Grüße\s+advice .*\s+1 read, 2 failed$/);
   expect(code).toBe(1);
 });
 
@@ -186,4 +186,64 @@ test('a failed store check prints its sentence and trial', { tags: ['slow'] }, a
   const { output } = await run({ 'lab.md': STORE_LAB }, '--image', 'student/store=docs/store');
   expect(output).toMatch(/node2 returned “apple”\.\n +\| 0s write apple to node2/);
   expect(output).not.toContain('not available');
+});
+
+const labOf = (settings: string, body: string) => `---\n${settings}\n---\n## A\n\n${body}\n`;
+const QUESTION = '~~~question\nWho?\n= me\n~~~';
+const SHOWN = '~~~run\ndocker volume create data\n~~~\n~~~check\nvolume data exists on node1\n~~~';
+
+test.each([
+  ['managers: 1', QUESTION, /lab: “a” starts as a ready-made swarm.*setup blocks$/m],
+  ['nodes: 1', 'Only text.', /lab: “a” has no check or question to grade\. Add/],
+  ['nodes: 1', SHOWN, /lab as an exam: “a” has no step that can count/],
+  ['nodes: 1', `${QUESTION}\n## B\n`.repeat(201), /lab: an assignment must count 1 to 200 steps/],
+  ['nodes: 1', QUESTION, /^\S+: a\s+1 read/m],
+])('what Assign would refuse is advice, with the remedy: %#', async (settings, body, advice) => {
+  const { output, code } = await run({ 'a.md': labOf(settings, body) }, '--read');
+  expect(output).toMatch(advice);
+  expect(code).toBe(0);
+});
+
+test('what `drydock site` would refuse in a course or an article is advice', async () => {
+  const week = (settings: string) => `---\n${settings}\n---\n# Week\n\n- Pass.\n`;
+  const { output, code } = await run(
+    {
+      'workshop/course.md': '# Mine\n',
+      'workshop/1/week.md': week('labs: exam.md\nexam: exam.md'),
+      'workshop/1/exam.md': labOf('nodes: 1', QUESTION),
+      'workshop/2/week.md': week('exam: exam.md'),
+      'workshop/2/exam.md': labOf('nodes: 2', QUESTION),
+      'workshop/2/exam.teacher-only.json': 'My notes',
+      'workshop/3/week.md': week('assignment: homework.md'),
+      'workshop/3/homework.md': labOf('nodes: 1', SHOWN),
+      'text.md': '---\nformat: 2\ntype: article\n---\n# Text\n\n![Map](map.png)\n',
+    },
+    '--read',
+  );
+  expect(output.match(/advice .*/g)).toEqual([
+    expect.stringContaining('another course named "workshop". Rename the folder'),
+    expect.stringContaining("would publish this exam's answers. Remove it"),
+    expect.stringContaining("in the way of the teacher's copy of the exam. Rename it"),
+    expect.stringContaining("the picture map.png isn't in the article's folder"),
+  ]);
+  expect(code).toBe(0);
+});
+
+test.each([
+  [1, ['6: this table is shown as text in format 1', '9: this link is shown as text in format 1']],
+  [2, ['14: this table is shown as text: it needs a header']],
+])('Markdown that format %i shows as text gets advice', async (format, expected) => {
+  const text = [
+    '| a | b |\n|---|---|',
+    '[Manual](https://docs.docker.com/) <http://localhost:8080>',
+    '[Handout](handout.pdf) ![Map](map.png)',
+    '~~~hint\n| a | b |\n~~~',
+    QUESTION,
+  ].join('\n\n');
+  const { output } = await run({ 'a.md': labOf(`format: ${format}`, text) }, '--read');
+  const always = ['11: this link is shown as text: link to', '11: this image'];
+  const starts = format === 1 ? [...expected, ...always] : [...always, ...expected];
+  expect(output.match(/(?<=advice a.md, line ).*/g)).toEqual(
+    starts.map((start) => expect.stringContaining(start)),
+  );
 });

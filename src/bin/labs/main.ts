@@ -34,7 +34,9 @@ import { print, printError, printJson, reserveStdout } from './print';
 import { printSlips } from './print-slips';
 import { VerdictReport } from './print-verdicts';
 import { printWays } from './print-ways';
+import { articleRefusal, courseRefusals, labRefusal } from './refusals';
 import { judgeTranslations } from './translations';
+import { unrenderedIn } from './unrendered';
 import { playDemo, playWhatIf } from './verify-demo';
 import { playExperiment } from './verify-experiment';
 import { writeLabs } from './write-labs';
@@ -46,7 +48,8 @@ fail before its step and pass after it. PATH is a Markdown file, a lab folder,
 a folder of labs, a talk, an article or a course. In a failure demo, each beat
 must go as scripted. In a talk, the clusters are played, and what a slide can't
 render is reported. In an article, each figure's claims must hold. In a course,
-the links, timings, slides and its own labs are verified.
+the links, timings, slides and its own labs are verified. Whatever Assign or
+"drydock site" would refuse is printed as advice.
 
 Options:
   --engine VERSION   Use only this Docker version, such as 28 or 29
@@ -126,7 +129,7 @@ export async function verifyLabs(args: readonly string[], command: string): Prom
   for (const found of labs) {
     const verdicts = new VerdictReport(found);
     const isRight =
-      (await judge(found, options, verdicts)) &&
+      (await judge(found, options, verdicts, courses)) &&
       (await judgeTranslations(found, options.translate));
     if (!isRight) wrong++;
     lessons.push({
@@ -213,19 +216,27 @@ async function judgeSlides(file: string, text: string, { engine, maxNodes }: Opt
   return isPlayed;
 }
 
-async function judgeCourse({ root, course, talks, problems }: CourseReading, options: Options) {
+function advise(refusal: string | undefined): void {
+  if (refusal !== undefined) print(`  advice ${refusal}`);
+}
+
+async function judgeCourse(reading: CourseReading, options: Options) {
+  const { root, course, talks, problems } = reading;
   print(`\n${root}: ${course.title}`);
   let isRight = report(problems);
+  if (isRight) for (const refusal of await courseRefusals(reading)) advise(refusal);
   if (!isRight || options.read) return isRight;
   for (const [file, text] of talks) isRight = (await judgeSlides(file, text, options)) && isRight;
   return isRight;
 }
 
 async function judge(
-  { path, id, file, text, beside, left, fault }: FoundLab,
+  found: FoundLab,
   options: Options,
   verdicts: VerdictReport,
+  courses: readonly CourseReading[],
 ): Promise<boolean> {
+  const { path, id, file, text, beside, left, fault } = found;
   const { engine, read, slips, type, ways } = options;
   if (fault !== undefined) {
     verdicts.refuse(fault);
@@ -251,6 +262,7 @@ async function judge(
   if (file === SLIDES_FILE || talk.article || talk.slides.flat().some(isCluster)) {
     print(`\n${path}: ${talk.title}`);
     const isRight = report(talk.problems.map((problem) => ({ ...problem, file })));
+    if (isRight && talk.article) advise(await articleRefusal(found));
     return isRight && (read || judgeSlides(file, text, options));
   }
   const { lab, problems } = readLab(id, text, beside);
@@ -266,6 +278,10 @@ async function judge(
   } catch (error) {
     return failed(error);
   }
+  if (!left && !lab.source)
+    for (const each of unrenderedIn(text, lab)) print(problemLine(each, file));
+  // A course knows what its labs are used for, and a lesson whose commands are tested has nothing to grade yet.
+  if (!courses.some(({ own }) => own.has(path)) && !(type && left)) advise(await labRefusal(found));
   if (read) return true;
   const refused = (thrown: unknown) => {
     verdicts.refuse(thrown instanceof Error ? thrown.message : String(thrown));

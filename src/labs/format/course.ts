@@ -3,6 +3,8 @@
 export const COURSES = 'courses';
 /** Lists the site's courses. `drydock site` adds to it after the build. */
 export const COURSE_INDEX = `${COURSES}/index.json`;
+/** The built-in courses, which every site has. Their solutions are public. */
+export const SAMPLE_COURSES = ['orchestration', 'workshop'];
 export const COURSE_ID = /^[\w-]{1,60}$/;
 export const TERM_MAX = 60;
 /**
@@ -48,6 +50,8 @@ export interface CourseEntry {
   readonly id: string;
   readonly title: string;
   readonly markdown: string;
+  /** In the index: the site's owner added the course, so the first page and the catalog offer it. */
+  readonly isOwn?: true;
 }
 
 export interface Course extends CourseEntry {

@@ -4,17 +4,14 @@ import { require as requireSource } from 'tsx/cjs/api';
 import type { Plugin } from 'vite';
 import type * as Reader from '../../bin/course/read-course.ts';
 import type * as Find from '../../bin/labs/find.ts';
-import { COURSES } from '../../labs/format/course.ts';
-
-/** The built-in courses, whose solutions are public. A fork's own course in the same folder isn't one. */
-const SAMPLES = ['orchestration', 'workshop'];
+import { COURSES, SAMPLE_COURSES } from '../../labs/format/course.ts';
 
 async function servedFiles(root: string) {
   // Loaded at run time, for the reason given in lab-catalog.ts.
   const load = (file: string): unknown => requireSource(`../../bin/${file}`, import.meta.url);
   const { findCourses } = load('labs/find.ts') as typeof Find;
   const { courseFiles } = load('course/read-course.ts') as typeof Reader;
-  return (await courseFiles(findCourses(join(root, 'src/labs/courses')), [], SAMPLES)).files;
+  return (await courseFiles(findCourses(join(root, 'src/labs/courses')), [], SAMPLE_COURSES)).files;
 }
 
 export const courses = (): Plugin => ({

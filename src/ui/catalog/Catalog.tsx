@@ -21,7 +21,7 @@ import { Paths } from './Paths';
 import { ProgressFooter } from './ProgressFooter';
 import { searchLabs, similarQueries } from './search';
 import { mainPages, pagesMatching, useFoundPages } from './site-pages';
-import { SiteLabs } from './SiteLabs';
+import { SiteCourses, SiteLabs } from './SiteLabs';
 import { suggestedLab } from './suggested-lab';
 
 // translators: Search suggestions, separated by commas. Use words from the labs' titles or search terms.
@@ -60,6 +60,7 @@ export function Catalog() {
           <Results query={query} records={records} search={search} />
         ) : (
           <>
+            <SiteCourses />
             <SiteLabs query="" />
             <Continue records={records} />
             <Paths records={records} selected={path} onSelect={setPath} />

@@ -1,13 +1,14 @@
 /** Search of the site's other pages: courses, puzzles, the teacher's page, the stack test and the manual. */
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { t } from '../../i18n';
 import { wordsOf } from '../../i18n/words';
-import { AUTO_RELEASE, COURSE_INDEX, type CourseEntry } from '../../labs/format/course';
 import { puzzleWords, seriesWords } from '../../model/puzzles';
 import { PUZZLES } from '../../sim/experiments/puzzles/catalog';
 import { puzzleUrl } from '../guide/puzzles/links';
 import { hasCourses, hasManual, heldManual, manualAddress, manualUrl } from '../kit/manual/links';
 import type { SearchEntry } from '../kit/reader/search';
+import { takeCourseUrl, useCourses } from './courses';
+import { downloadHook, fetchJson } from './download-hook';
 
 export interface SitePage {
   readonly group: string;
@@ -46,26 +47,6 @@ export function pagesMatching(pages: readonly SitePage[], query: string): SitePa
   });
 }
 
-const fetchJson = async <T>(path: string) => (await (await fetch(path)).json()) as T;
-
-/** Makes a hook that downloads something once, when it is first needed. */
-function downloadHook<T>(load: () => Promise<T>) {
-  let loading: Promise<T> | undefined;
-  return function useDownload(isNeeded: boolean): T | undefined {
-    const [value, setValue] = useState<T>();
-    useEffect(() => {
-      if (!isNeeded) return;
-      (loading ??= load()).then(
-        (loaded) => setValue(() => loaded),
-        // The other results don't depend on it, and the next search tries again.
-        () => (loading = undefined),
-      );
-    }, [isNeeded]);
-    return isNeeded ? value : undefined;
-  };
-}
-
-const useCourses = downloadHook(() => fetchJson<CourseEntry[]>(COURSE_INDEX));
 const useManualSearch = downloadHook(async () => {
   const held = JSON.parse(heldManual()?.textContent ?? '""') as string;
   const [, json] = /id="manual\.entries">([^<]*)/.exec(held) ?? [];
@@ -79,10 +60,10 @@ const useManualSearch = downloadHook(async () => {
 /** The courses, puzzles and sections of the manual that match the query, as far as they have loaded. */
 export function useFoundPages(query: string): SitePage[] {
   const isNeeded = hasManual() && query.trim().length > 1;
-  const courses = (useCourses(isNeeded && hasCourses()) ?? []).map(({ id, title }) => ({
+  const courses = useCourses(isNeeded).map(({ id, title }) => ({
     group: t`Courses`,
     label: title,
-    url: `?course=${id}&release=${AUTO_RELEASE}`,
+    url: takeCourseUrl(id),
     keywords: courseWords(),
   }));
   const search = useManualSearch(isNeeded);

@@ -3,6 +3,7 @@ import { ChevronDown, Power, Zap } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { form, language, plural, t } from '../../../i18n';
 import { nodeNamed } from '../../../model';
+import { takeCourseUrl, useOwnCourses } from '../../catalog/courses';
 import { Boundary } from '../../errors/Boundary';
 import { lazyPart } from '../../errors/lazy-part';
 import { placementUrl } from '../../guide/practice/links';
@@ -60,6 +61,7 @@ export function Opening({ formed, play, resume }: Props) {
               >{t`Continue where you left off`}</button>
             )}
             {hasAssignments() && <a href={ASSIGNMENTS_HASH}>{t`My assignments`}</a>}
+            <OwnCourse />
             {last?.isFinished ? (
               <a href={`?${CATALOG_HASH}`}>{t`Choose your next lab`}</a>
             ) : (
@@ -81,6 +83,15 @@ export function Opening({ formed, play, resume }: Props) {
       <Why isFloating />
     </div>
   );
+}
+
+/** A visitor of a teacher's site most likely came for its course. */
+function OwnCourse() {
+  const [first, second] = useOwnCourses();
+  if (!first) return null;
+  if (second) return <a href="?course">{t`Choose your course`}</a>;
+  const { id, title } = first;
+  return <a href={takeCourseUrl(id)}>{t`Course: ${title}`}</a>;
 }
 
 function Article() {

@@ -6,7 +6,7 @@ import { AUTO_RELEASE, TERM_MAX, type Course, type PlanSection } from '../../../
 import { NEWEST_LABS } from '../../../labs/released';
 import { pageAddress, setAssignment } from '../teacher/teach-store';
 import { rememberTerm } from '../term';
-import { courseUrl } from './address';
+import { courseUrl } from '../../catalog/courses';
 import type { CourseWork } from './assignments';
 import { CourseText } from './CourseText';
 import { WorkButton } from './WorkButton';

@@ -2,7 +2,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { Course } from '../../../labs/format/course';
 import { NEWEST_LABS } from '../../../labs/released';
 import { rememberedTerm, rememberTerm } from '../term';
-import { courseUrl, lastTerm, openCourse } from './address';
+import { courseUrl, takeCourseUrl } from '../../catalog/courses';
+import { openCourse } from './address';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -35,7 +36,10 @@ test('a teacher who returns without the link has the same term, until it is chan
 test('a student returns to the term and release of the last link', () => {
   const open = newBrowser();
   open('term=Spring+2027&release=abc');
-  expect([lastTerm('a'), lastTerm('b')]).toEqual(['Spring 2027', '']);
+  expect(['a', 'b'].map(takeCourseUrl)).toEqual([
+    '?course=a&term=Spring+2027&release=auto',
+    '?course=b&release=auto',
+  ]);
   expect(open('term=Spring+2027&release=auto').release).toBe('abc');
   expect(rememberedTerm()).toBeUndefined();
 });

@@ -1,26 +1,12 @@
-/** The addresses of a course's pages. Each carries the term and the release, which select the assignments. */
+/** The term and the release of an open course, which come from its address and select the assignments. */
 import { AUTO_RELEASE, TERM_MAX, type Course } from '../../../labs/format/course';
 import { NEWEST_LABS } from '../../../labs/released';
+import { courseUrl, lastKey } from '../../catalog/courses';
 import { store, stored } from '../../lab-state/lab-records';
 import { rememberedTerm, rememberTerm } from '../term';
 
-/** `plan` is a week's ID for its plan, '' for the teacher's overview, and undefined for the students' page. */
-export function courseUrl(
-  { id, term, release }: Pick<Course, 'id' | 'term' | 'release'>,
-  plan?: string,
-): string {
-  const query = new URLSearchParams({ course: id, ...(term !== '' && { term }) });
-  if (release) query.set('release', release);
-  if (plan !== undefined) query.set('plan', plan);
-  return `?${query}`.replace(/=$/, '');
-}
-
-const lastKey = (id: string) => `drydock.course.${id}`;
 const releasesKey = (id: string) => `drydock.releases.${id}`;
 const storedQuery = (key: string) => new URLSearchParams(stored(key) ?? '');
-
-/** The term with which this browser last opened a course. */
-export const lastTerm = (id: string): string => storedQuery(lastKey(id)).get('term') ?? '';
 
 /**
  * For each term in lowercase, the release with which this browser last opened it, or '' if the link named none.

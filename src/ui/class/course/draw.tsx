@@ -8,7 +8,8 @@ import { ManualLink } from '../../kit/manual/ManualLink';
 import '../class.css';
 import { printInLightTheme } from '../print-theme';
 import '../teacher/teach.css';
-import { courseUrl, lastTerm, openCourse } from './address';
+import { courseUrl, takeCourseUrl } from '../../catalog/courses';
+import { openCourse } from './address';
 import './course.css';
 import { CourseText } from './CourseText';
 import { TeacherOverview, WeekPlan } from './Plans';
@@ -95,9 +96,7 @@ function CourseList({ missing, entries }: ListProps) {
           <h2>{title}</h2>
           <CourseText markdown={markdown} />
           <div className="class-row">
-            <a
-              href={courseUrl({ id, term: lastTerm(id), release: AUTO_RELEASE })}
-            >{t`Take this course`}</a>
+            <a href={takeCourseUrl(id)}>{t`Take this course`}</a>
             <a
               href={courseUrl({ id, term: '', release: AUTO_RELEASE }, '')}
             >{t`Teach this course`}</a>

@@ -8,12 +8,11 @@ import type { Lab } from '../../../labs';
 import {
   assignedLab,
   beginningOf,
+  checkedAssignment,
   EXAM_SETTINGS,
   filesDigest,
+  gradableSteps,
   isGradable,
-  readAssignment,
-  studentCopy,
-  writeAssignment,
 } from '../../../labs/class';
 import type { Assignment, FileList, Variation } from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
@@ -56,13 +55,10 @@ export function picked(key: string, files: LabFiles): PickedLab {
   const demo = readDemo(key, files.get(LAB_FILE) ?? '')?.demo;
   if (demo) throw new Error(t`“${demo.title}” is a demo, which has nothing to grade`);
   const lab = parseLab(key, files.get(LAB_FILE) ?? '', files);
-  if (lab.managers)
-    throw new Error(t`“${lab.title}” starts as a ready-made swarm, which can’t be graded`);
   // Grading by hand takes time, so a built-in lab's open question counts only if the teacher selects it.
-  const counted = lab.steps.flatMap((step, i) =>
-    isGradable(step) && !(labCard(key) && openQuestionIn(step)) ? i : [],
+  const counted = gradableSteps(lab).filter(
+    (i) => !(labCard(key) && openQuestionIn(lab.steps[i]!)),
   );
-  if (counted.length === 0) throw new Error(t`“${lab.title}” has no check or question to grade`);
   return { key, files: [...files], lab, counted };
 }
 
@@ -130,10 +126,7 @@ export async function makeAssignment(
     multilingual: true,
     labs,
   };
-  const made = readAssignment(writeAssignment({ ...practice, ...(isExam && EXAM_SETTINGS) }));
-  // The students' copy spells out each variation, so it can be the larger one.
-  if (isExam) readAssignment(writeAssignment(studentCopy(made)));
-  return made;
+  return checkedAssignment({ ...practice, ...(isExam && EXAM_SETTINGS) });
 }
 
 /** Replaces the built-in labs of earlier releases, whose text may describe another screen. Edited labs stay. */

@@ -44,7 +44,7 @@ const cellCount = (row: string) =>
     .replace(/^\||\\\||\|$/g, '')
     .split('|').length;
 
-function adviseOnTable(lines: readonly string[], line: number, problems: Problems): void {
+export function adviseOnTable(lines: readonly string[], line: number, problems: Problems): void {
   const delimiter = lines.findIndex((text) => DELIMITER_ROW.test(text));
   const first = delimiter > 0 ? delimiter - 1 : lines.findIndex((text) => /^\s*\|.*\|/.test(text));
   if (first < 0) return;
