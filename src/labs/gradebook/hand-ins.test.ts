@@ -66,7 +66,17 @@ describe('a second hand-in', () => {
     addAgain();
     expect(table()).toEqual(['Ann Lee|2']);
     expect(book.all('upload', of)).toHaveLength(second.seat ? 1 : 2);
-    expect(row().notes.includes('The latest of 2 submissions counts.')).toBe(!second.seat);
+    expect(row().notes.includes('The latest of 2 submissions counts.')).toBe(!first.seat);
+  });
+
+  it.each([
+    ['a', []],
+    ['a b', ['The latest of 2 submissions counts.']],
+  ])('is noted if it is a class’s copy only if it has more work: %s', (trail, notes) => {
+    const { handIn, row } = classOf();
+    handIn('+--', 'a');
+    handIn('+--', trail, { seat: '1' });
+    expect(row().notes).toEqual(notes);
   });
 
   it.each<[string, string, string, Options]>([

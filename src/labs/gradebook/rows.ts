@@ -51,7 +51,7 @@ function pageOf(book: Gradebook, assignment: Assignment, shared: ReadonlySet<str
     const grade = gradeOf(entry, replayed);
     const cells = withVerdicts(replayed, grade, stepPoints);
     const { correction, outdated } = grade;
-    const flags = [...compare(entry), ...ownFlags(entry, book.rulesOf(assignment.id))];
+    const flags = [...compare(entry), ...ownFlags(entry, book)];
     const isCorrected = correction?.points.some((each, i) => each !== null && !cells[i]!.written);
     if (correction?.total !== undefined || isCorrected) flags.push({ kind: 'corrected' });
     for (const { step } of outdated)
@@ -131,7 +131,17 @@ function comparing(entries: readonly Entry[]): (entry: Entry) => Flag[] {
   };
 }
 
-function ownFlags(entry: Entry, rules: string): Flag[] {
+/** A live class's copy isn't another submission, unless it counts in place of a file with other work. */
+function submissionCount({ uploads, upload, result, isChosen }: Entry, book: Gradebook): number {
+  const files = uploads.filter(({ seat }) => seat === undefined);
+  const isHandedIn = files.some(
+    ({ of, submission }) => book.get('result', of, submission?.checksum)?.trail === result?.trail,
+  );
+  const counted = isChosen || (upload.seat !== undefined && !isHandedIn) ? uploads : files;
+  return new Set(counted.flatMap(({ submission }) => submission?.checksum ?? [])).size;
+}
+
+function ownFlags(entry: Entry, book: Gradebook): Flag[] {
   const { name, uploader, uploads, upload, result, isChosen } = entry;
   const { submission } = upload;
   const flags = uploads.flatMap(({ file, refusal }): Flag[] =>
@@ -140,9 +150,9 @@ function ownFlags(entry: Entry, rules: string): Flag[] {
       : [{ kind: 'refused', file: file.split(/[\\/]/).at(-1)!, cause: refusal }],
   );
   if (!submission) return flags.length > 0 ? flags : [{ kind: 'no-submission' }];
-  if (result && result.rules !== rules) flags.push({ kind: 'outdated' });
+  if (result && result.rules !== book.rulesOf(upload.of)) flags.push({ kind: 'outdated' });
   if (submission.isForeign) flags.push({ kind: 'foreign' });
-  const count = new Set(uploads.flatMap((each) => each.submission?.checksum ?? [])).size;
+  const count = submissionCount(entry, book);
   if (count > 1) flags.push({ kind: isChosen ? 'chosen' : 'several', count });
   if (!uploader) {
     const files = uploads.flatMap((each) =>
