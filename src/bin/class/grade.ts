@@ -148,6 +148,22 @@ async function addPath(intake: grading.Intake, path: string, isNamed = true): Pr
   }
 }
 
+function notesOn(rows: readonly gradebook.BookRow[]): string[] {
+  const notes = rows.flatMap((row) => row.notes.map((note) => `${row.name}: ${note}`));
+  if (rows.some(({ result }) => result?.missingBuilds.length))
+    notes.push("Use --today to replay such runs on today's simulator. The results may differ.");
+  const unfinished = rows.filter(({ points }) => points === undefined);
+  if (unfinished.some(({ cells }) => grading.scoreOf(cells) === undefined))
+    notes.push('Steps marked - were not graded, so their row has no score.');
+  if (unfinished.some(({ cells }) => cells.some(gradebook.awaitsPoints)))
+    notes.push(
+      "To give points for written answers, drop these files or the --book file on the teacher's page. --csv has their text.",
+    );
+  if (unfinished.some(({ result }) => result?.isOutOfTime))
+    notes.push('Use a higher --limit to grade them.');
+  return notes;
+}
+
 function report(
   page: gradebook.BookPage,
   refused: readonly grading.RefusedFile[],
@@ -178,18 +194,6 @@ function report(
     .commonErrors(rows)
     .slice(0, ERRORS_SHOWN)
     .map(({ names, column, message }) => `${names.length} in step ${column + 1}: ${message}`);
-  const notes = rows.flatMap((row) => row.notes.map((note) => `${row.name}: ${note}`));
-  if (rows.some(({ result }) => result?.missingBuilds.length))
-    notes.push("Use --today to replay such runs on today's simulator. The results may differ.");
-  const unfinished = rows.filter(({ points }) => points === undefined);
-  if (unfinished.some(({ cells }) => grading.scoreOf(cells) === undefined))
-    notes.push('Steps marked - were not graded, so their row has no score.');
-  if (unfinished.some(({ cells }) => cells.some(gradebook.awaitsPoints)))
-    notes.push(
-      "To give points for written answers, drop these files or the --book file on the teacher's page. --csv has their text.",
-    );
-  if (unfinished.some(({ result }) => result?.isOutOfTime))
-    notes.push('Use a higher --limit to grade them.');
   const refusals = refused.map(({ file, cause }) => `${file}: ${cause}`);
   for (const { id, title } of misfiled)
     refusals.push(
@@ -212,11 +216,11 @@ function report(
       : []),
     ...section('Steps:', steps),
     ...section('Most common errors (students):', errors),
-    ...section('Notes:', notes),
+    ...section('Notes:', notesOn(rows)),
     ...section('Refused:', refusals),
     ...section('No total:', lackLines(lacks)),
     '',
-    `${rows.length - unfinished.length} graded, ${refused.length} refused`,
+    `${rows.filter(({ points }) => points !== undefined).length} graded, ${refused.length} refused`,
   ]
     .map(oneLine)
     .join('\n');
