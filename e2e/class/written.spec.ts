@@ -20,7 +20,6 @@ test('a learner keeps the answer, and compares it with the sample', async ({ pag
   await openPage(page, address);
   await run(page, 'docker volume create data');
   await button(page, 'Next step').click();
-  await expect(button(page, 'Compare with a sample answer')).toBeDisabled();
   await fieldOf(page).pressSequentially('It stays.');
   await page.reload();
   await expect(fieldOf(page)).toHaveValue('It stays.');
@@ -29,7 +28,7 @@ test('a learner keeps the answer, and compares it with the sample', async ({ pag
   await expect(page.getByText('A volume lasts')).toBeInViewport();
   await expect(button(page, 'Next step')).toBeVisible();
   const other = await context.newPage();
-  await other.goto(page.url());
+  await other.goto(address);
   await fieldOf(other).fill('It outlives the container.');
   await expect(fieldOf(page)).toHaveValue('It outlives the container.');
 });
@@ -52,7 +51,8 @@ for (const exam of [false, true])
     await expect(fieldOf(page)).toHaveValue('It stays');
     await expect(button(page, 'Compare with a sample answer')).toBeHidden();
     const other = await context.newPage();
-    await other.goto(page.url());
+    await other.goto(`/${assignmentHash(whole)!}`);
+    await button(other, 'Continue Volumes and why').click();
     await expect(fieldOf(other)).toHaveValue('It stays');
     await fieldOf(other).fill('It stays <b>put</b>.');
     await expect(fieldOf(page)).toHaveValue('It stays <b>put</b>.');

@@ -1,11 +1,12 @@
 /** All answers to one open question on one screen, each with its points and comment. */
-import { useEffect, useRef, type KeyboardEvent } from 'react';
+import { memo, useEffect, useRef, type KeyboardEvent } from 'react';
 import { t } from '../../../i18n';
 import { numberedTitle, type Column } from '../../../labs/class';
 import * as gradebook from '../../../labs/gradebook';
 import type { BookPage, BookRow, OpenStep } from '../../../labs/gradebook';
 import { groupBy } from '../../../model';
 import { CodeText } from '../../kit/CodeText';
+import { useLanguage } from '../../kit/language';
 import { useGradeWords } from '../grid/grade-words';
 import { book } from './book-store';
 import { Button, Field, PointsField } from './controls';
@@ -62,14 +63,7 @@ export function WrittenAnswers({ onShow, ...props }: ScreenProps) {
             <Asked {...props} variation={variation} hasSample />
             <ul>
               {rows.map((row) => (
-                <li key={row.id} data-waits={gradebook.awaitsPoints(row.cells[step]!)}>
-                  <bdi translate="no">{row.name}</bdi>
-                  <Answer page={page} row={row} step={step} />
-                  <div role="group" aria-label={row.name}>
-                    <Points page={page} row={row} step={step} />
-                    <StepComment page={page} row={row} step={step} />
-                  </div>
-                </li>
+                <Line key={row.id} page={page} row={row} step={step} />
               ))}
             </ul>
           </div>
@@ -150,6 +144,28 @@ interface RowProps {
   readonly row: BookRow;
   readonly step: number;
 }
+
+/** Rows are derived again after every change, so a line is compared by what it shows and saves. */
+const factsOf = ({ page, row, step }: RowProps) =>
+  JSON.stringify([row.name, row.cells[step], row.earned[step], row.correction, page.stepPoints]);
+
+const Line = memo(
+  function Line(props: RowProps) {
+    useLanguage();
+    const { row, step } = props;
+    return (
+      <li data-waits={gradebook.awaitsPoints(row.cells[step]!)}>
+        <bdi translate="no">{row.name}</bdi>
+        <Answer {...props} />
+        <div role="group" aria-label={row.name}>
+          <Points {...props} />
+          <StepComment {...props} />
+        </div>
+      </li>
+    );
+  },
+  (before, now) => factsOf(before) === factsOf(now),
+);
 
 function Answer({ row, step }: RowProps) {
   const changed = row.outdated.find((each) => each.step === step);
