@@ -48,7 +48,10 @@ test('a second hand-in counts, and the teacher is asked about a correction', asy
   await expectGrades(page, ['Ann|2|2']);
 });
 
-test('two tabs keep each other’s grading without Web Locks, also across a reload', async ({ page, context }) => {
+test('two tabs keep each other’s grading without Web Locks, also across a reload', async ({
+  page,
+  context,
+}) => {
   await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'locks'));
   await page.goto('/?teach');
   await addFiles(page, { 'book.jsonl': readGolden('5835c5859', 'class/gradebook.jsonl') });

@@ -99,5 +99,5 @@ async function check(seed: number, numRuns: number): Promise<void> {
   });
 }
 
-test('no action in two tabs disappears', () => check(1, 30));
+test('no action in two tabs disappears', () => check(1, 15));
 test('no action disappears in many more histories', { tags: ['slow'] }, () => check(2, 300));

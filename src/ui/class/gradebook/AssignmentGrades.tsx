@@ -1,6 +1,6 @@
 /** The grades of one assignment, which are also the printed report. */
 import { useGradeWords } from '../grid/grade-words';
-import { useMemo, useState } from 'react';
+import { useDeferredValue, useMemo, useState } from 'react';
 import { useLanguage } from '../../kit/language';
 import { dateLocale, english, inContext, t } from '../../../i18n';
 import { fileName, numberedTitle, type Column } from '../../../labs/class';
@@ -66,6 +66,8 @@ function Sheet({ page, columns, selected, onSelect, onShow }: SheetProps) {
       score: `${row.points === undefined ? '–' : numbers.format(row.points)}/${numbers.format(possible)}`,
     }));
   }, [page, possible, shownIn]);
+  // Redrawing a large class after a change mustn't hold up the next key.
+  const drawn = useDeferredValue(rows);
   const row = rows.find(({ id }) => id === selected?.id && selected.column < columns.length);
   return (
     <div className="teach-sheet">
@@ -73,7 +75,7 @@ function Sheet({ page, columns, selected, onSelect, onShow }: SheetProps) {
         <Header page={page} onShow={onShow} />
         <Questions pages={[page]} />
         {rows.length > 0 ? (
-          <ClassGrid columns={columns} rows={rows} selected={selected} onSelect={onSelect} />
+          <ClassGrid columns={columns} rows={drawn} selected={selected} onSelect={onSelect} />
         ) : (
           <DropHint>{t`Drop the submissions for “${title}” here, or a zip file of them. Each run is replayed in this browser, and nothing is uploaded.`}</DropHint>
         )}

@@ -79,6 +79,9 @@ export async function loadBook(): Promise<void> {
     for (const save of drafts) save();
     stored.leave();
   });
+  addEventListener('pageshow', ({ persisted }) => {
+    if (persisted) track(stored.catchUp());
+  });
 }
 
 function showChanges(): void {

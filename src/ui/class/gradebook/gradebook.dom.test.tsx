@@ -128,14 +128,14 @@ async function openTab() {
   const tab = new StoredBook({ changed: () => undefined, writing: () => undefined });
   await tab.open();
   onTestFinished(() => tab.close());
-  return tab.book;
+  return tab;
 }
 
 const isSaved = () => waitFor(() => expect(useBook.getState().writes).toBe(0));
 
 test('a second tab keeps the first one’s grading, and the first one follows', async () => {
   await isSaved();
-  const other = await openTab();
+  const { book: other } = await openTab();
   await enter(/Write the sign/, '3');
   await click(/Student Two/);
   await enter('Comment for the student', 'Nearly.');
@@ -143,11 +143,23 @@ test('a second tab keeps the first one’s grading, and the first one follows', 
   act(() => correct(other, page!, page!.rows[0]!, undefined, 0));
   await expectText('0/8');
   await isSaved();
-  const [reloaded] = pagesOf(await openTab(), 'Fall 2027');
+  const [reloaded] = pagesOf((await openTab()).book, 'Fall 2027');
   expect(reloaded).toMatchObject({
     possible: 8,
     rows: [{ points: 0 }, { correction: { comment: 'Nearly.' } }],
   });
+});
+
+test('a page that comes back from the browser’s history catches up', async () => {
+  await isSaved();
+  const asleep = await openTab();
+  asleep.close();
+  await enter(/Write the sign/, '3');
+  await click(/Student Two/);
+  await click('Remove this row');
+  await isSaved();
+  await asleep.catchUp();
+  expect(pagesOf(asleep.book, 'Fall 2027')).toMatchObject([{ possible: 8, rows: [{ points: 7 }] }]);
 });
 
 test('a comment that is still in its field survives a reload, even if the database is too late', async () => {
@@ -160,7 +172,7 @@ test('a comment that is still in its field survives a reload, even if the databa
   book.remove(book.all('comment', book.latest!.id));
   await isSaved();
   expect(left).toContain('Half a thou');
-  const [page] = pagesOf(await openTab(), 'Fall 2027');
+  const [page] = pagesOf((await openTab()).book, 'Fall 2027');
   expect(page!.rows[1]!.correction?.comment).toBe('Half a thou');
 });
 

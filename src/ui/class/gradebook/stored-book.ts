@@ -58,6 +58,17 @@ export class StoredBook {
     if (edits.length > 0) store(LEFT_OVER, JSON.stringify([...leftOver(), ...edits]));
   }
 
+  /** Reads everything again, for a page that the browser had put to sleep without its messages. */
+  catchUp(): Promise<void> {
+    return this.inTurn(async () => {
+      const kept = await keptRecords();
+      const keys = new Set(kept.map((record) => String(keyOf(record))));
+      for (const record of this.book.records)
+        if (!keys.has(String(keyOf(record)))) this.take([record, true]);
+      for (const record of kept) this.take([record, false]);
+    });
+  }
+
   /** Stops following the other tabs. */
   close(): void {
     this.channel?.close();
