@@ -123,8 +123,8 @@ function corrected(
 }
 
 /**
- * The result that a correction of an earlier release was made for: the row's latest one from such a release or, once
- * that is graded again, the latest one that the row had at the time.
+ * The result that a correction of an earlier release was made for: the row's latest one from such a release or,
+ * once that is graded again, the latest one that the row had at the time.
  */
 function correctedIn(book: Gradebook, old: RecordOf<'correction'>, { uploads }: Entry) {
   const { of, id, at } = old;
