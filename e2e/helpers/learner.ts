@@ -153,6 +153,10 @@ export class Learner {
       await highlights.expectDrawnInView(place);
     }
     if ('question' in step.parts[at]!) await this.answer(step, at);
+    if (step.parts[at]!.kind === 'open') {
+      await this.guide.locator('.written textarea').fill('Because.');
+      await this.guide.locator('.written > button').dispatchEvent('click');
+    }
     const isTurn = /task|prediction/.test(step.parts[at]!.kind) && at === taskAfter(step, at);
     if (isTurn && this.options.neverScrolls) await this.expectTaskInView();
   }

@@ -10,6 +10,7 @@ import { SMALL_LAB } from '../../testing/class/small-lab';
 import { sample } from '../../testing/sample';
 import { LAB_CATALOG } from '../built-in/catalog';
 import { fileUploads, Gradebook, pagesOf } from '../gradebook';
+import { openQuestionIn } from '../lab/lab';
 import { builtInFiles } from '../built-in/library';
 import { SERIES, seriesLab } from '../built-in/puzzle-labs';
 import * as grading from '.';
@@ -361,7 +362,10 @@ describe('a student’s variant of a built-in lab', () => {
       const assignment = { ...plain, labs: [{ ...plain.labs[0]!, varies: variation }] };
       const work = await doAssignment(assignment, 'Ann');
       const { rows } = await gradeAll(assignment, { a: handIn(assignment, 'Ann', work) });
-      expect(rows[0]!.cells.filter(({ state }) => state !== 'passed')).toEqual([]);
+      const [{ lab, counted }] = grading.partsOf(assignment, '') as [grading.Part];
+      expect(rows[0]!.cells).toMatchObject(
+        counted.map((step) => ({ state: openQuestionIn(lab.steps[step]) ? 'written' : 'passed' })),
+      );
       expect(rows[0]!.notes).toEqual([]);
     },
   );

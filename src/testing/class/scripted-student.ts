@@ -16,7 +16,7 @@ import type { Assignment, FileList, Part, SubmittedPart, WorkByStep } from '../.
 import { isGradable } from '../../labs/class/assignment';
 import { returnsIn } from '../../labs/class/run-checks';
 import { parseLab } from '../../labs/format/read-lab';
-import type { Lab, LabStep } from '../../labs/lab/lab';
+import { openQuestionIn, type Lab, type LabStep } from '../../labs/lab/lab';
 import { noteAnswer, type LabProgress } from '../../labs/progress/progress';
 import { scriptCommand } from '../../labs/checks/script';
 import { verifyLab, type LabCluster } from '../../labs/authoring/verify';
@@ -82,6 +82,8 @@ async function doLab({ lab }: Part, habits: Habits): Promise<SubmittedPart> {
   let step = 0;
   for await (const _ of verifyLab(lab, Object.create(plain, { type: { value: type } }), look)) {
     look(answered(lab.steps[step]!, visited[step]!, cluster));
+    if (openQuestionIn(lab.steps[step]))
+      steps = { ...steps, [step]: { ...steps[step]!, written: { text: 'Because.', at: 0 } } };
     cluster.runTo(
       Math.max(cluster.now, Math.round((++step / lab.steps.length) * minutes * 60 * SECOND_US)),
     );
