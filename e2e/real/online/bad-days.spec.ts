@@ -29,7 +29,7 @@ const FORGET = 'docker system prune -af >/dev/null';
 const pulled = (image: string) => new RegExp(`Pull complete[^]*Hello from ${image}`);
 
 withInternet();
-test.beforeAll(() => [...CACHED, PREPARED, FRESH].forEach(publishSmall));
+test.beforeAll(() => [...CACHED, PREPARED, FRESH].forEach((image) => publishSmall(image)));
 
 test('cached images are pulled during a 401, a 429 and cut layers', async () => {
   await start([...ONLINE, '--pull', PREPARED]);
