@@ -49,7 +49,6 @@ test('an assignment stays in view after a stray click, Escape or a reload', asyn
   await page.keyboard.press('Escape');
   await expect(button(page, 'Assignment')).toBeVisible();
   await page.goto('/?home');
-  await shot(page, 'home');
   await page.getByRole('link', { name: 'My assignments' }).click();
   await expect(button(page, 'Open Homework')).toBeVisible();
 });
@@ -85,6 +84,20 @@ for (const hasLocks of [true, false])
     const commands = runsIn(part).map(({ lines }) => lines.at(-1)![1]);
     expect(commands).toEqual(['docker exec web touch /note', 'sleep 1; curl localhost:8080']);
   });
+
+test('a tab that is behind continues from the one that got further', async ({ page }) => {
+  await start(page, HOMEWORK);
+  await expect(page.locator('.command-run:enabled')).toBeVisible();
+  const second = await secondTab(page, HOMEWORK);
+  await second.locator('.command-run:enabled').click();
+  await button(second, 'Next step').click();
+  await expect(second.locator('.guide h1')).toHaveText('Ask it');
+  await second.waitForTimeout(1000);
+  await second.close();
+  await button(page, 'Continue from there').click();
+  await expect(page.locator('.guide h1')).toHaveText('Ask it');
+  await expect(button(page, 'Continue from there')).toHaveCount(0);
+});
 
 test('an exam shows an answer from another tab as final', async ({ page }) => {
   const exam = studentCopy(examOf(SMALL_EXAM, [0, 1]));

@@ -318,3 +318,11 @@ describe('5835c5859', () => {
     expect(output).toMatch(/possible.* 6\n.*One.* 5\n.*Two.* 4$/);
   });
 });
+
+test('work in two tabs is graded whole', { tags: ['slow'] }, async () => {
+  const files = ['assignment.json', 'submission.json'].map((file) =>
+    goldenPath('samples', 'two-tabs', file),
+  );
+  // The sample's simulator build was never released.
+  expect((await gradeWith([...files, '--today'])).csv).toContain('"Ann",3,3,');
+});

@@ -7,8 +7,16 @@ import { goToStep, noteAnswer, type LabProgress } from '../../../labs/progress/p
 import { assignmentOf } from '../../../testing/class/scripted-student';
 import { examOf, SMALL_EXAM } from '../../../testing/class/small-exam';
 import { SMALL_LAB } from '../../../testing/class/small-lab';
-import { refreshRecords } from './record-storage';
-import { forgetAssignment, keptCells, keptRuns, ownAssignment } from './records';
+import { readGolden } from '../../../testing/compatibility/golden';
+import { refreshRecords, write } from './record-storage';
+import {
+  forgetAssignment,
+  keptCells,
+  keptRuns,
+  ownAssignment,
+  WORK,
+  type RunWork,
+} from './records';
 import { TabWork } from './tab-work';
 
 const HOMEWORK = assignmentOf([[['lab.md', SMALL_LAB]]]);
@@ -133,6 +141,22 @@ test('the written answer that was edited last counts', () => {
   expect(keptRuns(first.work.terms)).toMatchObject([
     { steps: { 0: { written: { text: 'Because' } } } },
   ]);
+});
+
+test.each(['7b020bd7', '490d5d50'])('the work that %s stored continues whole', async (release) => {
+  const { localStorage: stored } = JSON.parse(readGolden(release, 'browser', 'storage.json')) as {
+    localStorage: Record<string, string>;
+  };
+  const records = Object.entries(stored).filter(([key]) => key.startsWith(WORK));
+  expect(records).not.toEqual([]);
+  for (const [key, text] of records) {
+    const [id = '', variant = '', part] = key.slice(WORK.length).split('.');
+    const terms = { ...partOf(HOMEWORK).terms, id, variant, part: Number(part) };
+    const { run, steps } = JSON.parse(text) as RunWork;
+    await write(key, text);
+    new TabWork(terms, run).save(run);
+    expect(keptRuns(terms)).toEqual([{ tab: expect.any(String) as string, run, steps }]);
+  }
 });
 
 test('an open tab doesn’t bring back work that the student has removed', async () => {
