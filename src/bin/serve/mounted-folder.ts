@@ -42,7 +42,7 @@ interface Copy {
 
 type Tree = ReadonlyMap<string, TreeEntry>;
 
-/** A `copy` is for a command to work in. It lacks `UNCOPIED`, and keeps a node's edits until the original changes. */
+/** A `copy` is for a command to work in. It lacks `UNCOPIED`, and keeps edits until the original changes. */
 export type Lending = 'writable' | 'read-only' | 'copy';
 const UNCOPIED = ['.git', 'node_modules'];
 

@@ -1,4 +1,4 @@
-/** Finds the runtimes, servers, npm packs and snapshots that an assignment needs, by playing its labs' solutions. */
+/** Finds the runtimes, servers, npm packs and snapshots that an assignment needs, by playing its solutions. */
 import { t } from '../../../i18n';
 import { machinesOf, onTodaysMachines } from '../../../host';
 import { findSnapshot } from '../../../host/sources/snapshots';

@@ -19,6 +19,16 @@ test('a table keeps its cells as text, and their alignment without a style', () 
   expect(place.querySelector('table')!.tabIndex).toBe(0);
 });
 
+test('a table that is too wide for the guide labels each cell instead', () => {
+  const row = '`shop_redis` | `cloud101/counter:1` | 3';
+  const place = shown(`Service | Image | Replicas\n---|---|---\n${row}`, 2);
+  expect([...place.querySelectorAll('th, td')].map((td) => td.textContent)).toEqual([
+    'Service shop_redis',
+    'Image cloud101/counter:1',
+    'Replicas 3',
+  ]);
+});
+
 test.each([
   [LINK, 'https://docs.docker.com/a?b=1&c', 'Manual (docs.docker.com)'],
   ['See https://docs.docker.com/a.', 'https://docs.docker.com/a', 'See https://docs.docker.com/a.'],

@@ -12,6 +12,7 @@ import { useLab } from '../../lab-state/lab-store';
 import { openLocalLink } from '../../terminal/web/open-link';
 import { withLocalLinks } from './local-links';
 import { plainHtml } from './plain-html';
+import { withStackedTables } from './stacked-tables';
 
 const NAMES = new RegExp(`<strong>(${[...VIEW_LINKS.keys()].join('|')})</strong>`, 'g');
 
@@ -42,7 +43,8 @@ export function htmlOf(
   const made = isRich
     ? withPlainTables(htmlWithTables(markdown, translate, isForeign))
     : markdownHtml(markdown, translate);
-  return withViewButtons(isForeign ? withLocalLinks(plainHtml(made, isRich)) : made);
+  const fitted = withStackedTables(isForeign ? plainHtml(made, isRich) : made);
+  return withViewButtons(isForeign ? withLocalLinks(fitted) : fitted);
 }
 
 export function withViewButtons(html: string): string {
