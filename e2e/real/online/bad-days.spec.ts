@@ -70,6 +70,7 @@ test("a pull works through Squid, which allows only names, and nodes don't learn
     `${folder}/squid.conf`,
     `http_port 198.51.100.2:3128
     visible_hostname proxy.test
+    dns_nameservers 198.51.100.2
     pid_filename none
     pinger_enable off
     cache_log ${folder}/cache.log

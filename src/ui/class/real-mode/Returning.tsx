@@ -26,12 +26,12 @@ const lastUse = (ms: number) =>
   });
 
 function Returning({ clusters }: { readonly clusters: readonly EarlierCluster[] }) {
-  const title = t`Have you used this browser before?`;
+  const title = t`Are you the same student as before?`;
   return (
     <main className="returning">
       <PageTitle text={title} />
       <h1>{title}</h1>
-      <p>{t`Your cluster still has your files and images. Open it only if it’s yours.`}</p>
+      <p>{t`Someone has used this browser for a class. Resume a cluster only if it’s yours.`}</p>
       {clusters.map(({ id, number, usedAt }) => (
         <a key={id} href={linkFor(id)}>
           <strong>{t`Yes, resume cluster ${number}`}</strong>
