@@ -36,16 +36,15 @@ test('the state folder and the cache of an earlier release resume', async () => 
   await endLesson(earlier);
   await start(ONLINE, earlier);
   const today = await newStudent();
-  const engine = /pid \d+/.exec(
-    await runAs(today, 'echo pid $(cat /run/docker.pid) | tee pid'),
-  )![0];
+  // A reboot would empty /run.
+  await runAs(today, 'echo still running >/run/mark');
   await stop();
   expect(readFileSync(`${STATE}/cache/tags.json`, 'utf8')).toContain(IMAGE);
 
   writeFileSync(FAULT, '429');
   writeFileSync(REQUESTS, '');
   await start(ONLINE);
-  expect(await runAs(today, 'grep "pid $(cat /run/docker.pid)" pid | cat')).toContain(engine);
+  expect(await runAs(today, 'cat /run/mark')).toContain('still running');
   const cached = await runAs(today, `docker pull ${IMAGE} | cat; docker run --rm ${IMAGE}`);
   expect(cached).toMatch(/Pull complete[^]*Hello from/);
   expect(downloads()).toEqual([]);
