@@ -34,7 +34,7 @@ export interface Graded extends Row {
   /** Hashes of the times at which the student entered commands. If two submissions share one, a run was copied. */
   readonly signatures: readonly string[];
   /** The marks of `trailOf`, separated by spaces. A submission continues one whose marks it has. */
-  readonly trail?: string;
+  readonly trail?: string | undefined;
 }
 
 export interface GradeOptions {

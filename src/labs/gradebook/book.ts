@@ -2,7 +2,7 @@
 import { isSameTerm, NEEDS_TEACHER_COPY, rulesDigest, scoreOf } from '../class';
 import { studentCopy, succeeding, writeAssignment } from '../class';
 import type { Assignment, Graded } from '../class';
-import { replaces, revisionOf, rulingId, timeAfter } from './records';
+import { losesNothing, replaces, revisionOf, rulingId, timeAfter } from './records';
 import type { BookRecord, RecordOf, Ruling } from './records';
 
 type Kind = BookRecord['kind'];
@@ -182,6 +182,26 @@ export class Gradebook {
       isOutOfTime,
       hasAnswers: true,
     });
+    this.removeEarlierCopies(of, id, cells);
+  }
+
+  /** A seat's earlier copy stays only if it has work that the latest one has lost. */
+  private removeEarlierCopies(of: string, checksum: string, cells: Graded['cells']): void {
+    const uploads = this.all('upload', of);
+    const latest = uploads.find(
+      ({ seat, submission }) => seat !== undefined && submission?.checksum === checksum,
+    );
+    if (!latest) return;
+    const earlier = uploads.filter(
+      ({ id, submission }) =>
+        id.startsWith(`${latest.id} `) &&
+        losesNothing(cells, this.get('result', of, submission?.checksum)?.cells ?? []),
+    );
+    this.remove(earlier);
+    this.removeUnusedResults(
+      of,
+      earlier.map(({ submission }) => submission!.checksum),
+    );
   }
 
   /** Removes the results of those of these submissions that no upload has any more. */

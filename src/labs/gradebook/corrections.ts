@@ -6,7 +6,7 @@ import { Fingerprint } from '../../lib/base';
 import { groupBy } from '../../model';
 import type { Assignment, Cell } from '../class';
 import type { Gradebook } from './book';
-import type { Entry } from './entries';
+import { rowIdOf, type Entry } from './entries';
 import { rounded, sumOf } from './points';
 import { timeAfter, type RecordOf } from './records';
 
@@ -157,10 +157,11 @@ interface Page {
 
 type Row = Entry & Grade & { readonly cells: readonly Cell[] };
 
-const placeOf = ({ assignment }: Page, { id }: Row, step: number | undefined) => ({
+/** It stays with the graded upload, in case the row turns out to be two students'. */
+const placeOf = ({ assignment }: Page, { upload }: Row, step: number | undefined) => ({
   of: assignment.id,
-  id: `${id} ${step ?? 'all'}`,
-  row: id,
+  id: `${rowIdOf(upload)} ${step ?? 'all'}`,
+  row: rowIdOf(upload),
   step,
 });
 

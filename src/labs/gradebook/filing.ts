@@ -10,7 +10,7 @@ interface Received {
   readonly file: string;
   readonly submission?: Submission;
   readonly cause?: string;
-  readonly seat?: string;
+  readonly seat?: string | undefined;
 }
 
 /** Valid work for one other assignment, term or copy than the one that it was handed in for. */
@@ -97,15 +97,16 @@ export function fileUploads(book: Gradebook, intake: Uploads, assignments: reado
   return { accepted, refused, misfiled, filedUnder: [...filedUnder] };
 }
 
-/** A file that comes again keeps its time. A seat keeps only its latest copy. */
+/** A file that comes again keeps its time. A seat's graded copy stays until the next one is graded. */
 function replaceUpload(book: Gradebook, upload: Omit<RecordOf<'upload'>, 'at'>): void {
   const { of, id, submission } = upload;
   const { submission: old, at } = book.get('upload', of, id) ?? {};
   if (!old) return book.put(upload);
   if (old.checksum === submission?.checksum) return book.put(upload, at);
   if (submission && submission.handedIn < old.handedIn) return;
+  if (book.get('result', of, old.checksum))
+    book.put({ ...upload, id: `${id} ${old.checksum}`, seat: undefined, submission: old });
   book.put(upload);
-  book.removeUnusedResults(of, [old.checksum]);
 }
 
 /**

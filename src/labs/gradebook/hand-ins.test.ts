@@ -92,6 +92,16 @@ describe('a second hand-in', () => {
     expect(page().rows.filter(({ asksAbout }) => asksAbout)).toHaveLength(1);
   });
 
+  it('is a question if a seat’s copy has lost a step, until the step is back', () => {
+    const { handIn, lacks, table } = classOf();
+    handIn('+++', 'a', { seat: '1' });
+    handIn('---', 'a b', { seat: '1' });
+    handIn('+--', 'a b c', { seat: '1' });
+    expect(lacks()).toEqual(['Ann Lee: namesakes']);
+    handIn('+++', 'a b c d', { seat: '1' });
+    expect(table()).toEqual(['Ann Lee|3']);
+  });
+
   it('never replaces a classmate’s work', () => {
     const { handIn, table } = classOf();
     handIn('+--', 'a');
@@ -135,6 +145,14 @@ describe('namesakes', () => {
     expect(table().sort()).toEqual(['Ann Lee|1', 'Ann Lee|3']);
     gradebook.askAgain(book, row().answers);
     expect(lacks()).toEqual(['Ann Lee: namesakes']);
+  });
+
+  it('keep a correction with the file that it was made for', () => {
+    const { book, of, page, pair, row, withPoints } = namesakes();
+    answerNamesakes(book, of, [pair[1], pair[0]], true);
+    correct(book, page(), row(), 2, 0.5);
+    gradebook.askAgain(book, row().answers);
+    expect([withPoints(1).id, withPoints(2.5).id]).toEqual(pair.map(({ id }) => id));
   });
 
   it('are renamed one at a time', () => {

@@ -2,10 +2,10 @@
  * A student's several submissions for one assignment. One that continues another replaces it. Otherwise only the
  * teacher knows whether two submissions with one name are one student's.
  */
-import { isSimilarName, type Assignment, type Cell, type Uploader } from '../class';
+import { isSimilarName, type Assignment, type Uploader } from '../class';
 import type { Gradebook } from './book';
 import { nameKey } from './names';
-import type { RecordOf } from './records';
+import { losesNothing, type RecordOf } from './records';
 
 type Upload = RecordOf<'upload'>;
 type Answer = RecordOf<'namesakes'>;
@@ -52,18 +52,19 @@ function extendsTrail(later: HandIns, earlier: HandIns): boolean {
  * for an earlier release's results, which have no trail.
  */
 function improvesRun({ result: later }: HandIns, { result: earlier }: HandIns): boolean {
-  const isKept = ({ state, written }: Cell, i: number) =>
-    (state !== 'passed' || later!.cells[i]?.state === state) &&
-    (!written || later!.cells[i]?.written);
   return (
     earlier!.signatures.some((each) => later!.signatures.includes(each)) &&
-    earlier!.cells.every(isKept)
+    losesNothing(later!.cells, earlier!.cells)
   );
 }
 
-/** In an exam, going back could take back a first answer or a fault. */
-const continues = (later: HandIns, earlier: HandIns, { exam }: Assignment) =>
-  extendsTrail(later, earlier) || (!exam && improvesRun(later, earlier));
+function continues(later: HandIns, earlier: HandIns, { exam }: Assignment): boolean {
+  // A live class's copy is made unasked, also while a student practices after handing in.
+  if (later.upload.seat !== undefined && !losesNothing(later.result!.cells, earlier.result!.cells))
+    return false;
+  // In an exam, going back could take back a first answer or a fault.
+  return extendsTrail(later, earlier) || (!exam && improvesRun(later, earlier));
+}
 
 /** Joins each submission with the one that it continues. Each must have a result. */
 export function joinContinued(all: readonly HandIns[], assignment: Assignment): HandIns[] {

@@ -156,6 +156,13 @@ export function replaces(record: BookRecord, old: BookRecord | undefined): boole
 export const timeAfter = (...records: readonly ({ readonly at: number } | undefined)[]): number =>
   Math.max(Date.now(), ...records.map((record) => (record?.at ?? 0) + 1));
 
+/** Whether the later result has every passed step and written answer of the earlier one. */
+export const losesNothing = (later: readonly Cell[], earlier: readonly Cell[]): boolean =>
+  earlier.every(
+    ({ state, written }, i) =>
+      (state !== 'passed' || later[i]?.state === state) && (!written || later[i]?.written),
+  );
+
 export const answerKey = ({ question, variation, value, isRight }: ClassAnswer): string =>
   JSON.stringify([question, variation, value, isRight]);
 

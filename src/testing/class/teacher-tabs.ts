@@ -215,7 +215,12 @@ export class TeacherTabs {
 
   private note(place: number, name: string, value: unknown, row?: BookRow): void {
     const list = place === OTHER_BROWSER ? this.unmerged : this.values;
-    list.push({ name, value, at: Date.now(), ...(row && { row: row.id }) });
+    list.push({
+      name,
+      value,
+      at: Date.now(),
+      ...(row && { row: row.upload.submission!.checksum }),
+    });
   }
 }
 
