@@ -7,7 +7,7 @@ import { parseLab } from '../format/read-lab';
 import { usedFiles } from '../format/used-files';
 import { filesDigest } from '../released/digest';
 import { RELEASED_LABS } from '../released/releases';
-import { hasSamples, withoutSolutions } from './without-solutions';
+import { withoutSolutions } from './without-solutions';
 import type { LabStep } from '../lab/lab';
 import type { Assignment } from './assignment';
 import { faultStepsOf } from './exam-faults';
@@ -24,16 +24,25 @@ export const EXAM_SETTINGS = {
   allowsWhy: false,
 } as const;
 
-const isBuiltIn = (files: FileList) => {
-  const digest = filesDigest(files);
+/** In the students' copy of a built-in lab that had sample answers. Its hash of the text shows a later edit. */
+const BUILT_IN_FILE = '.drydock-built-in';
+const textDigest = (files: ReadonlyMap<string, string>) =>
+  filesDigest([[LAB_FILE, files.get(LAB_FILE) ?? '']]);
+
+function isBuiltIn(files: ReadonlyMap<string, string>): boolean {
+  if (files.has(BUILT_IN_FILE)) return files.get(BUILT_IN_FILE) === textDigest(files);
+  const digest = filesDigest([...files]);
   return RELEASED_LABS.some((lab) => lab.digest === digest);
-};
+}
 
 /** A lab's files for students. An assignment of an earlier release may have others besides. */
 export function studentFiles(files: FileList, allowsSolutions = false): [string, string][] {
   const given = new Map(files);
   // Short links name a built-in lab by its hash, and its solutions are public anyway.
-  if (isBuiltIn(files) && !hasSamples(given)) return [...given];
+  if (isBuiltIn(given)) {
+    const bare = withoutSolutions(given, true);
+    return bare === given ? [...given] : [...new Map(bare).set(BUILT_IN_FILE, textDigest(bare))];
+  }
   const used = usedFiles(given.get(LAB_FILE) ?? '', given);
   return [...withoutSolutions(used, allowsSolutions)];
 }

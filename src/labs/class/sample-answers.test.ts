@@ -24,6 +24,7 @@ test.each(sample(['07-no-gap', '03-quorum'], 2))(
       expect(writeAssignment(copy)).not.toMatch(/Any two majorities|keeps answering until/);
       expect(questionsIn(copy)).toEqual(questionsIn(whole));
       expect(studentCopy(copy)).toBe(copy);
+      if (!whole.exam) expect(writeAssignment(copy)).toContain('```solution');
       const link = shortHash(copy, [[id, filesDigest(files)]])!;
       expect(await openAssignment(link, builtInFiles)).toEqual(copy);
       if (!whole.exam) expect(link.length).toBeLessThan(500);

@@ -53,7 +53,7 @@ const resultOf = (cells: readonly Cell[], step: number | undefined): string =>
 
 /** The points of a step without a correction. */
 function earnedBy({ state }: Cell, worth: number): number | undefined {
-  if (state === 'ungraded' || state === 'written') return undefined;
+  if (state === 'ungraded' || (state === 'written' && worth > 0)) return undefined;
   return state === 'passed' ? worth : 0;
 }
 

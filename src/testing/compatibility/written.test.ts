@@ -46,6 +46,12 @@ test('a total is incomplete until the answer has points, and no answer earns 0',
   expect(page().rows.flatMap(({ notes }) => notes)).toEqual([]);
 });
 
+test('a question that is worth no points holds no total back', () => {
+  const { book, totals } = open();
+  book.changeSettings('written1', { points: { 1: 0 } });
+  expect(totals()).toEqual([1, 1, 1]);
+});
+
 test('the CSV and the feedback have each answer as text', () => {
   const { book, page } = open();
   const csv = gradebook.assignmentCsv(page());
