@@ -13,7 +13,6 @@ import { digestOfTag } from './pull-through';
 import { DOCKER_HUB, TEST_IMAGE, Upstream, bodyOf } from './upstream';
 import { hostWire, type Wire } from './wire';
 
-
 /** Returns the dialer for these options. Throws if they can't work with the host's proxy and DNS. */
 export async function openDialer(
   options: Options,

@@ -101,6 +101,23 @@ it('serves the old image while a moved tag downloads', { tags: ['slow'] }, async
   await vi.waitFor(async () => expect(await image(NODE)).toBe('new'), 20_000);
 });
 
+it("keeps the old image of a moved tag if only one of its platform's variants is cached", async () => {
+  const world = await World.open();
+  const partsOf = (layer: string) => {
+    const index = world.contents.get(world.publishOfficial(NODE, layer))!;
+    return (JSON.parse(index) as { manifests: object[] }).manifests;
+  };
+  const index = JSON.stringify({ schemaVersion: 2, manifests: ['old', 'v2'].flatMap(partsOf) });
+  world.contents.set(digestOf(index), index);
+  world.tags.set(NODE, digestOf(index));
+  const { image } = await world.backend().cluster('a');
+  expect(await image(NODE)).toBe('old');
+  world.publishOfficial(NODE, 'new');
+  world.fault = only(`cdn.test/${digestOf('new')}`, status(503));
+  pass(6);
+  expect(await image(NODE)).toBe('old');
+});
+
 it('caches the attestation of an image that only a build has pulled', async () => {
   const world = await World.open();
   world.publishOfficial(NODE, 'layer');
@@ -127,8 +144,11 @@ it('gives the true cause for an image that is not cached', async () => {
   expect(await reasonOf('library/a', '1', status(429))).toBe('rate-limit');
   expect(await reasonOf('library/b', '1', unauthorized)).toBe('unreachable');
   expect(await reasonOf('library/node', '20', only('mirror', unauthorized))).toBe('unreachable');
-  expect(await reasonOf('library/c', '1', only('mirror', unauthorized))).toBe('no-access');
-  expect(gateway.status.problem).toContain('401');
+  expect(await reasonOf('library/c', '1', only('mirror', unauthorized))).toBe('unreachable');
+  expect(gateway.status.problem).toContain('401 even for public images');
+  // One repository that has become private is no outage.
+  const gone = only('mirror.test/v2/library/node', unauthorized);
+  expect(await reasonOf('ann/private', '1', gone)).toBe('no-access');
 });
 
 const LAYER = Array.from({ length: 30_000 }, (_, i) => `l${i}`).join();

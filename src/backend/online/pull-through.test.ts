@@ -106,24 +106,32 @@ it('follows a tag that moves, once it has the whole manifest, and forgets a dele
   expect(await tag('library/a')).toMatch(/^404/);
 });
 
-it.each([
-  ['a wrong digest', (to: ServerResponse) => to.end('wrong'), /^502 .*doesn't match sha256:/],
-  ['a cut', (to: ServerResponse) => to.write('ri', () => to.destroy()), /^502 .*broke off/],
-  ['a stall', (to: ServerResponse) => to.write('ri'), /^502 .*no (data|answer) in time/],
-])('caches nothing after %s, and recovers', async (name, send, error) => {
+async function failAndRecover(
+  send: (to: ServerResponse) => unknown,
+  error: RegExp,
+  patienceMs = 1500,
+) {
   const world = await World.open();
   world.publish('library/a:latest', 'right');
   world.fault = (path, to) => path.startsWith('cdn.test') && send(to);
-  const { layer } = await world
-    .backend('', { patienceMs: name === 'a stall' ? 400 : 1500 })
-    .cluster('a');
+  const { layer } = await world.backend('', { patienceMs }).cluster('a');
   expect(await layer('right')).toMatch(/broke off|^502/);
   expect(await layer('right')).toMatch(error);
   expect(world.cached()).toEqual([]);
   world.fault = () => false;
   pass(1);
   expect(await layer('right')).toBe('right');
-});
+}
+
+it.each([
+  ['a wrong digest', (to: ServerResponse) => to.end('wrong'), /^502 .*doesn't match sha256:/],
+  ['a cut', (to: ServerResponse) => to.write('ri', () => to.destroy()), /^502 .*broke off/],
+])('caches nothing after %s, and recovers', (_name, send, error) => failAndRecover(send, error));
+
+// Each of the four attempts waits in real time, and a shorter wait would fail the recovery under load.
+it('caches nothing after a stall, and recovers', { tags: ['slow'] }, () =>
+  failAndRecover((to) => to.write('ri'), /^502 .*no (data|answer) in time/, 400),
+);
 
 it('drops the half of a layer that a killed backend left', async () => {
   const world = await World.open();

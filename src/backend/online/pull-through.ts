@@ -17,7 +17,14 @@ import { Download, cachedBlob, refusalFor } from './download';
 import { ARCHITECTURE, digestOf, readManifest } from './manifests';
 import { Recent } from './recent';
 import { resumed } from './resume';
-import { TEXT_MAX_BYTES, badGateway, bodyOf, parseJson, type Upstream } from './upstream';
+import {
+  TEST_IMAGE,
+  TEXT_MAX_BYTES,
+  badGateway,
+  bodyOf,
+  parseJson,
+  type Upstream,
+} from './upstream';
 import { within } from './within';
 
 /** The time for which a tag isn't checked again. */
@@ -101,11 +108,17 @@ export class PullThrough {
 
   /** Whether the cache has the image's manifests, configuration and layers. */
   holds(repository: string, what: string): boolean {
+    const variants = this.variantsHeld(repository, what);
+    return variants.length > 0 && !variants.includes(false);
+  }
+
+  /** The same for each variant of this host's platform, such as amd64 and amd64/v2. An engine pulls only one. */
+  private variantsHeld(repository: string, what: string): boolean[] {
     const top = this.cachedManifest(this.tags.get(`${repository}:${what}`) ?? what);
     const isWhole = (image: CachedManifest | undefined) =>
       image?.blobs.every((digest) => this.cache.has(digest)) ?? false;
-    if (!top?.isIndex) return isWhole(top);
-    return top.native.length > 0 && top.native.every((each) => isWhole(this.cachedManifest(each)));
+    if (!top?.isIndex) return [isWhole(top)];
+    return top.native.map((each) => isWhole(this.cachedManifest(each)));
   }
 
   /** A tag's digest. A known tag keeps its old one if the check fails, or if the engine would give up first. */
@@ -142,7 +155,7 @@ export class PullThrough {
       const top = await this.manifestOf(source, digest);
       for (const native of top.native) await this.manifestOf(source, native);
       if (this.tags.get(name) !== digest) {
-        if (this.holds(repository, tag)) await this.fill(source, top);
+        if (this.variantsHeld(repository, tag).includes(true)) await this.fill(source, top);
         this.tags.set(name, digest);
         this.saveTags();
       }
@@ -260,7 +273,7 @@ export class PullThrough {
       return result;
     } catch (error) {
       if (error instanceof OverBudget) throw error;
-      const refusal = this.judge(repository, refusalFor(error));
+      const refusal = await this.judge(repository, refusalFor(error));
       this.failures.set(key, refusal);
       // A 401 for an unknown repository shows neither that upstream works, nor that it doesn't.
       if (refusal.status !== 401) this.problem = refusal.status === 404 ? '' : refusal.message;
@@ -269,10 +282,28 @@ export class PullThrough {
   }
 
   /** Docker Hub answers 401 for a repository that is private or doesn't exist, but also during outages. */
-  private judge(repository: string, refusal: RegistryRefusal): RegistryRefusal {
-    const wasPublic = () => [...this.tags.keys()].some((name) => name.startsWith(`${repository}:`));
-    if (refusal.status !== 401 || !wasPublic()) return refusal;
-    return badGateway(`Docker Hub answers 401 for ${repository}, which was public before`);
+  private async judge(repository: string, refusal: RegistryRefusal): Promise<RegistryRefusal> {
+    if (refusal.status !== 401) return refusal;
+    if ([...this.tags.keys()].some((name) => name.startsWith(`${repository}:`)))
+      return badGateway(`Docker Hub answers 401 for ${repository}, which was public before`);
+    const isOutage = await this.refusesPublicImages();
+    return isOutage ? badGateway('Docker Hub answers 401 even for public images') : refusal;
+  }
+
+  /** Asks for a known tag and for the test image, which a mirror needn't offer. Neither counts as a pull. */
+  private async refusesPublicImages(): Promise<boolean> {
+    const known = [...this.tags.keys()].slice(-1);
+    if (known.length === 0 && this.upstream.mirror !== '') return false;
+    for (const name of [...known, `${TEST_IMAGE}:latest`]) {
+      const [repository = '', tag] = name.split(':');
+      try {
+        (await this.upstream.ask('HEAD', repository, `manifests/${tag}`)).destroy();
+        return false;
+      } catch (error) {
+        if (!hasStatus(error, 401)) return false;
+      }
+    }
+    return true;
   }
 }
 

@@ -88,7 +88,7 @@ export class Upstream {
   /** `mirror` is the URL of `--hub`, or ''. */
   constructor(
     private readonly dialer: Dialer,
-    private readonly mirror: string,
+    readonly mirror: string,
     readonly patienceMs = PATIENCE_MS,
   ) {
     this.mirrorOrigin = mirror && new URL(mirror).origin;
