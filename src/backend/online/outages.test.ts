@@ -76,7 +76,7 @@ async function pullDuring(name: string): Promise<void> {
 }
 
 for (const name of Object.keys(OUTAGES)) {
-  const tags = /^(429|401|503 for)/.test(name) ? [] : ['slow'];
+  const tags = /^(429|401 from the registry)/.test(name) ? [] : ['slow'];
   it(`serves a cached image during ${name}, also after a restart`, { tags }, () =>
     pullDuring(name),
   );
@@ -101,7 +101,7 @@ it('serves the old image while a moved tag downloads', { tags: ['slow'] }, async
   await vi.waitFor(async () => expect(await image(NODE)).toBe('new'), 20_000);
 });
 
-it("keeps the old image of a moved tag if only one of its platform's variants is cached", async () => {
+it('keeps a moved tag with one of two variants cached', { tags: ['slow'] }, async () => {
   const world = await World.open();
   const partsOf = (layer: string) => {
     const index = world.contents.get(world.publishOfficial(NODE, layer))!;
@@ -159,7 +159,9 @@ function ignoringRange(world: World, to: ServerResponse, most?: number): void {
   world.sendBlob(ID, to, most);
 }
 
-it.each<[string, (world: World, to: ServerResponse, attempt: number) => unknown]>([
+type Send = (world: World, to: ServerResponse, attempt: number) => unknown;
+
+const BREAKS: readonly (readonly [string, Send])[] = [
   ['is cut once', (world, to) => world.sendBlob(ID, to, LAYER.length * 0.75)],
   ['is cut again and again', (world, to) => world.sendBlob(ID, to, 20_000)],
   ['is reset before its first byte', (_, to, attempt) => attempt === 0 && to.destroy()],
@@ -172,7 +174,9 @@ it.each<[string, (world: World, to: ServerResponse, attempt: number) => unknown]
     (world, to, attempt) =>
       attempt === 1 ? to.writeHead(503).end() : world.sendBlob(ID, to, 150_000),
   ],
-])('gives three clusters a layer whose download %s', async (_name, send) => {
+];
+
+async function shareLayer(send: Send): Promise<void> {
   const world = await World.open();
   world.publishOfficial(NODE, LAYER);
   let attempts = 0;
@@ -183,7 +187,12 @@ it.each<[string, (world: World, to: ServerResponse, attempt: number) => unknown]
   expect(layers.map(digestOf)).toEqual([ID, ID, ID]);
   expect(attempts).toBeGreaterThan(1);
   expect([gateway.images.counts.downloads, gateway.status.problem]).toEqual([1, '']);
-});
+}
+
+for (const [name, send] of BREAKS) {
+  const tags = name === 'is cut once' ? [] : ['slow'];
+  it(`gives three clusters a layer whose download ${name}`, { tags }, () => shareLayer(send));
+}
 
 it('shows the pulls that Docker Hub still allows, and asks for them without spending one', async () => {
   const world = await World.open();

@@ -39,7 +39,7 @@ it("caches all that Docker 29 asks for, but no other platform, outside the clust
   ]);
 });
 
-it('names the cause of each failure, and pulls the other images', async () => {
+it('names the cause of each failure, and pulls the rest', { tags: ['slow'] }, async () => {
   const world = await World.open();
   world.publishOfficial('library/mainframe:latest', 'layer', ['s390x']);
   world.publishOfficial('library/huge:latest', 'h'.repeat(20_000));
