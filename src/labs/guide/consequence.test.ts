@@ -207,3 +207,13 @@ test(
     expect(verdicts(learner)).toEqual(['different']);
   },
 );
+
+test('a test that came too early ends with the lab’s answer', { tags: ['slow'] }, async () => {
+  const deploy = ['docker stack deploy -c stack.yml harbour', 'wait 20'];
+  const edit = "sed -i 's/replicas: *3/replicas: ${REPLICAS:-2}/' stack.yml";
+  const learner = await after(ownLab('04-stack'), 8, edit, ...deploy);
+  expect(verdicts(learner)).toEqual(['early']);
+  await learner.follow(moves(['echo REPLICAS=4 > .env', 'set -a; . ./.env; set +a', ...deploy]));
+  await learner.finish();
+  expect([learner.unmet, verdicts(learner)]).toEqual([[], ['different']]);
+});

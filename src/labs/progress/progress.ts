@@ -293,6 +293,15 @@ export const isTested = (step: LabStep, { runs }: LabProgress, at: number): bool
 export const isTried = (step: LabStep, { runs, outcomes }: LabProgress, at: number): boolean =>
   outcomes?.[at] === 'known' || commandsAfter(step, at).some((command) => runs?.[command]);
 
+/** Whether a test came too early, and can't be repeated because the step's later commands have finished its work. */
+function isOvertaken(step: LabStep, progress: LabProgress, at: number): boolean {
+  const last = commandsAfter(step, at).at(-1) ?? Infinity;
+  const hasGoneOn = step.parts.some((_, i) => i > last && progress.runs?.[i]);
+  return (
+    Boolean(lacksGrounds(progress, at)) && hasGoneOn && step.checks.length > 0 && areMet(progress)
+  );
+}
+
 const isFault = (part: LabPart) => part.kind === 'command' && isChaosLine(part.command.text);
 
 const lacksGrounds = ({ early }: LabProgress, at: number) => early?.includes(at);
@@ -405,7 +414,8 @@ export function predictionState(
     return isRight ? 'right' : 'wrong';
   }
   if (isUnfounded(progress)) return 'unfounded';
-  if (progress.isDifferent && isTested(step, progress, at)) return 'different';
+  const isSettled = progress.isDifferent || isOvertaken(step, progress, at);
+  if (isSettled && isTested(step, progress, at)) return 'different';
   const commands = commandsAfter(step, at);
   if (commands.length === 0) return 'later';
   const runs = commands.flatMap((command) => progress.runs?.[command] ?? []);
