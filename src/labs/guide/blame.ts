@@ -114,6 +114,12 @@ function outageBefore(latest: CommandFacts, suspects: CommandFacts[], difference
   );
 }
 
+/** Creating a swarm takes no other node out of one. The guide has only noticed late that a node never joined. */
+const isInnocent = ({ writes }: CommandFacts, difference?: Difference) =>
+  difference?.aspect === 'member' &&
+  difference.own === 'no' &&
+  writes.some(({ object, action }) => object === 'swarm' && action === 'init');
+
 function blameFor(trouble: Trouble, stray: CommandFacts[], state: GuideState, seen: Seen) {
   const difference = 'aspect' in trouble ? trouble : undefined;
   const isAboutFiles = !difference || isKind(difference.id, 'file');
@@ -130,7 +136,7 @@ function blameFor(trouble: Trouble, stray: CommandFacts[], state: GuideState, se
   const attempt = difference && failedAttempt(difference, state, seen);
   const cause = latest && (outageBefore(latest, suspects, difference) ?? latest);
   const command = direct ?? attempt ?? (isEdited ? undefined : cause);
-  if (!command) return undefined;
+  if (!command || isInnocent(command, difference)) return undefined;
   const did = difference && deedOf(command, difference, seen);
   return { id: command.id, text: commandText(command), did };
 }

@@ -81,6 +81,15 @@ test('a setting that nobody typed isn’t shown as an option', { tags: ['slow'] 
   expect(settings(await after(ownLab('01-swarm'), 2, join))).toEqual(['role manager']);
 });
 
+test('a new swarm isn’t blamed for a node that never joined', { tags: ['slow'] }, async () => {
+  const learner = await learnerAt(ownLab('01-swarm'), 1);
+  for (let skipped = 0; skipped < 4; skipped++) learner.next();
+  // The learner types before the guide has looked at the step.
+  await learner.follow(moves(['docker swarm init', 'wait 3']));
+  await learner.inspect();
+  expect([learner.trouble !== undefined, learner.blame]).toEqual([true, undefined]);
+});
+
 test('a mount is named by the field that differs', { tags: ['slow'] }, async () => {
   const mount = 'type=bind,src=/etc/hostname,dst=/usr/share/nginx/html/index.html';
   const update = `docker service update nginx1 --mount-add ${mount}`;
