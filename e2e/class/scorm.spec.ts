@@ -1,4 +1,7 @@
-/** A SCORM package, from the teacher's download to the score in scorm-again, an independent runtime, and in a mock of Moodle. */
+/**
+ * A SCORM package, from the teacher's download to the score in scorm-again, an independent runtime, and in a
+ * mock of Moodle.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { partsIn, type Submission } from '../../src/labs/class';

@@ -1,6 +1,7 @@
 /**
  * The servers that stand for the internet, in the second namespace of sandbox.sh: DNS, Debian's docker-registry
- * behind a token server and a CDN, and static hosts. It prints a line when they are ready, and ends with its input.
+ * behind a token server and a CDN, and static hosts. It prints a line when they are ready, and ends with its
+ * input.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { X509Certificate, randomUUID, sign } from 'node:crypto';

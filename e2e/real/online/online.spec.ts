@@ -1,4 +1,7 @@
-/** `--online` on real engines, from the page. It runs only inside sandbox.sh, against the servers of internet.ts. */
+/**
+ * `--online` on real engines, from the page. It runs only inside sandbox.sh, against the servers of
+ * internet.ts.
+ */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';

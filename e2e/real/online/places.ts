@@ -10,8 +10,8 @@ export const CERTIFICATE = `${SERVERS}/tls.crt`;
 /** The servers' requests, each as `METHOD HOST/PATH`. */
 export const REQUESTS = `${SERVERS}/requests`;
 /**
- * While this file exists, the registry and its token server answer with the status in it. With `slow`, large layers
- * stall halfway. With `cut`, their connections break there, unless the request resumes a download.
+ * While this file exists, the registry and its token server answer with the status in it. With `slow`, large
+ * layers stall halfway. With `cut`, their connections break there, unless the request resumes a download.
  */
 export const FAULT = `${SERVERS}/fault`;
 /** A layer of 1 GB. Its digest is in `big.id`. */

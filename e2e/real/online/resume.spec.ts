@@ -1,4 +1,7 @@
-/** Powered-off clusters on real engines: those of an earlier release, broken ones, and those of a shared browser. */
+/**
+ * Powered-off clusters on real engines: those of an earlier release, broken ones, and those of a shared
+ * browser.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { readRecords } from '../../../src/backend/cluster/handover';

@@ -63,7 +63,7 @@ function serve(room: number, daysOff: Record<string, number>, ...flags: string[]
   /** Resolves to 'running', 'waiting', or the reason for a refusal. */
   const arrive = async (member: string, role: Role = 'student') => {
     let result = 'waiting';
-    const page = sessions.of(member, { from: '', notice: done, ended }, role);
+    const page = sessions.of(member, { from: '', notice: () => undefined, ended }, role);
     page.cluster(1).then(
       () => (result = existsSync(join(folder, member)) ? 'running' : 'without disks'),
       (error: Error) => (result = error.message),

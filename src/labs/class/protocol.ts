@@ -13,7 +13,10 @@ export const RUN_PATH = '/class/run';
 export const FILES_PATH = '/class/files';
 /** Followed by an assignment's ID, the URL path of the server's copy of a student's work. */
 export const WORK_PATH = '/class/work/';
-/** Followed by an assignment's ID, the teacher's list of those copies. One more part, a seat's ID, names a copy. */
+/**
+ * Followed by an assignment's ID, the teacher's list of those copies. One more part, a seat's ID, names a
+ * copy.
+ */
 export const COPIES_PATH = '/class/copies/';
 export const JOIN_HASH = '#join';
 

@@ -293,7 +293,10 @@ export const isTested = (step: LabStep, { runs }: LabProgress, at: number): bool
 export const isTried = (step: LabStep, { runs, outcomes }: LabProgress, at: number): boolean =>
   outcomes?.[at] === 'known' || commandsAfter(step, at).some((command) => runs?.[command]);
 
-/** Whether a test came too early, and can't be repeated because the step's later commands have finished its work. */
+/**
+ * Whether a test came too early, and can't be repeated because the step's later commands have finished its
+ * work.
+ */
 function isOvertaken(step: LabStep, progress: LabProgress, at: number): boolean {
   const last = commandsAfter(step, at).at(-1) ?? Infinity;
   const hasGoneOn = step.parts.some((_, i) => i > last && progress.runs?.[i]);

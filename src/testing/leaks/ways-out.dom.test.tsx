@@ -153,7 +153,7 @@ async function assignLab(): Promise<void> {
 const NO_FILES = { page: '', launcher: '', files: [], parts: {}, labs: [], translations: [] };
 
 const handOutWays = (assignment: () => Assignment): Way[] => {
-  const handOut = () => render(<HandOut assignment={assignment()} onNew={() => undefined} />);
+  const handOut = () => render(<HandOut assignment={assignment()} />);
   return [
     ['the students’ link', () => (handOut(), valueOf('Link for your students'))],
     ['the students’ file', () => (handOut(), downloaded('Download file'))],

@@ -79,7 +79,7 @@ export async function loadBook(): Promise<void> {
     for (const save of drafts) save();
     stored.leave();
   });
-  addEventListener('pageshow', ({ persisted }) => {
+  window.addEventListener('pageshow', ({ persisted }) => {
     if (persisted) track(stored.catchUp());
   });
 }

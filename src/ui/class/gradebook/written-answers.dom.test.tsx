@@ -10,7 +10,7 @@ import { Grade } from './Grade';
 const rows = () => useBook.getState().pages![0]!.rows;
 
 test('the screen starts at the first answer without points, and Enter moves between answers', async () => {
-  await openGradebook();
+  openGradebook();
   render(<Grade />);
   await upload('Add files', 'gradebook.jsonl', readGolden('written-1', 'gradebook.jsonl'));
   await click('Volumes');

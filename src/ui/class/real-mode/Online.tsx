@@ -1,4 +1,7 @@
-/** The class's image cache, Docker Hub's remaining pulls, and the names that the server refused, with `--online`. */
+/**
+ * The class's image cache, Docker Hub's remaining pulls, and the names that the server refused, with
+ * `--online`.
+ */
 import { formatNumber, t, translated } from '../../../i18n';
 import type { ClassOnline, HubPulls, Preload } from '../../../host';
 import { GB } from './lists';

@@ -152,7 +152,7 @@ async function joinWith(earlier: Assignment[]): Promise<FakeSocket> {
 
 test('removing an earlier assignment keeps the seat, and the current one warns that it doesn’t', async () => {
   fetched.mockImplementation(async () => new Response(''));
-  vi.spyOn(location, 'reload').mockReturnValue();
+  const reload = vi.spyOn(location, 'reload').mockReturnValue();
   await joinWith([assignmentOf([[['lab.md', SMALL_LAB]]])]);
   await click('Remove from this browser');
   await expectAlert('You also leave the class');
@@ -160,7 +160,7 @@ test('removing an earlier assignment keeps the seat, and the current one warns t
   await click(/^Open ?Homework/);
   await click('Remove from this browser');
   await click('Delete my work');
-  await waitFor(() => expect(location.reload).toHaveBeenCalled());
+  await waitFor(() => expect(reload).toHaveBeenCalled());
   expect(keptAssignments().map(({ title }) => title)).toEqual(['Midterm']);
   expect([useLive.getState().state, localStorage.getItem('drydock.class')]).toEqual([
     'present',

@@ -237,5 +237,9 @@ async function judgeOpenStep(): Promise<void> {
 export async function finishCommands(): Promise<void> {
   if (isBusy() || !openWork()) return;
   const { paused } = useCluster.getState().clock;
-  await awaitCommands().finally(() => paused || resumeClock());
+  try {
+    await awaitCommands();
+  } finally {
+    if (!paused) await resumeClock();
+  }
 }

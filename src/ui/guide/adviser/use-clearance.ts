@@ -1,4 +1,7 @@
-/** Moves a note that floats over the terminal off the last lines of output, which hold the error that it explains. */
+/**
+ * Moves a note that floats over the terminal off the last lines of output, which hold the error that it
+ * explains.
+ */
 import { useEffect } from 'react';
 import { observeSize } from '../../kit/use-size';
 import { frontTerminal } from '../../terminal/terminal-session';
