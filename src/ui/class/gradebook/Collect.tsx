@@ -5,7 +5,7 @@ import type { Assignment, ListedCopy } from '../../../labs/class';
 import { listed } from '../grid/words';
 import { useClass } from '../teacher/class-store';
 import { clearRefusals, refuse } from './book-store';
-import { collect, hasWork, listCopies, uncollected } from './class-work';
+import { collect, hasWork, listCopies, uncollected, useListedCopies } from './class-work';
 import { Button } from './controls';
 
 const LIST_MS = 5000;
@@ -24,7 +24,7 @@ export function Collect({ assignment }: Props) {
 
 function ClassWork({ assignment, isCurrent }: Props & { readonly isCurrent: boolean }) {
   const { id, title, exam } = assignment;
-  const [copies, setCopies] = useState<readonly ListedCopy[]>();
+  const copies = useListedCopies((all) => all[id]);
   const [isBusy, setBusy] = useState(true);
   const without = useClass(({ live }) => {
     const seats = new Set(copies?.map(({ seat }) => seat));
@@ -33,10 +33,7 @@ function ClassWork({ assignment, isCurrent }: Props & { readonly isCurrent: bool
   });
   const take = (choose: (all: ListedCopy[]) => ListedCopy[]) =>
     listCopies(id)
-      .then(async (all) => {
-        await collect(assignment, choose(all));
-        setCopies(all);
-      })
+      .then((all) => collect(assignment, choose(all)))
       .catch(({ message }: Error) => refuse({ file: title, cause: message }))
       .finally(() => setBusy(false));
   const open = useEffectEvent(() => {
@@ -47,7 +44,7 @@ function ClassWork({ assignment, isCurrent }: Props & { readonly isCurrent: bool
   useEffect(() => {
     open();
     // The page already says when the server is away.
-    const timer = setInterval(() => void listCopies(id).then(setCopies, () => undefined), LIST_MS);
+    const timer = setInterval(() => void listCopies(id).catch(() => undefined), LIST_MS);
     return () => clearInterval(timer);
   }, [id]);
   const newer = isBusy ? 0 : uncollected(id, copies ?? []).length;

@@ -1,5 +1,6 @@
 /** The collection of students' work from the server of a live class, which has a copy of each student's. */
 import * as z from 'zod/mini';
+import { create } from 'zustand';
 import { english } from '../../../i18n';
 import { readSubmission, type Assignment, type ListedCopy } from '../../../labs/class';
 import { fileUploads } from '../../../labs/gradebook';
@@ -30,8 +31,14 @@ async function ask(...ids: Parameters<typeof fetchCopies>): Promise<Response> {
   return response;
 }
 
-export const listCopies = async (id: string): Promise<ListedCopy[]> =>
-  (await ask(id)).json() as Promise<ListedCopy[]>;
+/** The server's copies as they were last listed, by assignment ID. */
+export const useListedCopies = create<Readonly<Record<string, readonly ListedCopy[]>>>(() => ({}));
+
+export async function listCopies(id: string): Promise<ListedCopy[]> {
+  const copies = (await (await ask(id)).json()) as ListedCopy[];
+  useListedCopies.setState({ [id]: copies });
+  return copies;
+}
 
 export function uncollected(id: string, copies: readonly ListedCopy[]): ListedCopy[] {
   const versions = collected(id);

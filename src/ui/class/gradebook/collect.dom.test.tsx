@@ -2,7 +2,8 @@
 import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import { beforeAll, expect, test } from 'vitest';
 import { click, expectText, FakeSocket, fetched } from '../../../testing/dom';
-import { COPIES_PATH, writeSubmission, type Assignment } from '../../../labs/class';
+import { COPIES_PATH, EXAM_SETTINGS, writeSubmission, type Assignment } from '../../../labs/class';
+import { pagesOf } from '../../../labs/gradebook';
 import { SMALL_EXAM } from '../../../testing/class/small-exam';
 import { connectClass } from '../teacher/class-store';
 import { setAssignment } from '../teacher/teach-store';
@@ -25,9 +26,11 @@ const copies = new Map<string, number>();
 
 async function serve(url: string, request?: RequestInit): Promise<Response> {
   expect(request?.headers).toEqual({ authorization: 'Bearer secret' });
-  const [, name] = url.slice(COPIES_PATH.length).split('/');
+  const [id, name] = url.slice(COPIES_PATH.length).split('/');
   if (name)
-    return new Response(writeSubmission(HOMEWORK, name, [null], new Date(copies.get(name)!)));
+    return new Response(
+      writeSubmission({ ...HOMEWORK, id: id! }, name, [null], new Date(copies.get(name)!)),
+    );
   return Response.json(
     [...copies].map(([seat, at]) => ({ seat, name: seat, version: String(at) })),
   );
@@ -41,18 +44,17 @@ function tellOf(assignment: Assignment, ...earlier: Assignment[]): void {
 async function openGrade(): Promise<void> {
   cleanup();
   render(<Grade />);
+  await expectText(/Collect (class|newer) work/);
   await expectText('No work in the class yet: Cy');
 }
 
-const expectWork = (...rows: string[]) =>
-  waitFor(() =>
-    expect(
-      book
-        .all('upload', HOMEWORK.id)
-        .map(({ submission }) => `${submission!.name} ${Date.parse(submission!.handedIn)}`)
-        .sort(),
-    ).toEqual(rows),
-  );
+/** The name and time of the submission that counts in each row. */
+const counted = () =>
+  pagesOf(book, '')
+    .find(({ assignment }) => assignment.id === HOMEWORK.id)!
+    .rows.map(({ name, upload }) => `${name} ${Date.parse(upload.submission!.handedIn)}`);
+
+const expectWork = (...rows: string[]) => waitFor(() => expect(counted()).toEqual(rows));
 
 beforeAll(openGradebook);
 
@@ -79,4 +81,21 @@ test('Grade collects the current assignment’s work, and asks before it changes
   await expectWork('Ann 2');
   await click('Collect newer work (1)');
   await expectWork('Ann 3', 'Ben 1');
+});
+
+test('an export names the students whose newer work on an exam isn’t collected', async () => {
+  fetched.mockImplementation(serve);
+  tellOf({ ...HOMEWORK, ...EXAM_SETTINGS, id: 'midterm12', title: 'Midterm' });
+  copies.clear();
+  copies.set('Ann', 1);
+  cleanup();
+  render(<Grade />);
+  await expectText('1 submission');
+  copies.set('Ann', 2).set('Ben', 2);
+  await openGrade();
+  await click('Export CSV');
+  await expectText('The export lacks newer work on “Midterm” by Ann, Ben.');
+  await click('Collect newer work (2)');
+  await expectText('2 submissions');
+  expect(document.body.textContent).not.toContain('lacks newer work');
 });

@@ -1,9 +1,10 @@
-/** The students whom an export leaves without a total. They are named next to its button. */
+/** The students whom an export leaves without a total, or without their latest work. They are named next to its button. */
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { t } from '../../../i18n';
 import { lacksIn, lackText, type BookPage } from '../../../labs/gradebook';
 import { book } from './book-store';
+import { uncollected, useListedCopies } from './class-work';
 
 /** `exporting` wraps an export of these pages. `lacks` is shown from then on, until everyone has a total. */
 export function useExport(pages: readonly BookPage[]) {
@@ -14,9 +15,21 @@ export function useExport(pages: readonly BookPage[]) {
     return save();
   };
   const all = hasExported ? lacksIn(book, pages) : [];
-  const lacks = all.length > 0 && (
+  const listed = useListedCopies();
+  const behind = (hasExported ? pages : []).flatMap(({ assignment: { id, title } }) => {
+    const names = uncollected(id, listed[id] ?? [])
+      .map(({ name }) => name)
+      .join(', ');
+    return names === ''
+      ? []
+      : t`The export lacks newer work on “${title}” by ${names}. To include it, click “Collect newer work”.`;
+  });
+  const lacks = all.length + behind.length > 0 && (
     <div className="book-notice" role="alert" tabIndex={0}>
-      <h2>{t`These students have no total in the export`}</h2>
+      {behind.map((text, i) => (
+        <p key={i}>{text}</p>
+      ))}
+      {all.length > 0 && <h2>{t`These students have no total in the export`}</h2>}
       {all.map((lack, i) => (
         <p key={i}>{lackText(lack)}</p>
       ))}
