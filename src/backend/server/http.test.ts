@@ -302,6 +302,12 @@ it('asks a browser that returns by the class link whose cluster to open', async 
   expect(await open('&as=ab12')).toEqual([1]);
   cookies = { 'drydock-users': users };
   expect([await open(), await open(`&as=${ada}`), await open()]).toEqual([[2, 1], ada, [1, 2]]);
+  // The teacher's link leaves the students their clusters.
+  const asAda = cookies;
+  expect([ada, bob]).not.toContain(await open('', access.tokens.teacher));
+  cookies = { 'drydock-users': cookies['drydock-users']! };
+  expect([await open(), await open(`&as=${ada}`)]).toEqual([[1, 2], ada]);
+  cookies = asAda;
   kept.clear();
   expect(await open()).toBe(ada);
 });

@@ -38,7 +38,7 @@ export function identify(
   // Without a cluster, the present user has nothing that the next one could take or lose.
   const [fresh = joined] = known.filter((user) => !students.includes(user));
   if (joined.role === 'teacher' || present?.role === 'teacher')
-    return become(teachers[0] ?? { id: (known[0] ?? joined).id, role: 'teacher' });
+    return become(teachers[0] ?? { id: fresh.id, role: 'teacher' });
   if (students.length === 0 || answer === 'new') return become(fresh);
   const chosen = students.find(({ id }) => id === answer);
   return chosen ? become(chosen) : { choices: students.map(({ id }) => clusters.earlier!(id)!) };
