@@ -28,6 +28,11 @@ export async function lookAt(
   const call = new ApiCall(request, { head: () => {}, data: () => {}, end: () => {} });
   if (call.path === '/xray/files' || call.path === '/xray/tree') return lookAtFiles(machine, call);
   if (call.path === '/xray/sandboxes') return lookAtSandboxes(machine);
+  if (call.path === '/xray/free-space' && machine.execute) {
+    const { code, stdout } = await machine.execute(['stat', '-fc', '%a %S', '/var/lib/docker']);
+    const [blocks = 0, blockBytes = 0] = stdout.toString().split(' ').map(Number);
+    return code === 0 ? json(200, blocks * blockBytes) : NOTHING;
+  }
   const [, kind, name = ''] = /^\/xray\/(\w+)\/([\w.:-]+)$/.exec(call.path) ?? [];
   if (kind === 'containers') return lookAtContainer(machine, name);
   if (kind === 'tasks') return lookAtPlacement(machine.socket, name);

@@ -97,8 +97,14 @@ const nodeMemory = rule('memory limit of a node', (clues: Clues) =>
 
 /** Other things that run out with the same error: filesystems in memory, /dev/full, and inotify's watches. */
 const NOT_DISK = /(?<![\w/])\/(?:dev|run)\/(?!u?random|zero|null)|tmpfs|inotify|watch/i;
+const ABSOLUTE_PATH = /(?:^|[\s'"‘])\/\w/;
+/** A disk that has refused a write may still report a few free blocks. */
+const FULL_BELOW_BYTES = 2 ** 24;
 
-/** A write failed with ENOSPC, and neither the command nor its container has a filesystem in memory. */
+/**
+ * A write failed with ENOSPC, and neither the command nor its container has a filesystem in memory. Either the
+ * error names the file, or the node's disk is still full.
+ */
 const nodeDisk = rule('disk quota of a node', async (clues: Clues) => {
   const { q, last, error, command } = clues;
   const { node } = last.shownBy;
@@ -109,10 +115,15 @@ const nodeDisk = rule('disk quota of a node', async (clues: Clues) => {
   const { HostConfig, Mounts = [] } = (await q.container(node, name)) ?? {};
   const hasTmpfs =
     Object.keys(HostConfig?.Tmpfs ?? {}).length > 0 || Mounts.some(({ Type }) => Type === 'tmpfs');
-  if (hasTmpfs || NOT_DISK.test([line, ...(call?.flags.flat() ?? [])].join(' '))) return undefined;
+  const words = [line, ...(call?.flags.flat() ?? []), ...(call?.args ?? [])];
+  if (hasTmpfs || NOT_DISK.test(words.join(' '))) return undefined;
   const isFilled = nodeNamed(q.model, node)?.faults.some(
     ({ detail }) => detail?.kind === 'disk-full',
   );
+  if (!isFilled && !ABSOLUTE_PATH.test(line)) {
+    const freeBytes = (await q.json<number>(node, '/xray/free-space')) ?? Infinity;
+    if (freeBytes >= FULL_BELOW_BYTES) return undefined;
+  }
   return cause(
     link(
       isFilled ? { kind: 'disk-full', node } : { kind: 'server-disk' },

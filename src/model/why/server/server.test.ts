@@ -130,6 +130,17 @@ test.each([
   expect(await lastLink(reach, text, error)).toMatch(expected);
 });
 
+test.each([
+  ["docker run --rm busybox sh -c 'cat /dev/zero >/dev/shm/x'", 0, /It printed/],
+  ['docker run --rm busybox fill', 2 ** 30, /It printed/],
+  ['docker run --rm busybox fill', undefined, /It printed/],
+  ['docker run busybox fill', 4096, /ran out of disk space/],
+])('an error without a path, from %s with %s bytes free', async (text, free, says) => {
+  const error = 'cat: write error: No space left on device';
+  const answers = free === undefined ? {} : { '/xray/free-space': free };
+  expect(await lastLink('web', text, error, [], answers)).toMatch(says);
+});
+
 const failed = (image: string, failure: HubPull['failure']): Pull => {
   const [repository = '', tag] = image.split(':');
   return { repository, tag, failure };
