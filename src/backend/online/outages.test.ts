@@ -151,6 +151,14 @@ it('gives the true cause for an image that is not cached', async () => {
   expect(await reasonOf('ann/private', '1', gone)).toBe('no-access');
 });
 
+it('records for Why? that an upstream that hangs is unreachable', async () => {
+  const world = await World.open();
+  const { image, pulls } = await world.backend('', { patienceMs: 200 }).cluster('a');
+  world.fault = hang;
+  expect(await image(NODE)).toContain('in time');
+  expect(pulls.all).toMatchObject([{ repository: 'node', tag: '22', failure: 'unreachable' }]);
+});
+
 const LAYER = Array.from({ length: 30_000 }, (_, i) => `l${i}`).join();
 const ID = digestOf(LAYER);
 

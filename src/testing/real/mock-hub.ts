@@ -154,7 +154,7 @@ export class World {
       const { images } = gateway.uplink(member, () => false);
       const answers = new Answers(new Store(folder, [library], 1000), accounts, images, loaded);
       const port = await listen(createServer((...exchange) => void answers.answer(...exchange)));
-      return engineAt(`http://127.0.0.1:${port}`);
+      return { ...engineAt(`http://127.0.0.1:${port}`), pulls: answers.pulls };
     };
     return { gateway, cluster };
   }
