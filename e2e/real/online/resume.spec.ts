@@ -2,10 +2,13 @@
  * Powered-off clusters on real engines: those of an earlier release, broken ones, and those of a shared
  * browser.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { expect, test, type Page } from '@playwright/test';
+import { diskSpaceAt, shareDisk } from '../../../src/backend/cluster/disk-share';
 import { readRecords } from '../../../src/backend/cluster/handover';
-import { openPage, type } from '../../helpers/terminal';
+import { NO_ROOM } from '../../../src/backend/server/sessions';
+import { openPage, prompt, type } from '../../helpers/terminal';
 import { publishSmall } from './content';
 import { BACKEND, downloads, join, linkOf, run, start, stop, withInternet } from './harness';
 import { FAULT, REQUESTS, STATE } from './places';
@@ -15,6 +18,7 @@ const ONLINE = ['--online', 'images'];
 /** A built checkout of an earlier release. */
 const RELEASE = process.env['DRYDOCK_RELEASE'];
 const IMAGE = 'library/node:22';
+const BALLAST = `${STATE}/ballast`;
 
 const records = () => readRecords(`${STATE}/sessions`);
 
@@ -26,7 +30,30 @@ async function endLesson(command = BACKEND): Promise<void> {
   await stop();
 }
 
+/** Reserves all but a few GB of the disk for the cache, so that little is needed to use up the rest. */
+function largeCache(): string[] {
+  const space = diskSpaceAt(STATE);
+  const megabytes = (space.freeBytes - shareDisk(space, 1).floorBytes) / 2 ** 20;
+  return ['--cache', `${Math.floor(megabytes) - 4500}m`];
+}
+
+/** Grows a file until the server has no room for a new cluster. */
+async function useUpDisk(teacher: Page): Promise<void> {
+  const isFull = async () => {
+    const answer = await teacher.request.get(new URL('/class', teacher.url()).href);
+    return ((await answer.json()) as { isDiskFull: boolean }).isDiskFull;
+  };
+  for (let megabytes = 0, isDone = false; !isDone;) {
+    // One more step follows, because other programs use this disk too.
+    isDone = await isFull();
+    megabytes += 150;
+    expect(megabytes).toBeLessThan(4500);
+    execFileSync('fallocate', ['-l', `${megabytes}M`, BALLAST]);
+  }
+}
+
 withInternet();
+test.afterEach(() => rmSync(BALLAST, { force: true }));
 
 test('the state folder and the cache of an earlier release resume', async () => {
   test.skip(!RELEASE, 'Set DRYDOCK_RELEASE to a built checkout of that release');
@@ -56,7 +83,7 @@ test('the state folder and the cache of an earlier release resume', async () => 
   expect(found).toMatch(/an essay[^]*Hello from[^]*Leader/);
 });
 
-test('two students share a browser, and each resumes a cluster that they broke', async ({
+test('two students share a browser, each resumes a broken cluster, and a third needs room', async ({
   page,
   browser,
 }) => {
@@ -89,5 +116,24 @@ test('two students share a browser, and each resumes a cluster that they broke',
   await choose('Yes, resume cluster 2');
   await type(page, 'node1', 'rm big rest; echo gone$?', 'gone0');
   expect(await run(page, repair)).toContain('of Bob');
+
+  await run(page, 'head -c 700M /dev/zero >big; sync');
+  for (const each of [page, teacher]) await each.goto('about:blank');
+  await endLesson();
+  await start([...ONLINE, ...largeCache()]);
+  await join(teacher, 'teacher', 1);
+  await prompt(teacher);
+  await useUpDisk(teacher);
+  await choose('No, I’m a different student');
+  await expect(page.getByText(NO_ROOM).first()).toBeVisible();
+  await teacher.getByRole('button', { name: 'Class', exact: true }).click();
+  await expect(teacher.getByText(/no disk space for new clusters/)).toBeVisible();
+  await teacher.getByText('Powered off and kept (2)').click();
+  await teacher.getByRole('button', { name: 'Delete cluster 2' }).click();
+  await teacher.getByRole('button', { name: 'Delete cluster 2: confirm' }).click();
+  await expect(teacher.getByText('Powered off and kept (1)')).toBeVisible();
+  await expect(teacher.getByText(/no disk space for new clusters/)).toBeHidden();
+  await page.reload();
+  expect(await run(page, 'cat work')).toContain('No such file');
   await teacher.context().close();
 });

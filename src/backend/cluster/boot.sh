@@ -10,7 +10,8 @@ mount -t devpts -o newinstance,ptmxmode=0666,mode=0620,gid=5 devpts /dev/pts
 mount -t tmpfs -o mode=1777,size=64m shm /dev/shm
 mkdir -p /run/lock /run/docker
 hostname "$1"
-echo "$1" >/etc/hostname
+# The node must boot on a full disk too, where this write would empty the file and fail.
+grep -qsxF "$1" /etc/hostname || echo "$1" >/etc/hostname || true
 ip link set lo up
 echo ready
 exec </dev/null >/dev/null 2>&1
