@@ -8,6 +8,7 @@ import { WebSocket } from 'ws';
 import {
   addressWarnings,
   COPIES_PATH,
+  HANDED_IN,
   EXAM_SETTINGS,
   LIMITS,
   NO_CELL,
@@ -276,6 +277,22 @@ it('keeps each student’s work apart, and deletes it with the student', async (
   expect(await files.readdir(join(folder, 'work'))).toEqual([]);
 });
 
+it('keeps the work that was last handed in beside later work', async () => {
+  const ann = await joinAs('Ann');
+  const copies = () => store.work.read(ann.id, ASSIGNMENT.id);
+  const later = writeSubmission(ASSIGNMENT, 'Ann', [null], new Date(1));
+  await work(ann.token, WORK, ASSIGNMENT.id + HANDED_IN);
+  expect(await work(ann.token)).toEqual([200, WORK]);
+  await work(ann.token, later);
+  expect(await copies()).toEqual([WORK, later]);
+  expect(await work(ann.token)).toEqual([200, later]);
+  await work(ann.token, later, ASSIGNMENT.id + HANDED_IN);
+  expect(await copies()).toEqual([later]);
+  await work(ann.token, later);
+  await store.work.remove(ann.id, ASSIGNMENT.id);
+  expect(await copies()).toEqual([]);
+});
+
 it('gives the copies of students’ work to the teacher, and to nobody else', async () => {
   const ann = await joinAs('Ann');
   const ben = await joinAs('Ben');
@@ -285,7 +302,7 @@ it('gives the copies of students’ work to the teacher, and to nobody else', as
   await work(ann.token, WORK);
   const first = await list();
   expect(first).toMatchObject([{ seat: ann.id, name: 'Ann' }]);
-  expect(await (await get(`${ASSIGNMENT.id}/${ann.id}`)).text()).toBe(WORK);
+  expect(await (await get(`${ASSIGNMENT.id}/${ann.id}`)).json()).toEqual([WORK]);
   expect(await list()).toEqual(first);
   await work(ann.token, `${WORK}\n`);
   expect(await list()).not.toEqual(first);

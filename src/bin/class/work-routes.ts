@@ -1,6 +1,7 @@
 /** The routes by which a student's page stores and retrieves its own work, and the teacher collects it. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { COPIES_PATH, LIMITS, readSubmission, WORK_PATH, type ListedCopy } from '../../labs/class';
+import { COPIES_PATH, HANDED_IN, LIMITS, readSubmission, WORK_PATH } from '../../labs/class';
+import type { ListedCopy } from '../../labs/class';
 import { assignmentsIn } from './assignments';
 import type { Classroom } from './classroom';
 import type { ClassStore } from './store';
@@ -20,8 +21,8 @@ export function serveWork(app: FastifyInstance, classroom: Classroom, store: Cla
   app.get(`${WORK_PATH}:id`, async (request, reply) => {
     const place = placeOf(request);
     if (!place) return refuse(reply);
-    const text = await store.work.read(place.student.id, place.assignment.id);
-    return reply.header('cache-control', 'no-store').send(text ?? '');
+    const texts = await store.work.read(place.student.id, place.assignment.id);
+    return reply.header('cache-control', 'no-store').send(texts.at(-1) ?? '');
   });
   app.post(`${WORK_PATH}:id`, {
     bodyLimit: LIMITS.workBytes,
@@ -30,6 +31,7 @@ export function serveWork(app: FastifyInstance, classroom: Classroom, store: Cla
     handler: async (request, reply) => {
       const place = placeOf(request);
       const text = request.body as string;
+      const isHandedIn = request.url.endsWith(HANDED_IN);
       if (!place) return refuse(reply);
       try {
         readSubmission(text, place.assignment);
@@ -37,7 +39,7 @@ export function serveWork(app: FastifyInstance, classroom: Classroom, store: Cla
         return reply.code(400).send();
       }
       try {
-        await store.work.write(place.student.id, place.assignment.id, text);
+        await store.work.write(place.student.id, place.assignment.id, text, isHandedIn);
       } catch (error) {
         classroom.reportUnsaved(error as Error);
         return reply.code(503).send();
@@ -55,8 +57,10 @@ export function serveCopies(app: FastifyInstance, classroom: Classroom, store: C
     void reply.header('cache-control', 'no-store');
     if (!assignmentsIn(store.state).some((each) => each.id === id)) return reply.code(404).send();
     if (seat !== undefined) {
-      const text = students.some((each) => each.id === seat) && (await store.work.read(seat, id));
-      return text ? reply.send(text) : reply.code(404).send();
+      const texts = students.some((each) => each.id === seat)
+        ? await store.work.read(seat, id)
+        : [];
+      return texts.length > 0 ? texts : reply.code(404).send();
     }
     const copies = students.map(async ({ id: seat, name }): Promise<ListedCopy[]> => {
       const version = await store.work.version(seat, id);

@@ -9,6 +9,13 @@ function ifMissing(error: NodeJS.ErrnoException): undefined {
   return undefined;
 }
 
+const REMOVAL = { recursive: true, force: true, maxRetries: 5 };
+
+const pathsIn = (folder: string, assignment: string): [handedIn: string, latest: string] => [
+  join(folder, `${assignment}.handed-in.json`),
+  join(folder, `${assignment}.json`),
+];
+
 export class WorkStore {
   /** Each student's latest operation, because two tabs can send their work at once. */
   private readonly turns = new Map<string, Promise<unknown>>();
@@ -18,35 +25,40 @@ export class WorkStore {
     private readonly lock?: Lock,
   ) {}
 
-  read(student: string, assignment: string): Promise<string | undefined> {
-    return this.inTurn(student, (folder) =>
-      readFile(join(folder, `${assignment}.json`), 'utf8').catch(ifMissing),
-    );
+  /** The copy that the student last handed in, and then the latest one if the student has gone on since. */
+  read(student: string, assignment: string): Promise<string[]> {
+    return this.forCopies(student, assignment, (path) => readFile(path, 'utf8'));
   }
 
   /** A text that changes with each write. Undefined if there is no copy. */
-  version(student: string, assignment: string): Promise<string | undefined> {
-    return this.inTurn(student, (folder) =>
-      stat(join(folder, `${assignment}.json`)).then(
-        ({ mtimeMs, size }) => `${mtimeMs} ${size}`,
-        ifMissing,
-      ),
-    );
+  async version(student: string, assignment: string): Promise<string | undefined> {
+    const latest = (await this.forCopies(student, assignment, (path) => stat(path))).at(-1);
+    return latest && `${latest.mtimeMs} ${latest.size}`;
   }
 
-  write(student: string, assignment: string, text: string): Promise<void> {
+  /** Only another hand-in replaces a handed-in copy, because a student may reset steps to practice. */
+  write(student: string, assignment: string, text: string, isHandedIn = false): Promise<void> {
     return this.inTurn(student, async (folder) => {
+      const [handedIn, latest] = pathsIn(folder, assignment);
       this.lock?.check();
       await mkdir(folder, { recursive: true, mode: 0o700 });
-      await replaceFile(join(folder, `${assignment}.json`), text, PRIVATE);
+      await replaceFile(isHandedIn ? handedIn : latest, text, PRIVATE);
+      if (isHandedIn) await rm(latest, REMOVAL);
     });
   }
 
   /** Without `assignment`, this removes all of the student's work. */
   remove(student: string, assignment?: string): Promise<void> {
-    return this.inTurn(student, (folder) => {
-      const path = assignment === undefined ? folder : join(folder, `${assignment}.json`);
-      return rm(path, { recursive: true, force: true, maxRetries: 5 });
+    return this.inTurn(student, async (folder) => {
+      for (const path of assignment === undefined ? [folder] : pathsIn(folder, assignment))
+        await rm(path, REMOVAL);
+    });
+  }
+
+  private forCopies<T>(student: string, assignment: string, job: (path: string) => Promise<T>) {
+    return this.inTurn(student, async (folder) => {
+      const all = pathsIn(folder, assignment).map((path) => job(path).catch(ifMissing));
+      return (await Promise.all(all)).filter((each) => each !== undefined);
     });
   }
 

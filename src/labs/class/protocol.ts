@@ -13,9 +13,11 @@ export const RUN_PATH = '/class/run';
 export const FILES_PATH = '/class/files';
 /** Followed by an assignment's ID, the URL path of the server's copy of a student's work. */
 export const WORK_PATH = '/class/work/';
+/** The query that marks a posted copy as handed in. The server keeps that one beside later ones. */
+export const HANDED_IN = '?handed-in';
 /**
- * Followed by an assignment's ID, the teacher's list of those copies. One more part, a seat's ID, names a
- * copy.
+ * Followed by an assignment's ID, the teacher's list of those copies. One more part, a seat's ID, gives
+ * that seat's copies, oldest first.
  */
 export const COPIES_PATH = '/class/copies/';
 export const JOIN_HASH = '#join';

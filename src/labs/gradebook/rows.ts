@@ -155,9 +155,11 @@ function ownFlags(entry: Entry, book: Gradebook): Flag[] {
   const count = submissionCount(entry, book);
   if (count > 1) flags.push({ kind: isChosen ? 'chosen' : 'several', count });
   if (!uploader) {
-    const files = uploads.flatMap((each) =>
+    const names = uploads.flatMap((each) =>
       each.submission?.checksum === submission.checksum && each.seat === undefined ? each.file : [],
     );
+    // A live class's handed-in copy may be collected both before and after the student goes on.
+    const files = [...new Set(names)];
     return files.length > 1 ? [...flags, { kind: 'repeated', files }] : flags;
   }
   const isKnownName =

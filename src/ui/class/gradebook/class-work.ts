@@ -53,9 +53,15 @@ export async function collect(
   const { id } = assignment;
   const read = async ({ seat, name, version }: ListedCopy) => {
     try {
-      const submission = readSubmission(await (await ask(id, seat)).text(), assignment);
-      // untranslated: a file name, without the student's, which could look like an LMS's
-      return [{ file: 'live class', seat, version, submission }];
+      const texts = (await (await ask(id, seat)).json()) as string[];
+      return texts.map((text, i) => ({
+        // untranslated: a file name, without the student's, which could look like an LMS's
+        file: 'live class',
+        // A seat's copy is replaced by its next one, so work that was handed in earlier is filed like a file.
+        seat: i === texts.length - 1 ? seat : undefined,
+        version,
+        submission: readSubmission(text, assignment),
+      }));
     } catch (error) {
       refuse({ file: name, cause: (error as Error).message });
       return [];
@@ -67,7 +73,7 @@ export async function collect(
     if (!book.assignment(id)) return;
     const versions = collected(id);
     track(keepSubmissions(fileUploads(book, { accepted }, [assignment]).accepted));
-    for (const { seat, version } of accepted) versions[seat] = version;
+    for (const { seat, version } of accepted) if (seat !== undefined) versions[seat] = version;
     store(COLLECTED + id, JSON.stringify(versions));
   }
   void replayPending();

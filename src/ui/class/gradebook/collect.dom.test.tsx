@@ -23,13 +23,17 @@ const HOMEWORK: Assignment = {
 
 /** The time of each student's copy on the server. */
 const copies = new Map<string, number>();
+/** The same for a copy that was handed in before it. */
+const handedIn = new Map<string, number>();
 
 async function serve(url: string, request?: RequestInit): Promise<Response> {
   expect(request?.headers).toEqual({ authorization: 'Bearer secret' });
   const [id, name] = url.slice(COPIES_PATH.length).split('/');
   if (name)
-    return new Response(
-      writeSubmission({ ...HOMEWORK, id: id! }, name, [null], new Date(copies.get(name)!)),
+    return Response.json(
+      [handedIn.get(name) ?? [], copies.get(name)!]
+        .flat()
+        .map((at) => writeSubmission({ ...HOMEWORK, id: id! }, name, [null], new Date(at))),
     );
   return Response.json(
     [...copies].map(([seat, at]) => ({ seat, name: seat, version: String(at) })),
@@ -81,6 +85,13 @@ test('Grade collects the current assignment’s work, and asks before it changes
   await expectWork('Ann 2');
   await click('Collect newer work (1)');
   await expectWork('Ann 3', 'Ben 1');
+
+  // Ben hands in, and then starts over.
+  handedIn.set('Ben', 4);
+  copies.set('Ben', 5);
+  await click('Collect class work');
+  await waitFor(() => expect(counted().toSorted()).toEqual(['Ann 3', 'Ben 4', 'Ben 5']));
+  handedIn.clear();
 });
 
 test('an export names the students whose newer work on an exam isn’t collected', async () => {

@@ -4,7 +4,8 @@
  * Untranslated: no text in this file is shown.
  */
 import { create } from 'zustand';
-import { LIMITS, passesIn, readSubmission, WORK_PATH, type Assignment } from '../../../labs/class';
+import { HANDED_IN, LIMITS, passesIn, readSubmission, WORK_PATH } from '../../../labs/class';
+import type { Assignment } from '../../../labs/class';
 import { isBusy, useLab } from '../../lab-state/lab-store';
 import { linesTyped } from '../../state/command-store';
 import { isOpenPart, takeAssignment, useDesk } from './desk-store';
@@ -65,20 +66,20 @@ export class ClassCopy {
     await (this.sending = this.send(version));
   }
 
-  /** Sends the work without a pause, and resolves to whether the server has it. */
-  async flush(): Promise<boolean> {
+  /** Hands the work in without a pause, and resolves to whether the server has it. */
+  async handIn(): Promise<boolean> {
     await this.sending;
-    await (this.sending = this.send(this.version()));
+    await (this.sending = this.send(this.version(), HANDED_IN));
     return useCopies.getState()[this.own.assignment.id] === 'current';
   }
 
-  private async send(version: string): Promise<void> {
+  private async send(version: string, query = ''): Promise<void> {
     this.pausedUntil = Infinity;
     let bytes = 0;
     try {
       const text = await this.wholeWork();
       bytes = new Blob([text]).size;
-      if (bytes <= LIMITS.workBytes) await this.request({ method: 'POST', body: text });
+      if (bytes <= LIMITS.workBytes) await this.request({ method: 'POST', body: text }, query);
       this.sent = version;
       this.show(bytes <= LIMITS.workBytes ? 'current' : 'too large');
     } catch {
@@ -130,8 +131,8 @@ export class ClassCopy {
     useCopies.setState({ [this.own.assignment.id]: state });
   }
 
-  private async request(options: RequestInit): Promise<string> {
-    const response = await fetch(WORK_PATH + this.own.assignment.id, {
+  private async request(options: RequestInit, query = ''): Promise<string> {
+    const response = await fetch(WORK_PATH + this.own.assignment.id + query, {
       ...options,
       headers: { authorization: `Bearer ${this.token}` },
       signal: AbortSignal.timeout(TIMEOUT_MS),

@@ -173,7 +173,8 @@ test('in a class, Hand in says whether the teacher’s computer has the work', a
   await joinWith([]);
   await downloaded('Hand in');
   await expectText('Your teacher’s computer has your work.');
-  expect(fetched.mock.calls.filter(([, request]) => request?.method === 'POST')).toHaveLength(1);
+  const posts = fetched.mock.calls.filter(([, request]) => request?.method === 'POST');
+  expect(posts.map(([url]) => url)).toEqual([expect.stringMatching(/\?handed-in$/)]);
   fetched.mockRejectedValue(new Error('offline'));
   await downloaded('Hand in');
   await expectText('Send this file to your teacher.');

@@ -87,7 +87,7 @@ function updateCopies(): void {
 export async function sendWork(id: string): Promise<boolean> {
   const copy = copies.find(({ own }) => own.assignment.id === id);
   if (!copy || useLive.getState().state !== 'present') return false;
-  return Promise.race([copy.flush(), sleep(SEND_MS).then(() => false)]);
+  return Promise.race([copy.handIn(), sleep(SEND_MS).then(() => false)]);
 }
 
 /** Whether this is the assignment that the student's class is working on. */
