@@ -1,4 +1,7 @@
-/** The students whom an export leaves without a total, or without their latest work. They are named next to its button. */
+/**
+ * The students whom an export leaves without a total, or without their latest work. They are named next to its
+ * button.
+ */
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { t } from '../../../i18n';
