@@ -1,4 +1,4 @@
-/** What a student is told under `--online images`, on real engines. It runs only inside sandbox.sh. */
+/** Tests of a student's messages with `--online images`, on real engines. They run only inside sandbox.sh. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { expect as patient, test } from '@playwright/test';
 import { openPage } from '../../helpers/terminal';

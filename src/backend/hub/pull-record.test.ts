@@ -65,7 +65,7 @@ async function startHub(reach: 'offline' | 'images' | 'web') {
   return { answers, upstream, ask, sourceOf, record };
 }
 
-test("only a cluster without the web keeps the labs' Python, and it is told", async () => {
+test("only a cluster without the web keeps the labs' Python, with a notice", async () => {
   const notices = new BuiltInNotices();
   const images = await startHub('images');
   expect(await images.sourceOf(PYTHON)).toBe('library');

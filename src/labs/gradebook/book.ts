@@ -204,7 +204,7 @@ export class Gradebook {
     );
   }
 
-  /** Removes the results of those of these submissions that no upload has any more. */
+  /** Removes each given submission's result, unless an upload still refers to it. */
   removeUnusedResults(of: string, checksums: readonly string[]): void {
     const used = new Set(this.all('upload', of).map(({ submission }) => submission?.checksum));
     const unused = checksums.filter((checksum) => !used.has(checksum));
