@@ -4,8 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { WebSocket } from 'ws';
-import { cellOf, partsOf, readAssignment, STUDENT_PATH, StudentLink } from '../../src/labs/class';
-import type { Assignment, OpenSocket, Status, SubmittedPart } from '../../src/labs/class';
+import { cellOf, partsOf, readAssignment, StudentLink } from '../../src/labs/class';
+import { STUDENT_PATH, WORK_PATH } from '../../src/labs/class';
+import type {
+  Assignment,
+  OpenSocket,
+  Status,
+  SubmittedPart,
+  ToStudent,
+} from '../../src/labs/class';
 import { Program } from '../helpers/program';
 
 const LAB = 'Volumes and bind mounts: keep your data';
@@ -39,35 +46,48 @@ export async function picturesOfClass(page: Page, shot: (name: string) => Promis
       SubmittedPart
     >;
 
-    const open = () => new WebSocket(new URL(link!).origin.replace('http', 'ws') + STUDENT_PATH);
+    const { origin } = new URL(link!);
     for (const [name, work] of Object.entries(works)) {
-      const handlers = { received: () => undefined, closed: () => undefined };
-      links.push(
-        new StudentLink(
-          open as unknown as OpenSocket,
-          { type: 'join', code: code!, name },
-          handlers,
-        ),
-      );
-      links.at(-1)!.report(statusOf(assignment, work));
+      const { student, token } = await joinClass(origin, code!, name);
+      links.push(student);
+      student.report(statusOf(assignment, work));
+      // A student's page sends this copy, which the Grade tab collects.
+      const sent = await fetch(origin + WORK_PATH + assignment.id, {
+        method: 'POST',
+        headers: { authorization: `Bearer ${token}` },
+        body: readFileSync(join(folder, `${name}.json`), 'utf8'),
+      });
+      expect(sent.ok).toBe(true);
     }
     await expect.poll(() => links.every(({ isSaved }) => isSaved)).toBe(true);
     await page.locator('td[data-look="stuck"] > div').first().click();
     await shot('class-live');
 
     await page.getByRole('tab', { name: 'Grade' }).click();
-    await page
-      .getByLabel('Add files')
-      .setInputFiles(Object.keys(works).map((name) => join(folder, `${name}.json`)));
-
-    await expect(page.locator('tbody tr')).toHaveCount(links.length);
-    await expect(page.locator('td[data-look="ungraded"]')).toHaveCount(0);
+    await page.getByRole('heading', { name: `${links.length} submissions` }).waitFor();
+    await expect(page.locator('td[data-look="ungraded"]')).toHaveCount(0, { timeout: 120_000 });
+    await expect(page.getByRole('progressbar')).toHaveCount(0);
+    await page.mouse.move(0, 0);
     await shot('class-grade');
   } finally {
     for (const each of links) each.close();
     await server.interrupt();
     rmSync(folder, { recursive: true });
   }
+}
+
+function joinClass(origin: string, code: string, name: string) {
+  const open = () => new WebSocket(origin.replace('http', 'ws') + STUDENT_PATH);
+  return new Promise<{ student: StudentLink; token: string }>((resolve) => {
+    const received = (message: ToStudent) => {
+      if (message.type === 'welcome') resolve({ student, token: message.token });
+    };
+    const student: StudentLink = new StudentLink(
+      open as unknown as OpenSocket,
+      { type: 'join', code, name },
+      { received, closed: () => undefined },
+    );
+  });
 }
 
 function statusOf(assignment: Assignment, { steps }: SubmittedPart): Status {
