@@ -8,6 +8,7 @@ import { CONTENTS, README, addressOf, navigationOf, readPages, targetOf } from '
 
 const ROOT = join(import.meta.dirname, '../../..');
 const WORDS_MAX = 2_500;
+const README_PAGES_MAX = 16;
 
 const pages = readPages(ROOT);
 const guides = pages.filter(({ kind }) => kind === 'guide');
@@ -31,6 +32,15 @@ test('every relative link, anchor and picture resolves', () => {
     return target && !exists(target);
   });
   expect(broken.map(({ from, token }) => `${from}: ${addressOf(token)}`)).toEqual([]);
+});
+
+test(`the README links to at most ${README_PAGES_MAX} pages of the manual`, () => {
+  const targets = inline
+    .filter(({ from, token }) => from === README && token.type === 'link_open')
+    .map(({ token }) => targetOf(README, addressOf(token))?.path);
+  const linked = guides.map(({ path }) => path).filter((path) => targets.includes(path));
+  expect(linked).toContain(CONTENTS);
+  expect(linked.length, linked.join(', ')).toBeLessThanOrEqual(README_PAGES_MAX);
 });
 
 test('every picture has a description, which replaces it offline', () => {
