@@ -16,7 +16,8 @@ import { parseCommandLine } from './usage';
 
 const USAGE = `Usage:  npm run test:public-projects -- [OPTIONS] FOLDER [WORD...]
 
-Start the projects in a folder of checkouts, or only those with a WORD in their name
+Start the projects in a folder of checkouts, or only those with a WORD in their name.
+Check out each repository of src/testing/public-projects/list.json as FOLDER/OWNER+NAME
 
 Options:
       --results FILE    Keep the results in this JSON file, and count earlier results in the figures
