@@ -117,9 +117,11 @@ test.describe('offline', () => {
     await goHome(page);
     await button(page, 'Search').click();
     await page.keyboard.type('check sentences');
-    await expect(page.getByRole('option', { selected: true })).toContainText('› Check sentences');
+    await expect(page.getByRole('option', { selected: true })).toContainText(
+      /^Check sentences(?! ›)/,
+    );
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('heading', { name: 'Check sentences' })).toBeInViewport();
+    await expect(page.getByRole('heading', { name: 'Check sentences', level: 1 })).toBeInViewport();
     await goHome(page);
   });
 });

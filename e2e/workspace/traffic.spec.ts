@@ -30,7 +30,7 @@ test('sends traffic to a port, and rewinds to a failed request', async ({ page }
     await showPicture(page);
     await expectToFit(page, `the request strip at ${size.width}x${size.height}`, '.timeline');
   }
-  expect((await page.locator('.timeline').boundingBox())!.height).toBe(72);
+  expect((await page.locator('.timeline').boundingBox())!.height).toBe(56);
   await chooseOnTimeline(page, 'Stop traffic');
   await chooseOnTimeline(page, 'Clear');
   await expect(strip).toBeHidden();

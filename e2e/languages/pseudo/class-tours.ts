@@ -54,7 +54,7 @@ export async function liveClass(teacher: Tour, server: ClassServer): Promise<voi
   await student.stop('assignment', 'role=button[name="Allow"]');
   await student.stopOnPhone('assignment');
   await teacher.click('Send a fault to everyone');
-  await teacher.popup('Live');
+  await teacher.popup('Faults');
   await student.click('Assignment');
   await student.stopOnPhone('hand in');
   const work = String(await downloaded(student.page, 'Hand in'));

@@ -215,6 +215,35 @@ export async function dialogs(tour: Tour): Promise<void> {
   await tour.check('TopBar');
 }
 
+export async function requests(tour: Tour): Promise<void> {
+  const server = 'docker run -d --name web -p 80:80 -p 81:81 nginx';
+  await start(tour, 1, `${server} && sleep 2 && curl -s 127.0.0.1`);
+  await openView(tour.page, 'Request');
+  await tour.click('Requests, newest first');
+  await tour.popup('RequestPanel');
+  await tour.click('Send one request');
+  await tour.popup('SendOne');
+}
+
+export async function drafts(tour: Tour): Promise<void> {
+  // The title has no words, because an author's text isn't translated.
+  await tour.page.addInitScript(() =>
+    localStorage.setItem('drydock.earlier-drafts', JSON.stringify(['# 1\n\n## 2\n'])),
+  );
+  await start(tour, 1);
+  await search(tour, 'Write a lab');
+  await tour.click('Earlier drafts');
+  await tour.popup('DraftButtons');
+}
+
+export async function store(tour: Tour): Promise<void> {
+  await start(tour, 1);
+  await drop(tour.page, 'shop', { Dockerfile: 'FROM alpine:3.18\n' });
+  await tour.click('Break it as a replicated store');
+  await tour.click('Options');
+  await tour.popup('FolderOptions');
+}
+
 export async function largeCluster(tour: Tour): Promise<void> {
   await tour.load('Starting', '/?nodes=100&managers=3', '.large-dialog');
   await tour.speak('en');

@@ -21,6 +21,8 @@ const QUOTED = [
   /`.*?`|(\{|\b(docker|chaos|cd|curl|printf|FROM|RUN|ADD|COPY|WORKDIR)) [\t -~]*|placeholder on/g,
   // Docker's output
   /no suitable node [ -~]*|Up \d+ \w+|stop-first.*pause/g,
+  // A store's example variable, argument and requests, and names in their hints
+  /^(PEERS=|--id=|PUT \/|GET \/).*|\b(EXPOSE|JSON)\b/g,
   // Names of a namespace and an image
   /user(?= ñáɱéšþáçé)|(?<=þúĺĺ\S+ )node$/g,
 ];
