@@ -17,13 +17,13 @@ export async function findsSection(manual: Page): Promise<void> {
   const field = manual.getByRole('searchbox', { name: 'Search the manual' });
   await field.fill('xylophone');
   await expect(manual.getByRole('status')).toContainText('No results for “xylophone”');
-  await field.fill('check sentences');
-  const result = manual.getByRole('link', { name: /› Check sentences/ });
+  await field.fill('cluster lifetime');
+  const result = manual.getByRole('link', { name: /› Cluster lifetime/ });
   await expect(result).toBeVisible();
   await field.press('ArrowDown');
   await expect(result).toBeFocused();
   await manual.keyboard.press('Enter');
-  await expect(manual.getByRole('heading', { name: 'Check sentences' })).toBeInViewport();
+  await expect(manual.getByRole('heading', { name: 'Cluster lifetime' })).toBeInViewport();
   await manual.goBack();
   await expect(manual.getByRole('heading', { level: 1 })).toHaveText(/teach/i);
 }

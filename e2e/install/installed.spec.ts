@@ -63,6 +63,7 @@ async function verifiesGoldenLabs(): Promise<void> {
     '490d5d50': 1,
     '5835c5859': 2,
     ad7eff32e: 2,
+    '4c6615744': 1,
   })) {
     installed.copy(goldenPath(release, 'own-lab'), release);
     const labs = installed.start(`${DRYDOCK} labs ${release}`);
