@@ -40,7 +40,6 @@ async function picture(
 test('one host', async ({ page }) => {
   await SCENES.host(page);
   await picture(page, 'Overview', 'host');
-  await picture(page, 'Processes');
 });
 
 test('an image with two containers', async ({ page }) => {
@@ -60,6 +59,14 @@ test('a failure demo', async ({ page }) => {
   for (let beat = 0; beat < 5; beat++) await page.keyboard.press('PageDown');
   await page.getByText('Two leaders at once').waitFor();
   save('two-leaders', [await page.screenshot()]);
+});
+
+test('an app with a slow database', async ({ page }) => {
+  await openPage(page, './?nodes=3&seed=1');
+  await type(page, 'node1', 'chaos demo slow-database');
+  await page.getByText('Calls pile up').first().waitFor({ timeout: 120_000 });
+  await page.waitForTimeout(3000);
+  await picture(page, 'App');
 });
 
 test('a practice task', async ({ page }) => {
@@ -99,7 +106,6 @@ test('a Compose project', async ({ page }) => {
 
 test('a swarm', async ({ page }) => {
   await SCENES['swarm-7'](page);
-  await picture(page, 'Overview', 'swarm');
   await picture(page, 'Services');
   await page.locator('.terminal-screen').first().click();
   // A node that missed the rumor of a join hears of it at its next push/pull.
@@ -110,9 +116,8 @@ test('a swarm', async ({ page }) => {
   await picture(page, 'Gossip');
 });
 
-test('the animation', async ({ page }) => {
-  test.setTimeout(300_000);
-  await emptySwarm(page, 3, 3);
+async function swarmWithTraffic(page: Page, nodes: number, managers: number): Promise<void> {
+  await emptySwarm(page, nodes, managers);
   // The timeline shows the latest command, so these are typed without the wrapper of `run`.
   const create = 'docker service create --name web --replicas 6 -p 80:80 nginx:1.27';
   await type(page, 'node1', create, 'converged');
@@ -121,6 +126,18 @@ test('the animation', async ({ page }) => {
   await enter(page, 'clear');
   await page.mouse.move(0, 0);
   await page.waitForTimeout(1000);
+}
+
+test('a crashed worker', async ({ page }) => {
+  await swarmWithTraffic(page, 4, 3);
+  await enter(page, 'chaos crash node4');
+  await page.waitForTimeout(4000);
+  save('swarm', [await page.screenshot()]);
+});
+
+test('the animation', async ({ page }) => {
+  test.setTimeout(300_000);
+  await swarmWithTraffic(page, 3, 3);
 
   const shots: Buffer[] = [];
   const delays: number[] = [];
