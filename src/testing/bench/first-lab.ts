@@ -45,7 +45,8 @@ async function visit(context: BrowserContext, address: string, rate: number): Pr
   await session.send('Emulation.setCPUThrottlingRate', { rate });
   // Polling would make Playwright run its own scripts on the slowed thread.
   const logged = page.waitForEvent('console', (message) => message.type() === 'info');
-  await page.goto(`${address}?lab=01-first-container`, { waitUntil: 'commit' });
+  // Without `step`, a repeat visit would resume the saved run.
+  await page.goto(`${address}?lab=01-first-container&step=1`, { waitUntil: 'commit' });
   const times = JSON.parse((await logged).text()) as Times;
   await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
   if (TO_WARM_UP > 0) await page.evaluate('navigator.serviceWorker.ready.then(() => true)');

@@ -40,7 +40,7 @@ export const measurePractice: Measurement = async () => {
     const seconds = await withProfile(async (context) => {
       await context.addInitScript(logWhenReady);
       // The second variation starts with more in place than the first, which is often an empty host.
-      const urlOf = (id: string) => `${server.address}?lab=${id}&variation=2`;
+      const urlOf = (id: string) => `${server.address}?lab=${id}&variation=2&step=1`;
       for (let i = 0; i < TO_WARM_UP; i++) await secondsToOpen(context, urlOf(ids[0]!), QUIET_MS);
       const times = [];
       for (const id of ids) times.push(await secondsToOpen(context, urlOf(id)));
