@@ -1,5 +1,6 @@
 /** The files of a dropped folder, and the limits on their number and size. */
 import { t } from '../../i18n';
+import { inBatches } from './in-slices';
 import type { Choice } from '../../labs/folders';
 
 const FILES_MAX = 2000;
@@ -55,10 +56,12 @@ async function gather(top: readonly FileSystemEntry[], isTracked: boolean): Prom
   }).catch((error: unknown) => {
     throw error instanceof TooManyFiles ? tooMany(error.folder) : error;
   });
-  const files = await Promise.all(
-    choice.files.map(async (path) => ({ path, file: await fileOf(known.get(path)!) })),
-  );
-  const sizes = files.map(({ path, file }) => [path, file.size] as const);
+  const files = await inBatches(choice.files, async (path) => {
+    const file = await fileOf(known.get(path)!);
+    // Reading a size blocks until the disk answers, so the sizes are not read all at once.
+    return { path, file, size: file.size };
+  });
+  const sizes = files.map(({ path, size }) => [path, size] as const);
   if (sizes.reduce((sum, [, size]) => sum + size, 0) <= BYTES_MAX) return { ...choice, files };
   const path = bulkiestFolder(sizes);
   throw new Error(

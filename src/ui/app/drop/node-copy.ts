@@ -3,11 +3,10 @@ import { t } from '../../../i18n';
 import { jsonRequest, type FolderEntry } from '../../../api';
 import type { FolderFile } from '../../../labs/folders';
 import { concatBytes, decodeUtf8, Fingerprint } from '../../../lib/base';
+import { inBatches, inSlices } from '../../kit/in-slices';
 import { ownKey } from '../../kit/own-storage';
 import { host } from '../../state/cluster';
 
-/** Each round trip to the cluster costs more than a small file does. */
-const BATCH = 100;
 /** A node answers with at most this much of a file. */
 const READ_MAX = 4 << 20;
 /** The fingerprints of the latest dropped files. */
@@ -25,20 +24,18 @@ function droppedBefore(): string[] {
   }
 }
 
-function noteDropped(files: readonly FolderFile[]): void {
-  const all = new Set([...files.map(fingerprintOf), ...droppedBefore()]);
+function* noteDropped(files: readonly FolderFile[]): Generator<void, void> {
+  const all = new Set<string>();
+  for (const file of files) {
+    all.add(fingerprintOf(file));
+    yield;
+  }
+  for (const fingerprint of droppedBefore()) all.add(fingerprint);
   try {
     localStorage.setItem(DROPPED_KEY, [...all].slice(0, DROPPED_MAX).join(' '));
   } catch {
     // The next drop then asks about every file that differs.
   }
-}
-
-async function inBatches<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
-  const results: R[] = [];
-  for (let at = 0; at < items.length; at += BATCH)
-    results.push(...(await Promise.all(items.slice(at, at + BATCH).map(work))));
-  return results;
 }
 
 const lookAt = (node: string, path: string, offset = 0) =>
@@ -111,7 +108,7 @@ export async function planCopy(
 
 /** Resolves to the errors of the files that the node doesn't have afterward. */
 export async function copyFiles(node: string, files: readonly Planned[]): Promise<Error[]> {
-  noteDropped(files);
+  await inSlices(noteDropped(files));
   const needed = files.filter(({ onNode }) => onNode !== 'same' && onNode !== 'real');
   const errors = await inBatches(needed, ({ path, data, mode }) =>
     host()

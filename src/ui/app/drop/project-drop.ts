@@ -6,7 +6,7 @@ import { form, formatList, formatNumber, plural, t, translated } from '../../../
 import { jsonRequest } from '../../../api';
 import { removeSecrets, StandIns, type FolderFile } from '../../../labs/folders';
 import { decodeUtf8 } from '../../../lib/base';
-import { baseOf, dirOf } from '../../../lib/go-compat';
+import { dirOf } from '../../../lib/go-compat';
 import {
   bytesOf,
   BYTES_MAX,
@@ -16,9 +16,9 @@ import {
   type Found,
   type Gathered,
 } from '../../kit/dropped-files';
+import { inBatches, inSlices } from '../../kit/in-slices';
 import { withheldText } from '../../kit/withheld';
 import { host } from '../../state/cluster';
-import { sleep } from '../../state/cluster-waits';
 import { frontNode, setDrop, useDrop } from './drop-store';
 import { checkRunning } from '../../terminal/editor/machine-files';
 import { copyFiles, planCopy, yamlFilesIn, type Planned } from './node-copy';
@@ -28,8 +28,6 @@ const HOME = '/root';
 /** Loose files that belong to a project get this folder, unless the terminal is in one. */
 const NO_NAME = `${HOME}/project`;
 const OF_A_PROJECT = /^(Dockerfile|(docker-)?compose(\.[\w-]+)?\.ya?ml|\.env|\.dockerignore)$/;
-
-const SLICE_MS = 30;
 
 /** For the life of the page, so that separate drops agree. */
 const standIns = new StandIns();
@@ -80,21 +78,10 @@ export async function dropFile(file: File, terminal: string): Promise<void> {
 }
 
 const readAll = (folder: string, files: readonly Found[]) =>
-  Promise.all(
-    files.map(async ({ path, file }) => ({ path: `${folder}/${path}`, data: await bytesOf(file) })),
-  );
-
-/** Lets the page handle input while a large project is searched. */
-async function inSlices<T>(steps: Generator<void, T>): Promise<T> {
-  for (;;) {
-    const end = performance.now() + SLICE_MS;
-    while (performance.now() < end) {
-      const { done, value } = steps.next();
-      if (done) return value;
-    }
-    await sleep(0);
-  }
-}
+  inBatches(files, async ({ path, file }) => ({
+    path: `${folder}/${path}`,
+    data: await bytesOf(file),
+  }));
 
 /** Loose files join a project on the node, whose Compose files say which of them are secrets. */
 async function protect({ node, folder, isLoose }: Target, real: readonly FolderFile[]) {
@@ -139,10 +126,7 @@ async function take(target: Target, gathered: Gathered, gatherAll: () => Promise
     );
   const text = copiedText(target, copied, generated);
   setDrop({ kind: 'loaded', text, ...(lines.length > 0 && { withheld: { lines, addReal } }) });
-  const found = files.map(({ path, data }) => ({
-    path: inside(path),
-    file: new File([data as BlobPart], baseOf(path)),
-  }));
+  const found = files.map(({ path, data }) => ({ path: inside(path), data }));
   const isProject = !target.isLoose || files.length > 1 || OF_A_PROJECT.test(target.name);
   void showOffers(node, folder, found, isProject);
 }

@@ -1,8 +1,9 @@
 /** What the page shows once a project is on its node: the report, further actions, and the Compose panel. */
 import { jsonRequest, type ServiceReport } from '../../../api';
+import type { FolderFile } from '../../../labs/folders';
 import { decodeUtf8 } from '../../../lib/base';
 import { baseOf } from '../../../lib/go-compat';
-import { bytesOf, type Found } from '../../kit/dropped-files';
+import type { Found } from '../../kit/dropped-files';
 import { allowsHelp } from '../../lab-state/allowed-help';
 import { host } from '../../state/cluster';
 import { setView } from '../../state/page-store';
@@ -18,14 +19,18 @@ async function reportOf(node: string, folder: string): Promise<ServiceReport[]> 
   return status === 200 ? (JSON.parse(decodeUtf8(body)) as ServiceReport[]) : [];
 }
 
-async function breakStore(name: string, found: readonly Found[]): Promise<void> {
+/** A browser takes half a millisecond to make a `File`, and only a few of a project's files are read. */
+const asFound = (files: readonly FolderFile[], prefix = ''): Found[] =>
+  files.map(({ path, data }) => ({
+    path: prefix + path,
+    get file() {
+      return new File([data as BlobPart], baseOf(path));
+    },
+  }));
+
+async function breakStore(name: string, found: readonly FolderFile[]): Promise<void> {
   setDrop({ kind: 'none' });
-  const files = await Promise.all(
-    found.map(async ({ path, file }) => {
-      const data = await bytesOf(file);
-      return { path, data, mode: modeOf(data) };
-    }),
-  );
+  const files = found.map((file) => ({ ...file, mode: modeOf(file.data) }));
   const { latestSettings } = await import('../../guide/break-it/folder-search');
   const { startFolderSearch } = await import('../../guide/break-it/search-store');
   await startFolderSearch({ name, files, typed: latestSettings(name) });
@@ -35,7 +40,7 @@ async function breakStore(name: string, found: readonly Found[]): Promise<void> 
 export async function showOffers(
   node: string,
   folder: string,
-  files: readonly Found[],
+  files: readonly FolderFile[],
   isProject: boolean,
 ) {
   let notice = useDrop.getState().drop as Loaded;
@@ -56,13 +61,10 @@ export async function showOffers(
   }
   if (files.some(({ path }) => /\.ya?ml$/i.test(path))) {
     // A stack is named after its folder.
-    const named = files.map(({ path, file }) => ({
-      path: isProject ? `${baseOf(folder)}/${path}` : path,
-      file,
-    }));
+    const named = asFound(files, isProject ? `${baseOf(folder)}/` : '');
     const tryStack = await (await import('../try/sources')).stackOpener(named);
     if (tryStack) add({ tryStack });
   }
-  const openLesson = isProject && (await (await import('./lab-drop')).lessonOpener(files));
+  const openLesson = isProject && (await (await import('./lab-drop')).lessonOpener(asFound(files)));
   if (openLesson) add({ openLesson });
 }
