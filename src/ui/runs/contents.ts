@@ -3,6 +3,7 @@
  * a reference.
  */
 import { toHex } from '../../lib/base';
+import { inBatches } from '../kit/in-slices';
 
 const LARGE = 4096;
 
@@ -19,11 +20,7 @@ export async function takeOut(value: unknown, contents: Map<string, Uint8Array>)
     return { $content: digest } satisfies Reference;
   }
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) {
-    const parts: unknown[] = [];
-    for (const part of value as readonly unknown[]) parts.push(await takeOut(part, contents));
-    return parts;
-  }
+  if (Array.isArray(value)) return inBatches(value, (part) => takeOut(part, contents));
   const record: Record<string, unknown> = {};
   for (const [key, part] of Object.entries(value)) record[key] = await takeOut(part, contents);
   return record;

@@ -196,3 +196,14 @@ test('a write that is aborted halfway is repeated, and a full disk changes nothi
   await runStore.write(run('r'), piece(1, [typed(3)]));
   expect(await idsOf(runStore, 'r')).toEqual([1, 3]);
 });
+
+test('a project’s files are read back in their order', async () => {
+  const runStore = await emptyRunStore();
+  const inputs = Array.from({ length: 250 }, (_, i) =>
+    written(i, new Uint8Array(4096).fill(i % 230)),
+  );
+  await runStore.write(run('r'), piece(0, inputs));
+  const whole = await runStore.read('r');
+  expect(toJson(whole?.piece.inputs)).toBe(toJson(inputs));
+  expect(whole?.kept.contents).toHaveLength(230);
+});

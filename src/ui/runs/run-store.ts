@@ -6,6 +6,7 @@
  * maintains `pieces` and `contents`, and the owner writes the rest.
  */
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
+import { inBatches } from '../kit/in-slices';
 import { Connection } from './connection';
 import { putBack, takeOut } from './contents';
 import type { KeptRun, RunPiece } from './kept-run';
@@ -84,10 +85,11 @@ export class RunStore {
       const before = await runs.get(run.id);
       if (!before && packed?.from !== 0) throw new ThrownAway();
       if (before && before.owner !== run.owner) throw new NotOurs();
-      for (const [digest, bytes] of contents) {
-        const store = work.objectStore('contents');
+      const store = work.objectStore('contents');
+      // A reload loses whatever is not written yet, so a project's files must not wait for each other.
+      await inBatches([...contents], async ([digest, bytes]) => {
         if ((await store.getKey(digest)) === undefined) await store.put(bytes, digest);
-      }
+      });
       const pieces = (before?.pieces ?? 0) + (packed ? 1 : 0);
       if (packed) {
         await truncate(work, run.id, packed.from);
@@ -168,10 +170,12 @@ async function readWhole(base: IDBPDatabase<Shape>, id: string): Promise<WholeRu
   if (!kept) return undefined;
   const pieces = await base.getAll('pieces', range(id));
   const contents = new Map<string, Uint8Array>();
-  for (const digest of kept.contents) {
-    const bytes = await base.get('contents', digest);
+  const { store, done } = base.transaction('contents');
+  const reading = inBatches(kept.contents, async (digest) => {
+    const bytes = await store.get(digest);
     if (bytes) contents.set(digest, bytes);
-  }
+  });
+  await Promise.all([reading, done]);
   const inputs = pieces.flatMap((piece) => piece.inputs);
   // Input IDs from an abandoned branch are reused.
   const ids = new Set(inputs.map((input) => input.id));
