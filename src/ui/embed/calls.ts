@@ -19,7 +19,7 @@ type Calls = {
   ) => ReturnType<ClusterCalls[Name]> | Promise<ReturnType<ClusterCalls[Name]>>;
 };
 
-const link = async () => linkTo(location.href.split('?')[0]!, (await runSoFar()).shared);
+const link = async () => linkTo(location.href.split('?')[0]!, await runSoFar());
 
 export const CALLS: Omit<Calls, 'theme' | 'lang'> = {
   type: (node, text) => {

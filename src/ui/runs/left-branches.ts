@@ -1,8 +1,8 @@
 /** Storage of the branches that the page's run leaves. Each becomes a run of its own, in the same group. */
-import { parseRun } from '../../host';
 import { onBranch, type Branch } from '../state/branches';
 import { typedLines } from '../state/command-store';
 import { isWork } from '../state/run/is-work';
+import { runOfText } from '../state/run/large-runs';
 import { groupOf, newId, sizeOf, type KeptRun, type RunPiece } from './kept-run';
 import { storyToKeep } from './kept-story';
 import { pictureOf } from './picture';
@@ -45,7 +45,7 @@ export class LeftBranches {
   async save(run: KeptRun): Promise<string[]> {
     const titles: string[] = [];
     for (let next = this.unsaved[0]; next; next = this.unsaved[0]) {
-      const whole = asRun(next, run);
+      const whole = await asRun(next, run);
       if (whole) {
         await this.runStore.write(whole.kept, whole.piece);
         this.ids.set(next.branch, whole.kept.id);
@@ -78,11 +78,13 @@ export class LeftBranches {
 }
 
 /** Undefined if the user did nothing on the branch after the fork. */
-function asRun({ branch, view }: Unsaved, run: KeptRun) {
-  const { inputs, ...head } = parseRun(branch.run)!;
+async function asRun({ branch, view }: Unsaved, run: KeptRun) {
+  // The user may type while a large run is decoded.
+  const typed = new Map(typedLines());
+  const { inputs, ...head } = (await runOfText(branch.run))!;
   const own = inputs.filter((input) => input.at >= branch.leftAt && isWork(input));
   if (own.length === 0) return undefined;
-  const lineOf = ({ id }: { readonly id: number }) => typedLines().get(id) ?? '';
+  const lineOf = ({ id }: { readonly id: number }) => typed.get(id) ?? '';
   const lines = inputs.filter(lineOf).map((input) => [input.id, lineOf(input)] as const);
   const piece: RunPiece = { from: 0, inputs, lines };
   const until = Math.max(head.until, branch.until);

@@ -1,15 +1,13 @@
 /** Operations on saved runs, for the My runs list. */
 import { t } from '../../i18n';
-import { parseRun } from '../../host';
 import { labText } from '../../labs';
 import { labCard } from '../../labs/built-in/catalog-index';
 import { savedLabId, untieRun } from '../lab-state/lab-runs';
 import { labToShare, type SavedLab } from '../lab-state/saved-lab';
 import { download } from '../kit/download';
-import { maskRun } from '../state/run/mask-run';
-import { readRunFile } from '../state/run/read-run';
-import { addressOf } from '../state/run/run-link';
-import { writeRun } from '../state/run/write-run';
+import { maskInputs } from '../state/run/mask-run';
+import { fileOfRun, runOfFile } from '../state/run/large-runs';
+import { checkRun } from '../state/run/write-run';
 import { isQuotaError } from './connection';
 import { nameOf } from './go-on';
 import { openRunStore } from './open-store';
@@ -52,12 +50,14 @@ export async function exportRun(id: string): Promise<void> {
   const whole = await (await openRunStore()).read(id);
   if (!whole) throw new Error(t`This run was deleted in another tab.`);
   const { kept, piece } = whole;
-  const { run } = await maskRun(writeRun({ ...kept.head, inputs: piece.inputs }));
-  const shared = { run, lines: piece.lines, lab: await labToExport(kept) };
+  const stored = { ...kept.head, inputs: piece.inputs };
+  checkRun(stored);
+  const { run } = await maskInputs(stored);
+  const shared = { lines: piece.lines, lab: await labToExport(kept) };
   const page = new URL(location.href);
   // Whoever opens the link keeps their own language.
   if (page.searchParams.has('lang')) page.searchParams.delete('lang');
-  download(`${fileName(nameOf(kept))}.txt`, addressOf(page.href, shared));
+  download(`${fileName(nameOf(kept))}.txt`, await fileOfRun(run, { ...shared, page: page.href }));
 }
 
 /** A run of an earlier release may hold its lab's whole folder. */
@@ -72,9 +72,9 @@ async function labToExport({ view }: KeptRun): Promise<unknown> {
 
 /** Adds a saved run to the others. Rejects with the reason if it cannot. */
 export async function importRun(file: File): Promise<void> {
-  const shared = await readRunFile(file);
+  const shared = await runOfFile(file);
   if (typeof shared === 'string') throw new Error(shared);
-  const { inputs, ...head } = parseRun(shared.run)!;
+  const { inputs, ...head } = shared.parsed;
   const now = Date.now();
   const machines = Array.from({ length: head.scenario.nodes }, (_, i) => `node${i + 1}`);
   const kept: KeptRun = {

@@ -1,6 +1,7 @@
 /** The Share panel: exports the run as a link, a file or a video. */
 import { Clapperboard, Copy, Download, Image } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
+import type { RunPart } from '../../host';
 import { formatNumber, t, translated } from '../../i18n';
 import { Dialog } from '../kit/controls/Dialog';
 import { labToSave } from '../guide/setup/lab-loading';
@@ -11,22 +12,20 @@ import { useStage } from '../lab-state/stage-store';
 import { videoRefusal } from '../demos/video/video-frames';
 import { syncState } from '../state/cluster-waits';
 import { setShare, usePage } from '../state/page-store';
-import { runSoFar, seeksFinished } from '../state/seek';
+import { inputsSoFar, seeksFinished } from '../state/seek';
 import { formatClock, formatSpan } from '../state/virtual-time';
 import { copyText } from '../kit/clipboard';
 import { download } from '../kit/download';
 import { MAX_CAPTION, type SharedMoment } from '../state/run/moment';
-import { addressOf, type SharedRun } from '../state/run/run-link';
-import { maskRun } from '../state/run/mask-run';
+import { maskInputs } from '../state/run/mask-run';
+import type { Wrapping } from '../state/run/run-jobs';
+import { fileOfRun, linkOfRun } from '../state/run/large-runs';
 import { IncludedFiles } from './IncludedFiles';
 import { MaskChoice } from './MaskChoice';
 import './share.css';
-import { LINK_MAX_LENGTH } from '../../labs/files';
 
 /** The lowest message limit among common chat apps. Browsers accept far longer URLs. */
 const LONG_ADDRESS = 2000;
-/** The link is rebuilt on every keystroke in the caption, so larger runs are only offered as a file. */
-const LINKED_RUN_MAX = 10_000_000;
 
 /** The run, the time at which it opens, and its latest moment, all read after any rewind has finished. */
 async function takeSnapshot() {
@@ -35,11 +34,11 @@ async function takeSnapshot() {
   await syncState();
   const moment = presentMoment();
   // A moment on the stage may still be playing, and its link needs all of it.
-  const { shared, until, files } = await runSoFar(usePage.getState().stageOpen ? moment.to : 0);
-  return { shared, until, files, moment };
+  return { ...(await inputsSoFar(usePage.getState().stageOpen ? moment.to : 0)), moment };
 }
 
 type Snapshot = Awaited<ReturnType<typeof takeSnapshot>>;
+type Run = RunPart['run'];
 
 function useSnapshot(onError: (message: string) => void): Snapshot | undefined {
   const [snapshot, setSnapshot] = useState<Snapshot>();
@@ -52,20 +51,35 @@ function useSnapshot(onError: (message: string) => void): Snapshot | undefined {
 /** The run to share. It is undefined until it matches `isMasked`. */
 function useRun(
   snapshot: Snapshot | undefined,
-  lab: unknown,
   isMasked: boolean,
   onError: (message: string) => void,
 ) {
-  const [made, setMade] = useState<SharedRun & { isMasked: boolean; contents?: string }>();
+  const [made, setMade] = useState<{ run: Run; isMasked: boolean; contents?: string }>();
   useEffect(() => {
     if (!snapshot) return;
-    const { run, lines } = snapshot.shared;
-    maskRun(run, isMasked ? 'values' : 'nothing').then(
-      (masked) => setMade({ ...masked, lines, lab, isMasked }),
+    maskInputs(snapshot.run, isMasked ? 'values' : 'nothing').then(
+      (masked) => setMade({ ...masked, isMasked }),
       (error: Error) => onError(error.message),
     );
-  }, [snapshot, lab, isMasked, onError]);
-  return { run: made?.isMasked === isMasked ? made : undefined, contents: made?.contents };
+  }, [snapshot, isMasked, onError]);
+  return { run: made?.isMasked === isMasked ? made.run : undefined, contents: made?.contents };
+}
+
+/** The link to `run`. After a change of the caption, it is the previous link until `isCurrent` is set. */
+function useLink(run: Run | undefined, wrapping: Wrapping, onError: (message: string) => void) {
+  const [made, setMade] = useState<{ run: Run; wrapping: Wrapping; address: string }>();
+  useEffect(() => {
+    const stop = new AbortController();
+    const { signal } = stop;
+    if (run)
+      linkOfRun(run, wrapping, signal).then(
+        (address) => signal.aborted || setMade({ run, wrapping, address }),
+        (error: Error) => signal.aborted || onError(error.message),
+      );
+    return () => stop.abort();
+  }, [run, wrapping, onError]);
+  const link = made?.run === run ? made : undefined;
+  return { address: link?.address, isCurrent: link?.wrapping === wrapping };
 }
 
 export function Share() {
@@ -73,26 +87,31 @@ export function Share() {
   const [refusal, setRefusal] = useState('');
   const [isMasked, setMasked] = useState(true);
   const snapshot = useSnapshot(setRefusal);
-  const { run, contents } = useRun(snapshot, lab, isMasked, setRefusal);
+  const { run, contents } = useRun(snapshot, isMasked, setRefusal);
   const [firstMoment] = useState(presentMoment);
   const [caption, setCaption] = useState(firstMoment.caption);
   const moment = useMemo(
     () => ({ ...(snapshot?.moment ?? firstMoment), caption }),
     [snapshot, firstMoment, caption],
   );
-  const address = useMemo(() => run && linkOf(run, moment), [run, moment]);
+  const wrapping = useMemo(
+    () => wrappingOf(snapshot?.lines ?? [], lab, moment),
+    [snapshot, lab, moment],
+  );
+  const { address, isCurrent } = useLink(run, wrapping, setRefusal);
+  const [isSaving, setSaving] = useState(false);
   const [told, setTold] = useState('');
-  const at = snapshot ? formatClock(snapshot.until).slice(0, 8) : '…';
+  const at = snapshot ? formatClock(snapshot.run.until).slice(0, 8) : '…';
   const copy = async () => {
     const isCopied = await copyText(address!);
     setTold(isCopied ? t`Copied.` : t`The browser blocked copying. Copy the link from the field.`);
   };
   const save = () => {
-    try {
-      download(`drydock-${at.replaceAll(':', '-')}.txt`, textOf(run!, moment));
-    } catch (error) {
-      setRefusal((error as Error).message);
-    }
+    setSaving(true);
+    fileOfRun(run!, wrapping)
+      .then((file) => download(`drydock-${at.replaceAll(':', '-')}.txt`, file))
+      .catch((error: Error) => setRefusal(error.message))
+      .finally(() => setSaving(false));
   };
   return (
     <Dialog title={t`Share this run`} className="bar-panel share" onClose={() => setShare(false)}>
@@ -104,21 +123,17 @@ export function Share() {
       </p>
       {snapshot && <IncludedFiles files={snapshot.files} />}
       {contents && <MaskChoice isMasked={isMasked} onChange={setMasked} contents={contents} />}
-      {refusal === '' ? (
-        <LinkField address={address} isReady={run !== undefined} />
-      ) : (
-        <p role="alert">{translated(refusal)}</p>
-      )}
+      {refusal === '' ? <LinkField address={address} /> : <p role="alert">{translated(refusal)}</p>}
       <div className="share-actions">
         <button
           type="button"
           className="share-main"
-          disabled={!address}
+          disabled={!address || !isCurrent}
           onClick={() => void copy()}
         >
           <Copy size={14} aria-hidden /> {t`Copy the link`}
         </button>
-        <button type="button" disabled={!run || refusal !== ''} onClick={save}>
+        <button type="button" disabled={!run || refusal !== '' || isSaving} onClick={save}>
           <Download size={14} aria-hidden /> {t`Save as a file`}
         </button>
         <span role="status">{told}</span>
@@ -128,13 +143,8 @@ export function Share() {
   );
 }
 
-interface LinkFieldProps {
-  readonly address: string | undefined;
-  readonly isReady: boolean;
-}
-
-function LinkField({ address = '', isReady }: LinkFieldProps) {
-  if (isReady && address === '')
+function LinkField({ address }: { readonly address: string | undefined }) {
+  if (address === '')
     return (
       <p>{t`This run is too large for a link. Save it as a file. To open the file, drop it onto the page.`}</p>
     );
@@ -143,30 +153,24 @@ function LinkField({ address = '', isReady }: LinkFieldProps) {
       <input
         readOnly
         aria-label={t`Link to this run`}
-        value={address}
+        value={address ?? ''}
         onFocus={(event) => event.target.select()}
       />
-      {address.length > LONG_ADDRESS && (
+      {address && address.length > LONG_ADDRESS && (
         <p className="share-note">{t`The link has ${formatNumber(address.length)} characters, and some chat apps truncate long links. A file is safer.`}</p>
       )}
     </>
   );
 }
 
-function linkOf(run: SharedRun, moment: SharedMoment): string | undefined {
-  if (run.run.length + JSON.stringify(run.lab).length > LINKED_RUN_MAX) return undefined;
-  const address = textOf(run, moment);
-  return address.length > LINK_MAX_LENGTH ? undefined : address;
-}
-
 /** Without a caption the link holds only the run, and opens the normal page instead of the stage. */
-function textOf(run: SharedRun, moment: SharedMoment): string {
+function wrappingOf(lines: Snapshot['lines'], lab: unknown, moment: SharedMoment): Wrapping {
   const page = new URL(location.href);
   page.searchParams.delete('stage');
   page.searchParams.delete('beat');
   // Whoever opens the link reads it in their own language.
   page.searchParams.delete('lang');
-  return addressOf(page.href, moment.caption.trim() === '' ? run : { ...run, moment });
+  return { page: page.href, lines, lab, moment: moment.caption.trim() === '' ? undefined : moment };
 }
 
 interface MomentProps {

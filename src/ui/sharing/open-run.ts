@@ -1,5 +1,5 @@
 /** Opens a run from a link, or from a file that contains one. */
-import { parseRun } from '../../host';
+import { parseRun, type RunPart } from '../../host';
 import { SECOND_US } from '../../lib/base';
 import { whileRunLoads } from '../guide/setup/lab-loading';
 import { askWhy } from '../lab-state/why-store';
@@ -18,6 +18,9 @@ import type { SharedRun } from '../state/run/run-link';
 import { hasTerminal, promptWhilePaused } from './first-shell';
 
 const MAX_STEPS = 25;
+
+/** `parsed` saves decoding a large run again. */
+type OpenedRun = SharedRun & { readonly parsed?: RunPart['run'] };
 
 /**
  * `?at=` is the virtual time to pause at, after a fast-forward that starts at `?from=`. `?why=` is a subject to
@@ -70,13 +73,13 @@ async function fastForward(from: number, to: number): Promise<void> {
 }
 
 /** `shared`: the run, or the reason why it cannot be read. */
-export async function openRun(shared: SharedRun | string): Promise<void> {
+export async function openRun(shared: OpenedRun | string): Promise<void> {
   if (typeof shared === 'string') showError(shared);
   else await loadRun(shared);
 }
 
-async function loadRun(shared: SharedRun, at?: number): Promise<boolean> {
-  const refusal = refusalOf(parseRun(shared.run)?.scenario.nodes ?? 0);
+async function loadRun(shared: OpenedRun, at?: number): Promise<boolean> {
+  const refusal = refusalOf((shared.parsed ?? parseRun(shared.run))?.scenario.nodes ?? 0);
   if (refusal) {
     showError(refusal);
     return false;

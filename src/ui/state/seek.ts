@@ -218,9 +218,9 @@ export async function seeksFinished(): Promise<void> {
 
 /**
  * The run up to the cluster's present, or up to `atLeast` if that is later. A saved run opens at its end, so a
- * link must leave out the inputs that lie ahead after a rewind. `until` is the time at which it opens.
+ * link must leave out the inputs that lie ahead after a rewind.
  */
-export async function runSoFar(atLeast = 0) {
+export async function inputsSoFar(atLeast = 0) {
   await seeksFinished();
   const { run } = await host().saveRest(0, 0);
   const until = Math.min(run.until, Math.max(atLeast, (await simulated().clock()).now));
@@ -234,12 +234,15 @@ export async function runSoFar(atLeast = 0) {
   );
   return {
     files: [...new Set(written)].sort(),
-    shared: {
-      run: writeRun({ ...run, inputs, marks, until }),
-      lines: [...typedLines()].filter(([id]) => ids.has(id)),
-    },
-    until,
+    run: { ...run, inputs, marks, until },
+    lines: [...typedLines()].filter(([id]) => ids.has(id)),
   };
+}
+
+/** `inputsSoFar` as text. Rejects if it cannot be saved. */
+export async function runSoFar(atLeast = 0) {
+  const { run, lines } = await inputsSoFar(atLeast);
+  return { run: writeRun(run), lines };
 }
 
 export const forgetFuture = (): void => useSeek.setState({ later: NO_EVENTS, present: undefined });

@@ -6,7 +6,7 @@ import { entriesOf } from '../../../testing/dropped-entries';
 import { decodeUtf8, SECOND_US } from '../../../lib/base';
 import { host, simulated, startSession } from '../../state/cluster';
 import { syncState } from '../../state/cluster-waits';
-import { runSoFar } from '../../state/seek';
+import { inputsSoFar } from '../../state/seek';
 import { setDrop } from './drop-store';
 import { DropTarget } from './DropTarget';
 import { takeDrop } from './take-drop';
@@ -63,7 +63,7 @@ test('a project with a .env starts, and one click adds the real files', async ()
     await expectText(name);
   expect(await run('cd env; docker compose run app')).toBe('drydock-stand-in-db-password\n');
   expect(await writtenInRun()).not.toContain('hunter');
-  expect((await runSoFar()).files).toContain('node1:/root/env/.env');
+  expect((await inputsSoFar()).files).toContain('node1:/root/env/.env');
 
   await click('Add the real files');
   await expectText('added 3 real files');

@@ -6,7 +6,7 @@ import { t } from '../../../i18n';
 import { offerStoredStep } from '../../guide/steps/lab-steps';
 import { importProgress } from '../../guide/progress/progress-file';
 import { openRun } from '../../sharing/open-run';
-import { readRunFile } from '../../state/run/read-run';
+import { runOfFile } from '../../state/run/large-runs';
 import { setDesk } from '../../state/page-store';
 import { loadArchive } from './archive-drop';
 import { setDrop } from './drop-store';
@@ -55,7 +55,7 @@ async function takeFile(file: File, terminal: string): Promise<void> {
     const hint = t`Only an image archive can be larger than ${megabytes} MB`;
     return loadArchive(file, file.size > BYTES_MAX ? `. ${hint}` : '');
   }
-  const shared = await readRunFile(file);
+  const shared = await runOfFile(file);
   setDrop({ kind: 'none' });
   return openRun(shared);
 }

@@ -11,7 +11,7 @@ import { replayOf } from './try-store';
 /** The link can be copied, and stays in the history of the browser. */
 export const runLink = async ({ run }: Replay, options: Record<string, string>) =>
   addressOf(`?${new URLSearchParams({ ...options, lang: language() })}`, {
-    run: (await maskRun(run, 'secrets')).run,
+    run: await maskRun(run, 'secrets'),
     lines: [],
     lab: null,
   });

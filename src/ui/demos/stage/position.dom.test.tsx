@@ -257,7 +257,7 @@ test.each(['worker-crash', 'power-cut', 'data-stays-behind'])(
       press('ArrowRight');
       const shown = await seen();
       const moment = momentIn(JSON.parse(JSON.stringify(presentMoment())));
-      beats.push({ shown, moment, ...(await runSoFar(moment!.to)).shared });
+      beats.push({ shown, moment, ...(await runSoFar(moment!.to)) });
     }
     for (const beat of beats) {
       await openShared(beat);

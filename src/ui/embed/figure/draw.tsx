@@ -90,7 +90,7 @@ async function start(place: HTMLElement, order: FigureOrder): Promise<void> {
     },
     async link() {
       const query = new URLSearchParams({ view, ...(language() !== 'en' && { lang: language() }) });
-      const { shared } = await runSoFar();
+      const shared = await runSoFar();
       return linkTo(new URL(`?${query}`, location.href).href, { ...shared, lab: null });
     },
   });

@@ -27,7 +27,7 @@ export async function shareRunAt(
   at: number,
   isOfFolder = false,
 ): Promise<string> {
-  const link = linkAt((await maskRun(run)).run, at, isOfFolder ? [] : [...typedLines()]);
+  const link = linkAt(await maskRun(run), at, isOfFolder ? [] : [...typedLines()]);
   const isCopied = link.length <= LINK_MAX_LENGTH && (await copyText(link));
   if (!isCopied) return saveAsFile(link);
   return isOfFolder

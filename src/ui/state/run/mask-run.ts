@@ -1,22 +1,23 @@
 /** Masking of the user's stack in a run that was opened from a finding. */
-import { parseRun, serializeRun } from '../../../host';
+import { parseRun, serializeRun, type RunPart } from '../../../host';
 import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import type { Masking } from '../../../model/stack';
 import { DEPLOYED_FILE } from '../../../model/stack/paths';
 
+type Run = RunPart['run'];
+
 /** `contents` is the text of the stack's files, or undefined if the run has no user's stack. */
-export async function maskRun(
-  text: string,
+export async function maskInputs(
+  run: Run,
   masking: Masking | 'nothing' = 'values',
-): Promise<{ run: string; contents?: string }> {
-  const run = text.includes(JSON.stringify(DEPLOYED_FILE)) && parseRun(text);
-  if (!run) return { run: text };
-  const { maskDeployment } = await import('../../../model/stack');
+): Promise<{ run: Run; contents?: string }> {
   const writes = run.inputs.flatMap(({ action }) =>
     action.kind === 'input' && action.input.kind === 'write-file' ? action.input : [],
   );
   // The stack's other files are written before it. Later writes to the same paths are the user's edits.
   const first = writes.slice(0, 1 + writes.findIndex(({ path }) => path === DEPLOYED_FILE));
+  if (first.length === 0) return { run };
+  const { maskDeployment } = await import('../../../model/stack');
   const files = Object.fromEntries(first.map(({ path, data }) => [path, decodeUtf8(data)]));
   const mask = (given: typeof files) =>
     masking === 'nothing' ? given : maskDeployment(given, masking);
@@ -35,13 +36,19 @@ export async function maskRun(
   });
   // The checksums would differ wherever a command printed a value.
   return {
-    run: masking === 'nothing' ? text : serializeRun({ ...run, inputs, marks: [] }),
+    run: masking === 'nothing' ? run : { ...run, inputs, marks: [] },
     contents: [...shown].join('\n'),
   };
+}
+
+/** `maskInputs` for a run's text. */
+export async function maskRun(text: string, masking?: Masking): Promise<string> {
+  const run = text.includes(JSON.stringify(DEPLOYED_FILE)) && parseRun(text);
+  return run ? serializeRun((await maskInputs(run, masking)).run) : text;
 }
 
 /** A run as it may leave the page. */
 export const masked = async <T extends { run: string }>(shared: T): Promise<T> => ({
   ...shared,
-  run: (await maskRun(shared.run)).run,
+  run: await maskRun(shared.run),
 });
