@@ -23,6 +23,7 @@ import {
   type Column,
   type Row,
 } from '../../../labs/class';
+import { useGradual } from '../use-gradual';
 import './grid.css';
 import { useSeen } from './use-seen';
 import { cellText, focusOf, lookOf, placeOf, stuckFor, type Look } from './words';
@@ -50,6 +51,9 @@ const WORDS_PX = 96;
 const MARKS_PX = 18;
 /** The rows whose cells are drawn before they are in sight. */
 const FIRST_ROWS = 32;
+/** What a slow computer draws in a frame or two: cells in the first rows, and then rows without cells. */
+const CELLS_AT_ONCE = 200;
+const ROWS_AT_ONCE = 30;
 
 function layoutOf(width: number, steps: number) {
   const isStacked = width < ONE_LINE_PX;
@@ -67,6 +71,9 @@ export function ClassGrid({ columns, rows, selected, onSelect }: Props) {
   const titles = useMemo(
     () => columns.map((_, i) => numberedTitle(columns, i, words)),
     [columns, words],
+  );
+  const count = useGradual(rows.length, (drawn) =>
+    drawn < FIRST_ROWS ? Math.ceil(CELLS_AT_ONCE / (columns.length + 1)) : ROWS_AT_ONCE,
   );
   const labs = columns.filter(({ part }, i) => part !== columns[i - 1]?.part);
   return (
@@ -111,11 +118,11 @@ export function ClassGrid({ columns, rows, selected, onSelect }: Props) {
           </tr>
         </thead>
         <tbody>
-          {rows.map((row, i) => (
+          {rows.slice(0, count).map((row, i) => (
             <Line
               key={row.id}
               row={row}
-              isNearTop={i < FIRST_ROWS}
+              isNearTop={i < FIRST_ROWS || count === Infinity}
               onSelect={onSelect}
               titles={titles}
               detail={detail}
