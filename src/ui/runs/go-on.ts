@@ -1,6 +1,7 @@
 /** Starts autosave for this page, and resumes the tab's previous run if it had one. */
 import { dateLocale, t } from '../../i18n';
-import { serializeRun } from '../../host';
+import { toJson } from '../../lib/base';
+import { inSlices } from '../kit/in-slices';
 import { host, hostStarted } from '../state/cluster';
 import { knowLines } from '../state/command-store';
 import { noteNotSaved, noteResumed } from '../state/run/runs-state';
@@ -50,12 +51,23 @@ export async function goOn(run: TabRun, left: unknown): Promise<void> {
   autosave?.follow();
 }
 
-async function repeat({ kept, piece }: WholeRun, left: unknown): Promise<void> {
-  const { inputs, lines } = piece;
-  knowLines(lines);
+/** The text that `serializeRun` gives, input by input: a dropped project takes most of a second. */
+function* textOf({ kept, piece }: WholeRun): Generator<void, string> {
+  const inputs: string[] = [];
+  for (const input of piece.inputs) {
+    inputs.push(toJson(input));
+    yield;
+  }
+  return `${toJson(kept.head).slice(0, -1)},"inputs":[${inputs.join(',')}]}`;
+}
+
+async function repeat(whole: WholeRun, left: unknown): Promise<void> {
+  const { kept, piece } = whole;
+  const text = await inSlices(textOf(whole));
+  knowLines(piece.lines);
   if (left === undefined) showView(kept.view);
   noteResumed(formatDate(kept.touched));
-  await loadKnown(serializeRun({ ...kept.head, inputs }), kept.at, keptStory(kept));
+  await loadKnown(text, kept.at, keptStory(kept));
   // Unreleased simulator builds are not kept, so replay the inputs on the current one.
   if (useSeek.getState().homeless) await takeTodaysMachines();
   showEditor(left ?? kept.view);
