@@ -10,6 +10,7 @@ import {
 import type { ReactFlowProps } from '@xyflow/react';
 import { useLayoutEffect, type MouseEvent } from 'react';
 import type { AppMap } from '../../../model/app-map';
+import { useSize } from '../../kit/use-size';
 import { select } from '../../state/page-store';
 import { useNeededHeight } from '../../state/room-store';
 import { useMoment } from '../marks/moment';
@@ -64,11 +65,15 @@ const handlers: Handlers = (object, name, isMenu) => {
 };
 
 export function Board({ map }: { readonly map: AppMap }) {
+  // Without the size, the whole map would be drawn upright first, and then again.
+  const [ref, size] = useSize();
   return (
-    <div className="app-board">
-      <ReactFlowProvider>
-        <Flow map={map} />
-      </ReactFlowProvider>
+    <div ref={ref} className="app-board">
+      {size && (
+        <ReactFlowProvider initialWidth={size.width} initialHeight={size.height}>
+          <Flow map={map} />
+        </ReactFlowProvider>
+      )}
     </div>
   );
 }

@@ -1,8 +1,9 @@
 /** A box of the app map: a service or a container with its rows, or else the clients or an outside host. */
 import { Ellipsis } from 'lucide-react';
-import type { SVGProps } from 'react';
+import { memo, type SVGProps } from 'react';
 import { formatNumber, t } from '../../../i18n';
 import type { AppBox, AppObject, AppRow } from '../../../model/app-map';
+import { useLanguage } from '../../kit/language';
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
 import { FAULT_LOOKS } from '../faults/fault-icons';
 import type { Rect } from '../marks/ways';
@@ -25,7 +26,8 @@ interface Props {
 const fitted = (text: string, width: number, px: number) =>
   fitText(text, width, (part) => textWidth(part, px));
 
-export function Box({ box, rect, tone, highlight, handlers }: Props) {
+export const Box = memo(function Box({ box, rect, tone, highlight, handlers }: Props) {
+  useLanguage();
   const { x, y, width, height } = rect;
   const { kind, labName } = box;
   const hasRows = kind === 'service' || kind === 'container';
@@ -58,7 +60,7 @@ export function Box({ box, rect, tone, highlight, handlers }: Props) {
       )}
     </g>
   );
-}
+});
 
 type PartProps = Pick<Props, 'highlight' | 'handlers'> & { readonly width: number };
 
