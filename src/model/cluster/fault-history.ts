@@ -1,5 +1,7 @@
 /** Past power states and cut links, so that a failed request is explained by the faults of its own time. */
+import { oncePer } from '../../lib/base';
 import type { ClusterModel, LinkFacts, NodeFacts } from './facts';
+import { isEqual } from './share';
 
 export interface Faults {
   readonly nodes: readonly Pick<NodeFacts, 'name' | 'power'>[];
@@ -15,18 +17,20 @@ const NONE: Faults = { nodes: [], cuts: [] };
 export const faultsAt = (history: FaultHistory, at: number): Faults =>
   history.findLast(({ since }) => since <= at) ?? NONE;
 
+const cutsOf = oncePer((faulty: readonly LinkFacts[]) =>
+  faulty.filter(({ isCut }) => isCut).map(({ from, to }) => ({ from, to })),
+);
+
 /** Adds the current faults if they changed. After a rewind, this drops the entries that are in the future. */
 export function withFaults(history: FaultHistory, now: number, model: ClusterModel): FaultHistory {
   const nodes = model.nodes
     .filter(({ power }) => power !== 'on')
     .map(({ name, power }) => ({ name, power }));
-  const cuts = model.network.faulty
-    .filter(({ isCut }) => isCut)
-    .map(({ from, to }) => ({ from, to }));
+  const cuts = cutsOf(model.network.faulty);
   const past = history.some(({ since }) => since > now)
     ? history.filter(({ since }) => since <= now)
     : history;
   const last = faultsAt(past, now);
-  if (JSON.stringify([last.nodes, last.cuts]) === JSON.stringify([nodes, cuts])) return past;
+  if (isEqual([last.nodes, last.cuts], [nodes, cuts])) return past;
   return [...past, { since: now, nodes, cuts }].slice(-KEEP);
 }

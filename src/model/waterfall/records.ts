@@ -23,7 +23,7 @@ const CLIENT_OUTCOMES: Readonly<Record<FailureReason, CallOutcome>> = {
 const indexOf = oncePer(({ made, served }: CallLogScreen) => {
   const calls = Object.values(made);
   const fullSince = (records: readonly Pick<CallRecord, 'endedAt'>[]) => {
-    const ends = records.flatMap(({ endedAt }) => endedAt ?? []);
+    const ends = records.map(({ endedAt }) => endedAt).filter((at) => at !== undefined);
     return ends.length < CALLS_MAX ? 0 : Math.min(...ends);
   };
   return {
@@ -155,12 +155,16 @@ export class CallRecords {
     ];
   }
 
+  some(test: (call: CallRecord) => boolean): boolean {
+    return this.logs.some(([, log]) => indexOf(log).calls.some(test));
+  }
+
   /** The latest `most` of the calls that pass the test, oldest first. */
   select(test: (call: CallRecord) => boolean, most = Infinity): CallRow[] {
     const found = this.logs.flatMap(([node, log]) =>
-      indexOf(log).calls.flatMap((call) =>
-        test(call) ? { node, call, startedAt: call.startedAt } : [],
-      ),
+      indexOf(log)
+        .calls.filter(test)
+        .map((call) => ({ node, call, startedAt: call.startedAt })),
     );
     return inOrder(found)
       .slice(-most)

@@ -57,8 +57,8 @@ const hopOf = ({ at, node, record }: XrayEvent) => ({ ...record, at, node }) as 
 
 const isLookupFor = (hop: Hop, { host, startedAt }: Pick<CallRow, 'host' | 'startedAt'>) =>
   hop.step === 'dns' &&
-  `${hop.name}.`.startsWith(`${host}.`) &&
-  Math.abs(startedAt - hop.at) < LOOKUP_US;
+  Math.abs(startedAt - hop.at) < LOOKUP_US &&
+  `${hop.name}.`.startsWith(`${host}.`);
 
 export class Follower {
   private now = 0;
@@ -133,9 +133,7 @@ function isUnrecorded(first: Hop, last: XrayEvent, records: CallRecords): boolea
   if (first.step === 'connect') return first.isByCommand === true;
   if (first.step !== 'dns' || last.cause === 0) return false;
   const lookup = hopOf(last);
-  return (
-    last.at > records.since && records.select((call) => isLookupFor(lookup, call), 1).length === 0
-  );
+  return last.at > records.since && !records.some((call) => isLookupFor(lookup, call));
 }
 
 function listedFlow(id: string, { hops, nodes }: Sources): Listed | undefined {
