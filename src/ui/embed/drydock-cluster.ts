@@ -8,8 +8,8 @@ import { readTextFile } from '../../host/platform/text-file';
 import { languageFor, tagFor } from '../../i18n/standalone';
 import type * as limits from '../../labs/files';
 import { followTheme, themeAround } from './host-theme';
-import type { Call, ClusterCalls, Kept, FrameMessage } from './protocol';
-import type { ClusterState, CommandAnswer, DrydockCluster } from './embed-api';
+import type { Call, ClusterCalls, ClusterElement, Kept, FrameMessage } from './protocol';
+import type { ClusterState, CommandAnswer } from './embed-api';
 
 interface Waiting {
   readonly call: Call;
@@ -78,7 +78,7 @@ figcaption { margin-top: .6em; font-size: .9em; line-height: 1.5 }
 
 const open = new Set<Cluster>();
 
-class Cluster extends HTMLElement implements DrydockCluster {
+class Cluster extends HTMLElement implements ClusterElement {
   static readonly observedAttributes = [
     ...ASKED,
     'run',
@@ -104,6 +104,9 @@ class Cluster extends HTMLElement implements DrydockCluster {
   private lastId = 0;
   private seenAt = 0;
   private isNear = false;
+  /** Whether the current iframe has reached its initial state, and whether it has had a call. */
+  private isReady = false;
+  private isCalled = false;
   private readonly waiting = new Map<number, Waiting>();
   private leave: (() => void)[] = [];
 
@@ -172,6 +175,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
         this.isNear = entry?.isIntersecting === true;
         this.seenAt = performance.now();
         if (this.isNear) this.wake().catch(() => undefined);
+        else if (!this.isCalled && open.size > MOST_OPEN) this.cancelStart();
       },
       { rootMargin: MARGIN },
     );
@@ -241,6 +245,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
     name: Name,
     ...words: Partial<Parameters<ClusterCalls[Name]>>
   ): Promise<ReturnType<ClusterCalls[Name]>> {
+    this.isCalled = true;
     const port = await this.wake();
     const call = { id: ++this.lastId, name, words };
     return new Promise((resolve, reject) => {
@@ -332,6 +337,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
 
   private take(told: FrameMessage): void {
     if ('event' in told) {
+      this.isReady ||= told.event === 'ready';
       this.dispatchEvent(new CustomEvent(told.event, { detail: told.detail }));
       return;
     }
@@ -356,7 +362,14 @@ class Cluster extends HTMLElement implements DrydockCluster {
     this.port?.close();
     this.frame?.remove();
     this.port = this.frame = this.connected = undefined;
+    this.isReady = this.isCalled = false;
     open.delete(this);
+  }
+
+  cancelStart(): boolean {
+    const isStarting = open.has(this) && !this.isReady;
+    if (isStarting) this.close('the start was canceled');
+    return isStarting;
   }
 
   /** When it was last visible, or undefined if the iframe must stay open. */

@@ -2,8 +2,13 @@
 
 const SETTLED_MS = 400;
 
+/** A page's clusters mostly share one color, and reading it takes a canvas. */
+let last: { readonly color: string; readonly lightness: number } | undefined;
+
 export function themeAround(element: Element): 'dark' | 'light' {
-  return lightnessOf(getComputedStyle(element).color) > 0.5 ? 'dark' : 'light';
+  const { color } = getComputedStyle(element);
+  if (last?.color !== color) last = { color, lightness: lightnessOf(color) };
+  return last.lightness > 0.5 ? 'dark' : 'light';
 }
 
 /** The lightness of any CSS color, from 0 to 1. */

@@ -1,5 +1,5 @@
 /** The messages between an embedded cluster and its host page. */
-import type { ClusterEvents, ClusterState, CommandAnswer } from './embed-api';
+import type { ClusterEvents, ClusterState, CommandAnswer, DrydockCluster } from './embed-api';
 
 /** The calls that the iframe handles. */
 export interface ClusterCalls {
@@ -36,3 +36,9 @@ export interface Call {
 export type FrameMessage =
   | { readonly id: number; readonly value?: unknown; readonly error?: string }
   | { readonly event: keyof ClusterEvents; readonly detail: unknown };
+
+/** The element as Drydock's own pages know it. */
+export interface ClusterElement extends DrydockCluster {
+  /** Unloads a cluster that is still starting, and rejects its calls. Returns whether it did. */
+  cancelStart(): boolean;
+}

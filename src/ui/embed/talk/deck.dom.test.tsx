@@ -9,6 +9,7 @@ import { currentModel } from '../../state/cluster-store';
 import { sleep, syncState } from '../../state/cluster-waits';
 import { followSeeks } from '../../state/seek';
 import { CALLS } from '../calls';
+import type { DrydockCluster } from '../embed-api';
 import { checkAttributes, useMistakes } from '../mistakes';
 import { embedOptions } from '../options';
 import { keepPace, usePace, whileItRuns } from '../pace';
@@ -48,7 +49,11 @@ chaos crsh node1
 const ADDRESSES = ['#1', '#2', '#2.1', '#2.2', '#2.3', '#2.4', '#2.5', '#3'];
 
 /** The element, with the calls that its iframe would serve. */
-class Cluster extends HTMLElement {}
+class Cluster extends HTMLElement {
+  cancelStart(): boolean {
+    return false;
+  }
+}
 for (const [name, call] of Object.entries(CALLS))
   Object.assign(Cluster.prototype, {
     [name]: async (...words: unknown[]) => (call as (...all: unknown[]) => unknown)(...words),
@@ -172,6 +177,26 @@ test('reset returns to the initial state after a seek to before it', SLOW, async
   await CALLS.reset();
   expect(await seen()).toMatchObject({ volumes: ['first'] });
   expect(usePace.getState().isStopped).toBe(false);
+});
+
+test('a slide that is flipped past stops starting, and still follows its script', async () => {
+  await pressAll('Home');
+  const problems = deck.problems.place.textContent;
+  const element = deck.elements[0] as Cluster & DrydockCluster;
+  let reject: (error: Error) => void;
+  vi.spyOn(element, 'state').mockReturnValueOnce(new Promise((_, fail) => (reject = fail)));
+  const cancel = vi.spyOn(element, 'cancelStart').mockImplementationOnce(() => {
+    reject(new Error('the start was canceled'));
+    return true;
+  });
+  await pressAll('ArrowRight');
+  press('ArrowRight');
+  await sleep(0);
+  await pressAll('End');
+  expect(cancel).toHaveBeenCalledOnce();
+  await pressAll('Home', 'ArrowRight', 'ArrowRight');
+  expect(await seen()).toEqual({ caption: 'Two volumes', volumes: ['first', 'second'], off: [] });
+  expect(deck.problems.place.textContent).toBe(problems);
 });
 
 test('an embed names each wrong attribute', () => {

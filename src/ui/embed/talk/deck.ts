@@ -6,6 +6,7 @@ import { figureHtml } from '../figure/figure-html';
 import { enliven } from '../figure/live-figure';
 import { figureTexts, showTexts } from '../figure/texts';
 import '../figure/figure.css';
+import type { ClusterElement } from '../protocol';
 import { drawDiagram } from './draw-diagram';
 import { isCluster, type Piece, type StageCluster, type Talk } from './read-talk';
 import { mistakeOf, SlideScript, type Caption, type Step } from './slide-script';
@@ -97,13 +98,13 @@ export class Deck {
       const tellAll = (call: 'pause' | 'resume') => {
         for (const each of script.clusters) void each[call]().catch(() => undefined);
       };
+      if (role === 'away') script.cancelStarts();
       if (role === 'here') tellAll('resume');
       // Start the next slide's clusters early, paused. One that was just left must first stop its moment.
       if (role === 'next')
         void script.playhead.settled().then(() => this.at === at && tellAll('pause'));
     }
-    const { playhead, steps } = this.slide.script;
-    playhead.goTo(Math.min(moment, steps.length), isJump);
+    this.slide.script.goTo(moment, isJump);
     this.tell();
   }
 
@@ -130,7 +131,7 @@ function slideOf(pieces: readonly Piece[], changed: () => void, problems: Proble
   const caption = document.createElement('p');
   caption.className = 'caption';
   caption.setAttribute('aria-live', 'polite');
-  const clusters: DrydockCluster[] = [];
+  const clusters: ClusterElement[] = [];
   const steps: Step[] = [];
   const boxes = pieces.flatMap((piece) =>
     typeof piece === 'string' || isCluster(piece) ? [] : piece.rows.flat(),
@@ -176,8 +177,8 @@ function zoomOf({ puzzle, view = '' }: StageCluster['attributes']): string {
   return Math.max(least, at1080 * Math.min(innerWidth / 1920, innerHeight / 1080)).toFixed(2);
 }
 
-function elementOf({ attributes }: StageCluster): DrydockCluster {
-  const element = document.createElement('drydock-cluster');
+function elementOf({ attributes }: StageCluster): ClusterElement {
+  const element = document.createElement('drydock-cluster') as ClusterElement;
   const all = { turns: 'yes', height: '100%', zoom: zoomOf(attributes), ...attributes };
   for (const [name, value] of Object.entries(all)) element.setAttribute(name, value);
   if (!('zoom' in attributes))

@@ -2,6 +2,7 @@
 import { linesBeforeCaption } from '../../../labs/format/talk-script';
 import { Playhead, type Cue } from '../../kit/playhead';
 import type { ClusterEvents, DrydockCluster } from '../embed-api';
+import type { ClusterElement } from '../protocol';
 import type { Moment } from './read-talk';
 
 /** A moment with the cluster that it belongs to. */
@@ -40,9 +41,11 @@ export class SlideScript {
   /** The time of the speaker's first own input in each cluster. */
   private readonly touched = new Map<DrydockCluster, number>();
   private mustReset = false;
+  /** A cluster was unloaded, and may have missed some of the script's calls. */
+  private isUnloaded = false;
 
   constructor(
-    readonly clusters: readonly DrydockCluster[],
+    readonly clusters: readonly ClusterElement[],
     readonly steps: readonly Step[],
     private readonly changed: () => void,
     private readonly report: (mistake: Mistake) => void,
@@ -52,7 +55,9 @@ export class SlideScript {
         play: (position, cue) => this.play(position - 1, cue),
         restore: (position) => this.restore(position),
         changed,
-        failed: ({ message }) => this.fail(this.playhead.at - 1, message),
+        failed: ({ message }) => {
+          if (!this.isUnloaded) this.fail(this.playhead.at - 1, message);
+        },
       },
       0,
     );
@@ -64,6 +69,20 @@ export class SlideScript {
     const { at, isOffScript } = this.playhead;
     if (at === 0 || isOffScript) return { state: 'none', text: '' };
     return this.played[at - 1]?.caption ?? { state: 'waiting', text: '' };
+  }
+
+  goTo(moment: number, isJump: boolean): void {
+    this.playhead.goTo(Math.min(moment, this.steps.length), isJump);
+    if (!this.isUnloaded) return;
+    this.isUnloaded = false;
+    this.mustReset = true;
+    this.playhead.restore();
+  }
+
+  /** The clusters of slides that the speaker only flips past would hold up the one that they are looking for. */
+  cancelStarts(): void {
+    for (const cluster of this.clusters)
+      if (cluster.cancelStart() && this.steps.length > 0) this.isUnloaded = true;
   }
 
   /** Returns to the start of the slide, with its clusters in their initial state. */
@@ -88,7 +107,7 @@ export class SlideScript {
     const spoiled = this.played.findIndex(
       ({ after }, i) => (times.get(this.steps[i]!.cluster) ?? Infinity) < after,
     );
-    const kept = spoiled < 0 ? position : Math.min(spoiled, position);
+    const kept = mustReset ? 0 : spoiled < 0 ? position : Math.min(spoiled, position);
     for (const [i, { before }] of this.played.splice(kept).entries()) {
       const { cluster } = this.steps[kept + i]!;
       times.set(cluster, Math.min(before, times.get(cluster) ?? Infinity));
