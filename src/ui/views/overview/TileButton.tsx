@@ -167,25 +167,37 @@ function noteDeparture(element: HTMLElement, name: string): void {
   setTimeout(() => departures.delete(name), 300);
 }
 
+/** The tiles that have just entered the scene, with their names. */
+const arrivals = new Map<HTMLElement, string>();
+
 function moveIn(element: HTMLElement, name: string): void {
-  const scene = sceneOf(element);
-  if (!scene || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+  if (!sceneOf(element) || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+  if (arrivals.size === 0) queueMicrotask(moveArrivals);
+  arrivals.set(element, name);
+}
+
+/** Measures all tiles before any moves. Otherwise each tile would take a layout of its own. */
+function moveArrivals(): void {
+  const tiles = [...arrivals].filter(([element]) => sceneOf(element));
+  arrivals.clear();
+  const moves = tiles.map(([element, name]) => ({ element, ...entranceOf(element, name) }));
+  for (const { element, start, duration } of moves) {
+    element.toggleAttribute('data-moving', true);
+    element.animate([{ ...start, offset: 0 }], { duration, easing: 'ease-in-out' }).onfinish = () =>
+      element.removeAttribute('data-moving');
+  }
+}
+
+function entranceOf(element: HTMLElement, name: string) {
   const find = (object: string) =>
-    [...scene.querySelectorAll(`[data-object="${CSS.escape(object)}"]`)]
+    [...sceneOf(element)!.querySelectorAll(`[data-object="${CSS.escape(object)}"]`)]
       .find((other) => other !== element)
       ?.getBoundingClientRect();
   const service = name.slice(0, name.lastIndexOf('.'));
   const from = departures.get(name) ?? find(`task:${name}`) ?? find(`service:${service}`);
+  if (!from) return { start: { scale: 0.6, opacity: 0 }, duration: 200 };
   const to = element.getBoundingClientRect();
   const scale = to.width / element.offsetWidth;
-  const start = from
-    ? {
-        transform: `translate(${(from.x - to.x) / scale}px, ${(from.y - to.y) / scale}px)`,
-        opacity: 0.5,
-      }
-    : { scale: 0.6, opacity: 0 };
-  const timing = { duration: from ? 600 : 200, easing: 'ease-in-out' };
-  element.toggleAttribute('data-moving', true);
-  element.animate([{ ...start, offset: 0 }], timing).onfinish = () =>
-    element.removeAttribute('data-moving');
+  const transform = `translate(${(from.x - to.x) / scale}px, ${(from.y - to.y) / scale}px)`;
+  return { start: { transform, opacity: 0.5 }, duration: 600 };
 }
