@@ -383,7 +383,7 @@ const OF_BYTES: Record<string, Native> = {
     BOTH.map((name): [string, Native] => [
       name,
       (vm, args, named) =>
-        unlatin({ ...CASES, ...PARTS }[name]!(vm, args.map(latin), named) as Value),
+        unlatin((PARTS[name] ?? CASES[name]!)(vm, args.map(latin), named) as Value),
     ]),
   ),
   decode: (vm, [self, encoding, errors], named) =>
