@@ -14,6 +14,8 @@ export type FactsOf<Table> = {
 const MAX_LISTED = 6;
 
 export function list(items: readonly (string | number)[]): string {
+  // The first `Intl.ListFormat` takes tens of milliseconds.
+  if (items.length < 2) return items.join();
   const shown = items.slice(0, MAX_LISTED).map(String);
   if (items.length > MAX_LISTED) shown.push(t`${items.length - MAX_LISTED} more`);
   return new Intl.ListFormat(language()).format(shown);
