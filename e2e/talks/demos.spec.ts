@@ -114,6 +114,11 @@ test("a teacher's demo is dropped, presented with notes, and exported", async ({
   await expect(notes.locator('strong')).toHaveText('off');
   await notes.close();
   await accessible(page);
+  // A reload returns to the same beat, every time.
+  for (let i = 0; i < 2; i++) {
+    await page.reload();
+    await expect(caption(page)).toHaveText('node1 crashes.');
+  }
 
   const save = async (button: string) => {
     await page.getByRole('button', { name: 'Share this moment' }).click();

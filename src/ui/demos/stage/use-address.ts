@@ -10,6 +10,7 @@ import { clearRequest, positionOf, TITLE, useStage } from '../../lab-state/stage
 import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { showError } from '../../state/page-store';
+import { noteOwnDemo } from '../../state/run/tab-run';
 import { useSeek } from '../../state/seek';
 import { showDemo } from './demo-show';
 
@@ -60,4 +61,11 @@ export function useAddress(): void {
     else writeAddress(asked.current.name, asked.current.position);
   }, [demo, position]);
   useEffect(() => () => writeAddress(undefined), []);
+
+  const isOwn = demo !== undefined && demoNamed(demo.name) !== demo && foreignId() !== undefined;
+  useEffect(() => {
+    if (!isOwn) return undefined;
+    noteOwnDemo(true);
+    return () => noteOwnDemo(false);
+  }, [isOwn]);
 }

@@ -27,11 +27,17 @@ const LOCK = 'drydock-run-';
 
 interface Entry {
   readonly drydock?: TabRun | 'fresh';
+  /** The stage shows the user's own demo. A reload opens it from the address, because a run doesn't hold it. */
+  readonly hasOwnDemo?: boolean;
 }
 
 /** Call this at startup. */
 export function runToGoOn(): TabRun | undefined | Promise<TabRun | undefined> {
-  const { drydock } = (history.state ?? {}) as Entry;
+  const { drydock, hasOwnDemo } = (history.state ?? {}) as Entry;
+  if (hasOwnDemo) {
+    noteOwnDemo(false);
+    return beginFresh();
+  }
   if (drydock === 'fresh') return undefined;
   if (drydock) return drydock;
   const query = new URLSearchParams(location.search);
@@ -60,6 +66,9 @@ export function tabRun(): TabRun | undefined {
 export function beginFresh(): undefined {
   history.replaceState({ ...(history.state as Entry | null), drydock: 'fresh' }, '');
 }
+
+export const noteOwnDemo = (hasOwnDemo: boolean): void =>
+  history.replaceState({ ...(history.state as Entry | null), hasOwnDemo }, '');
 
 /** Makes a reload resume this run. */
 export const showInTab = (run: TabRun): void =>
