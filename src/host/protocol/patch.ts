@@ -2,6 +2,7 @@
  * Diffs between two states of plain data, sent from a worker to the page. They are small, and
  * applying one preserves the identity of untouched records, so a view can use `===` to skip redrawing.
  */
+import { shallowCopy } from '../../lib/base';
 
 /** An added, removed or replaced value. The new value, `is`, is absent for a removal. */
 interface Replacement {
@@ -89,7 +90,7 @@ function applyFields(
   fields: Readonly<Record<string, Patch>>,
 ): Record<string, unknown> {
   // A spread takes five times as long for an object with hundreds of changing keys, such as a log of calls.
-  const after: Record<string, unknown> = Object.assign({}, before);
+  const after = shallowCopy(before);
   for (const [name, change] of Object.entries(fields)) {
     if (change.kind === 'value' && !('is' in change)) delete after[name];
     else after[name] = applyPatch(before[name], change);

@@ -29,7 +29,7 @@ function hasOwnClone(value: object): value is Cloneable {
   return typeof (value as Partial<Cloneable>)[CLONE] === 'function';
 }
 
-function shallowCopy(value: object): Record<string, unknown> {
+export function shallowCopy(value: object): Record<string, unknown> {
   const blank = Object.create(Object.getPrototypeOf(value) as object | null) as object;
   // `assign` would take a user's key `__proto__` for the prototype.
   if (Object.hasOwn(value, '__proto__'))
