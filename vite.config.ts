@@ -70,7 +70,10 @@ const fetchFirst: Plugin = {
   enforce: 'pre',
   load: {
     filter: { id: /vite\/preload-helper\.js$/ },
-    handler: () => "export { fetchFirst as __vitePreload } from '/src/ui/errors/fetch-first.ts';",
+    handler: () => `
+      import { fetchFirst } from '/src/ui/errors/fetch-first.ts';
+      export const __vitePreload = fetchFirst;
+      export const __vitePreloadThunk = (...given) => fetchFirst(...given).then((next) => next());`,
   },
 };
 
@@ -145,7 +148,14 @@ export default defineConfig({
     rolldownOptions: {
       // Don't warn about ineffective dynamic imports: a module that is merged into the lab guide's chunk is still
       // imported lazily by the rest of the page.
-      checks: { pluginTimings: false, ineffectiveDynamicImport: false },
+      // React Flow has a directive for React's compiler, which means nothing in a bundle.
+      // CodeMirror's packages import each other in a cycle, which we can't change.
+      checks: {
+        pluginTimings: false,
+        ineffectiveDynamicImport: false,
+        moduleLevelDirective: false,
+        ineffectiveChunkOptimization: false,
+      },
       input: ['index.html', 'stage.html'],
       output,
     },

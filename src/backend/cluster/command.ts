@@ -113,6 +113,7 @@ export function bothEnds(command: readonly string[], ended?: () => void): Duplex
     stdio: ['pipe', 'pipe', 'ignore'],
     ...DETACHED,
   });
+  // @ts-expect-error Node's types list only a pair of web streams.
   const line = Duplex.from({ readable: child.stdout, writable: child.stdin });
   // Kill the program only after a delay, because it may still need to forward the last data written to it.
   line.once('close', () => setTimeout(() => child.kill('SIGKILL'), LINGER_MS).unref());

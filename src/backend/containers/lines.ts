@@ -5,7 +5,7 @@
  * written together, Node.js sends memory that has already been freed.
  */
 import { EventEmitter } from 'node:events';
-import { connect, createServer, type ClientHttp2Session } from 'node:http2';
+import { connect, createServer, type ClientHttp2Session, type ServerHttp2Stream } from 'node:http2';
 import type { Duplex } from 'node:stream';
 import type { PortListener } from '../cluster/lan';
 import type { DockerHost } from './docker-host';
@@ -54,7 +54,7 @@ export async function offerPort(
   const open = () => {
     if (!isOpen) return;
     const server = createServer(SETTINGS);
-    server.on('stream', (stream, { ':path': path }) => {
+    server.on('stream', (stream: ServerHttp2Stream, { ':path': path }) => {
       stream.respond();
       stream.on('error', () => undefined);
       if (path === '/line') listener.emit('connection', stream);

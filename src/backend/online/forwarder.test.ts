@@ -5,7 +5,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { connect as connectTls } from 'node:tls';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { LoopbackNetwork, listen } from '../../testing/real/loopback-network';
 import { BRIDGE_ADDRESS } from '../cluster/lan';
@@ -196,6 +196,6 @@ it('gets only a valid name that is in the bytes from damaged heads, and never th
       // A decision doesn't depend on how the bytes arrive.
       expect([undefined, name]).toContain(parse(bytes.subarray(0, cut % bytes.length)));
     });
-    fc.assert(holds, FUZZ);
+    await fc.assert(holds, FUZZ);
   }
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readNames } from './names';
 
@@ -61,7 +61,7 @@ it.each([
   expect(() => readNames(text)).toThrow(message);
 });
 
-it('returns tidy names or a message for any text', () => {
+it('returns tidy names or a message for any text', async () => {
   const unit = fc.constantFrom('Ada', 'Bo', 'Name', '7', ' ', '\n', '\t', ';', ',', '"', '\x01');
   const check = (text: string) => {
     let names: string[];
@@ -73,5 +73,7 @@ it('returns tidy names or a message for any text', () => {
     return names.every((name) => name !== '' && name === name.trim() && !/[\p{Cc}";]/u.test(name));
   };
   const options = { seed: 1, numRuns: 2000 };
-  expect(fc.check(fc.property(fc.string({ unit }), check), options).counterexample).toBeNull();
+  await expect(
+    fc.assert(fc.property(fc.string({ unit }), check), options),
+  ).resolves.toBeUndefined();
 });

@@ -1,10 +1,10 @@
-import { posix, win32, type PlatformPath } from 'node:path';
+import { posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { modeOnNode, placeOf } from './local-files';
 import { isWithin, readMounts } from './mount-paths';
 
-function read(body: unknown, paths: PlatformPath = win32) {
+function read(body: unknown, paths: typeof posix = win32) {
   const mounts = readMounts(encodeUtf8(JSON.stringify(body)), paths);
   if ('message' in mounts) return mounts;
   return { body: JSON.parse(decodeUtf8(mounts.body)) as unknown, sources: [...mounts.sources] };

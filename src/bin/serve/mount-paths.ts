@@ -2,7 +2,7 @@
  * The paths of bind mounts, on this computer and on a node. They are the same, except on Windows: there,
  * `C:\Users\a` is `/c/Users/a` on a node, a spelling that Docker Desktop accepts too.
  */
-import native, { posix, win32, type PlatformPath } from 'node:path';
+import native, { posix, win32 } from 'node:path';
 import type { ApiError } from '../../api';
 
 const OF_THE_MACHINE =
@@ -35,7 +35,7 @@ export interface Mounts {
 }
 
 /** Finds the bind mounts in a request's body. A malformed body is left for the engine to reject. */
-export function readMounts(body: Uint8Array, paths: PlatformPath = native): Mounts | ApiError {
+export function readMounts(body: Uint8Array, paths: typeof posix = native): Mounts | ApiError {
   const isWindows = paths === win32;
   const named: string[] = [];
   const sources = new Map<string, string>();
@@ -79,7 +79,7 @@ function replaceSources(
 export const nodePathOf = (local: string): string => (native === win32 ? onNode(local) : local);
 
 /** The local path of a normalized path on a node. Undefined if it is relative, or belongs to the node. */
-export function localPathOf(source: string, paths: PlatformPath = native): string | undefined {
+export function localPathOf(source: string, paths: typeof posix = native): string | undefined {
   if (!source.startsWith('/') || isOfTheMachine(source)) return undefined;
   return paths === win32 ? onWindows(source) : source;
 }
@@ -107,7 +107,7 @@ const withoutDrive = (source: string): ApiError => ({
 });
 
 /** Whether a path is a folder or is inside it. On Windows, letter case doesn't matter. */
-export function isWithin(path: string, folder: string, paths: PlatformPath = native): boolean {
+export function isWithin(path: string, folder: string, paths: typeof posix = native): boolean {
   const rest = paths.relative(folder, path);
   return rest.split(paths.sep)[0] !== '..' && !paths.isAbsolute(rest);
 }

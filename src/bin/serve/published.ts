@@ -97,7 +97,7 @@ export class PublishedPorts {
       end: () => telling.do(() => void socket.end()),
     });
     let held = Buffer.alloc(0);
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       held = Buffer.concat([held, chunk]);
       const text = held.toString('latin1', 0, MAX_HEAD);
       if (REQUEST_LINE.test(text)) {

@@ -172,8 +172,8 @@ function heal(members: Member[], wire: RaftMessage[], deliver: (m: RaftMessage) 
   expect(members.filter((m) => m.role === 'leader').length).toBeGreaterThanOrEqual(1);
 }
 
-test("Raft's safety properties hold under random faults", () => {
-  fc.assert(fc.property(fc.integer({ min: 1, max: 1e9 }), (seed) => run(seed, 600)));
+test("Raft's safety properties hold under random faults", async () => {
+  await fc.assert(fc.property(fc.integer({ min: 1, max: 1e9 }), (seed) => run(seed, 600)));
 });
 
 test('a leader may lack an old entry that was committed only after its own term', () => {

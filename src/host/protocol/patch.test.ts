@@ -43,7 +43,7 @@ describe('patches', () => {
     check({}, { a: undefined });
   });
 
-  it('turn any state into any other', () => {
+  it('turn any state into any other', async () => {
     const name = fc.constantFrom('a', 'b', 'c', 'ID');
     const { value } = fc.letrec((tie) => ({
       value: fc.oneof(
@@ -63,7 +63,7 @@ describe('patches', () => {
         fc.dictionary(name, tie('value'), { maxKeys: 3, noNullPrototype: true }),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(value, value, (before, after) => void check(before, after)),
       { numRuns: 300 },
     );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { assignmentOf, handIn } from '../../testing/class/scripted-student';
 import { SMALL_LAB } from '../../testing/class/small-lab';
@@ -27,7 +27,7 @@ it.each([
   expect(() => grading.readAssignment(text)).toThrow(cause);
 });
 
-it('answers any damage to a file with a message', { tags: ['slow'] }, () => {
+it('answers any damage to a file with a message', { tags: ['slow'] }, async () => {
   const readers = [
     [TEXT, grading.readAssignment],
     [LINK, grading.readAssignment],
@@ -51,7 +51,7 @@ it('answers any damage to a file with a message', { tags: ['slow'] }, () => {
       expect(error).not.toBeInstanceOf(SyntaxError);
     }
   });
-  fc.assert(holds, { seed: 1, numRuns: 300 });
+  await fc.assert(holds, { seed: 1, numRuns: 300 });
 });
 
 it('removes the help that an assignment rules out', () => {

@@ -1,5 +1,5 @@
 /** No students' copy has the sample answer of an open question. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assignmentOf } from '../../testing/class/scripted-student';
 import { sample } from '../../testing/sample';
@@ -62,7 +62,7 @@ const SAMPLE = [
   '> ```',
 ];
 
-test('fuzzed: the copy has the same steps and question, and no line of the sample answer', () => {
+test('fuzzed: the copy has the same steps and question, and no line of the sample answer', async () => {
   const lines = (all: string[]) => fc.array(fc.constantFrom(...all), { maxLength: 4 });
   const around = fc.constantFrom('', 'Text.\n', '~~~solution\nnode1$ true\n~~~\n');
   const shapes = fc.record({
@@ -90,5 +90,5 @@ test('fuzzed: the copy has the same steps and question, and no line of the sampl
       expect(questionsIn(copy)).toEqual(questionsIn(whole));
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { gzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { containsStandIn, StandIns, withoutSecrets } from '.';
@@ -122,7 +122,7 @@ test('an archive with secrets or ignored files is left out', () => {
   expect(protect(files).archives).toEqual(['a.zip', 'e.zip']);
 });
 
-test('no lines around a secret protect it, and a second pass changes nothing', () => {
+test('no lines around a secret protect it, and a second pass changes nothing', async () => {
   const piece = fc.constantFrom(
     'A=',
     'TOKEN=',
@@ -144,5 +144,5 @@ test('no lines around a secret protect it, and a second pass changes nothing', (
     expect(text('.env')).not.toContain('hunter2');
     expect(protect(data).changed).toEqual([]);
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  await fc.assert(property, { seed: 1, numRuns: 1000 });
 });

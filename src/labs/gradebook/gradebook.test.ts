@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   canvasSheet,
@@ -210,7 +210,7 @@ describe('a sheet', () => {
           }
         },
       );
-      fc.assert(holds, { seed: 1, numRuns: 300 });
+      await fc.assert(holds, { seed: 1, numRuns: 300 });
     },
   );
 });

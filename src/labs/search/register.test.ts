@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ANY, explain, type Operation } from '../safety/linearizable';
 import { isLinearizable } from './register';
@@ -7,7 +7,7 @@ const timing = { sentAt: fc.nat(12), length: fc.nat(5) };
 const writes = fc.array(fc.record({ ...timing, isAnswered: fc.boolean() }), { maxLength: 4 });
 const reads = fc.array(fc.record({ ...timing, seen: fc.nat(4) }), { maxLength: 5 });
 
-it('agrees with the general checker', () => {
+it('agrees with the general checker', async () => {
   const verdicts = { true: 0, false: 0 };
   const property = fc.property(writes, reads, (written, read) => {
     const values = written.map((_, i) => `v${i}`);
@@ -33,6 +33,6 @@ it('agrees with the general checker', () => {
     verdicts[`${verdict}`]++;
     return verdict === !explain(operations, undefined);
   });
-  fc.assert(property, { seed: 1, numRuns: 5000 });
+  await fc.assert(property, { seed: 1, numRuns: 5000 });
   expect(Math.min(verdicts.true, verdicts.false)).toBeGreaterThan(1000);
 });

@@ -19,8 +19,8 @@ import {
 } from '.';
 
 describe('bytes', () => {
-  test("UTF-8 matches the platform's implementation", { tags: ['slow'] }, () => {
-    fc.assert(
+  test("UTF-8 matches the platform's implementation", { tags: ['slow'] }, async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 100, size: 'max' }), (text) => {
         const bytes = new TextEncoder().encode(text);
         const decoded = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
@@ -28,7 +28,7 @@ describe('bytes', () => {
         expect(decodeUtf8(encodeUtf8(text))).toBe(decoded);
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
         expect(decodeUtf8(bytes)).toBe(decoder.decode(bytes));
@@ -36,8 +36,8 @@ describe('bytes', () => {
     );
   });
 
-  test('base64 round-trips', () => {
-    fc.assert(
+  test('base64 round-trips', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(toBase64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
         expect(fromBase64(toBase64(bytes))).toEqual(bytes);
@@ -48,8 +48,8 @@ describe('bytes', () => {
   });
 });
 
-test('the time queue is a stable sort', () => {
-  fc.assert(
+test('the time queue is a stable sort', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 20 })), (times) => {
       const queue = new TimeQueue<number>();
       times.forEach((at, i) => queue.push(at, i));

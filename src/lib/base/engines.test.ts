@@ -2,7 +2,7 @@
  * Tests our replacements for operations that differ between JavaScript engines against Node's built-in
  * versions.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { integerPower, isIntegerTooLarge, parseBigInt, shiftLeft } from './big-integers';
 import { faultMessage } from './faults';
@@ -13,17 +13,17 @@ import { LinearRegExp } from './regexp';
 const RUNS = { seed: 1, numRuns: 2000 };
 const radixes = fc.integer({ min: 2, max: 36 });
 
-test('numbers are formatted with the same digits as in Node', () => {
+test('numbers are formatted with the same digits as in Node', async () => {
   expect(toRadix(0.123456789, 36)).toBe('0.4fzzzxjylrx');
   const numbers = fc.oneof(fc.double(), fc.double({ min: 1e-3, max: 1e30 }));
-  fc.assert(
+  await fc.assert(
     fc.property(numbers, radixes, (n, radix) => toRadix(n, radix) === n.toString(radix)),
     RUNS,
   );
 });
 
-test('long numbers are parsed as Node parses them', () => {
-  fc.assert(
+test('long numbers are parsed as Node parses them', async () => {
+  await fc.assert(
     fc.property(fc.bigInt(), radixes, (n, radix) => {
       const text = ` ${n.toString(radix)}!`;
       expect(fromRadix(text, radix)).toBe(parseInt(text, radix));

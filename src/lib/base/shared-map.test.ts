@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { deepClone } from './clone';
 import { SharedBase, SharedMap } from './shared-map';
@@ -20,7 +20,7 @@ function edited(list: readonly [number, string | null][]) {
   return { shared, plain };
 }
 
-test('behaves like a Map, and shares its base with a clone', () => {
+test('behaves like a Map, and shares its base with a clone', async () => {
   const property = fc.property(edits, (list) => {
     const { shared, plain } = edited(list);
     const clone = deepClone(shared);
@@ -31,10 +31,10 @@ test('behaves like a Map, and shares its base with a clone', () => {
     expect(clone.size).toBe(plain.size);
     expect(KEYS.map((key) => clone.get(key))).toEqual(KEYS.map((key) => plain.get(key)));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
-test('a mask tells which base entries another map still has', () => {
+test('a mask tells which base entries another map still has', async () => {
   const property = fc.property(edits, edits, (first, second) => {
     const ours = edited(first);
     const theirs = edited(second);
@@ -45,5 +45,5 @@ test('a mask tells which base entries another map still has', () => {
     newcomer.adopt(BASE, mask);
     expect(newcomer.values()).toEqual(kept);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

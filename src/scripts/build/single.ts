@@ -60,7 +60,9 @@ const loadAtOnce: Plugin = {
   enforce: 'pre',
   load: {
     filter: { id: /vite\/preload-helper\.js$/ },
-    handler: () => 'export const __vitePreload = (load) => load();',
+    handler: () => `
+      export const __vitePreload = (load) => load();
+      export const __vitePreloadThunk = (load) => load().then((next) => next());`,
   },
 };
 
@@ -219,6 +221,9 @@ export default defineConfig({
     cssCodeSplit: false,
     modulePreload: false,
     chunkSizeWarningLimit: 10_000,
-    rolldownOptions: { checks: { pluginTimings: false }, output: { codeSplitting: false } },
+    rolldownOptions: {
+      checks: { pluginTimings: false, moduleLevelDirective: false },
+      output: { codeSplitting: false },
+    },
   },
 });

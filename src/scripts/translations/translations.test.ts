@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import {
   activate,
@@ -159,7 +159,7 @@ test('there is a template for each file, and its plurals are flagged', () => {
   expect(templates.get('interface.pot')).toMatch(/#, icu-message-format\nmsgid "\{\w+, plural/);
 });
 
-test('a damaged PO file is read, or refused with a line', () => {
+test('a damaged PO file is read, or refused with a line', async () => {
   const line = fc.constantFrom('msgid "a"', 'msgstr "b"', 'msgctxt "c"', '"d"', '#~ msgid "e"');
   const property = fc.property(fc.array(fc.oneof(line, line, fc.string())), (lines) => {
     try {
@@ -170,5 +170,5 @@ test('a damaged PO file is read, or refused with a line', () => {
       expect(lines[error.line - 1]).toBeTruthy();
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  await fc.assert(property, { seed: 1, numRuns: 1000 });
 });

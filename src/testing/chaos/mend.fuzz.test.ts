@@ -40,21 +40,25 @@ const STEPS = fc.array(fc.tuple(FAULT, fc.constantFrom(0, 0, 1, 8, 40)), {
   maxLength: 10,
 });
 
-test('mend ends random faults, and then every request is answered', { timeout: 600_000 }, () => {
-  const mends = fc.property(STEPS, (steps) => {
-    const cluster = swarm();
-    for (const [fault, seconds] of steps) {
-      const { text, exitCode } = cluster.chaos(fault);
-      // A fault can miss, as when there is no leader, or both ends of a link are the same node.
-      if (exitCode === 2) expect(text).toContain('no link to itself');
-      play(cluster, seconds);
-    }
-    play(cluster, 'mend', 300);
-    expect(cluster.chaos('list').text).toBe('nothing is broken\n');
-    expect(modelOf(cluster.report()).faults).toEqual([]);
-    const { answered, failed } = traffic(cluster, 5);
-    expect(failed).toBe(0);
-    expect(answered).toBeGreaterThanOrEqual(49);
-  });
-  fc.assert(mends, { numRuns: IS_GATE ? 1 : 40 });
-});
+test(
+  'mend ends random faults, and then every request is answered',
+  { timeout: 600_000 },
+  async () => {
+    const mends = fc.property(STEPS, (steps) => {
+      const cluster = swarm();
+      for (const [fault, seconds] of steps) {
+        const { text, exitCode } = cluster.chaos(fault);
+        // A fault can miss, as when there is no leader, or both ends of a link are the same node.
+        if (exitCode === 2) expect(text).toContain('no link to itself');
+        play(cluster, seconds);
+      }
+      play(cluster, 'mend', 300);
+      expect(cluster.chaos('list').text).toBe('nothing is broken\n');
+      expect(modelOf(cluster.report()).faults).toEqual([]);
+      const { answered, failed } = traffic(cluster, 5);
+      expect(failed).toBe(0);
+      expect(answered).toBeGreaterThanOrEqual(49);
+    });
+    await fc.assert(mends, { numRuns: IS_GATE ? 1 : 40 });
+  },
+);

@@ -2,7 +2,7 @@
  * Random actions in two tabs of a teacher and two tabs of a student, without Web Locks. No action may disappear,
  * unless a later one replaced the same value.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { onTestFinished, test, vi } from 'vitest';
 // oxlint-disable-next-line import/no-unassigned-import
 import '../dom';
@@ -93,7 +93,7 @@ async function check(seed: number, numRuns: number): Promise<void> {
   vi.spyOn(navigator, 'locks', 'get').mockReturnValue(undefined as never);
   onTestFinished(() => void vi.useRealTimers());
   const actions = fc.array(ACTION, { maxLength: 60, size: 'max' });
-  await fc.assert(fc.asyncProperty(fc.constantFrom(HOMEWORK, EXAM), actions, play), {
+  await fc.assert(fc.property(fc.constantFrom(HOMEWORK, EXAM), actions, play), {
     seed,
     numRuns,
   });

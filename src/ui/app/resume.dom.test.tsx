@@ -332,7 +332,7 @@ describe('random visits', () => {
 
   function check(numRuns: number, length: number): Promise<void> {
     const moves = fc.array(move, { minLength: length, maxLength: length });
-    const property = fc.asyncProperty(moves, async (steps) => {
+    const property = fc.property(moves, async (steps) => {
       await resetBrowser();
       await open(addressOf(LESSON));
       const learner = new Learner();

@@ -151,13 +151,13 @@ test('a run that was saved during a setup says so', () => {
   expect(preparation?.message).toContain('didn’t finish');
 });
 
-test('any value opens at a step of the lab', () => {
+test('any value opens at a step of the lab', async () => {
   const junk = fc.oneof(fc.integer({ min: -2, max: 9 }), fc.jsonValue({ maxDepth: 2 }));
   const like = (model: object, value: fc.Arbitrary<unknown>) =>
     fc.dictionary(fc.constantFrom(...Object.keys(model)), value);
   const progress = like(WORK.progress, junk);
   const saved = like(SAVED, fc.oneof(junk, progress, like({ 0: 0, 9: 0 }, progress)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(junk, saved), (value) => {
       const { progress: shown, visited, reached } = readSavedLab(value, LAB, false);
       expect(reached).toBeLessThanOrEqual(LAB.steps.length);

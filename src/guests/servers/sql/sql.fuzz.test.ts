@@ -52,7 +52,7 @@ function run(typed: string, dialect: Dialect): void {
 
 const RUNS = Number(process.env['FUZZ_RUNS'] ?? 300);
 
-test.each(['postgres', 'mysql', 'sqlite'] as const)('random statements of %s', (dialect) => {
+test.each(['postgres', 'mysql', 'sqlite'] as const)('random statements of %s', async (dialect) => {
   const text = fc
     .array(fc.constantFrom(...WORDS.split(' ')), { maxLength: 16 })
     .map((words) => words.join(' '));
@@ -63,7 +63,7 @@ test.each(['postgres', 'mysql', 'sqlite'] as const)('random statements of %s', (
     fc.string({ unit: 'binary', maxLength: 40 }),
   );
   const seed = process.env['FUZZ_SEED'];
-  fc.assert(
+  await fc.assert(
     fc.property(typed, (one) => run(one, dialect)),
     { numRuns: RUNS, ...(seed !== undefined && { seed: Number(seed) }) },
   );

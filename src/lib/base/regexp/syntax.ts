@@ -40,8 +40,8 @@ const DEPTH_MAX = 500;
 const SPECIAL_GROUPS = /\\[^]|\[(?:\\[^]|[^\]\\])*\]|\(\?(?:([ims-]+:)|<([^=!>][^>]*)>)/g;
 
 /**
- * Returns the pattern, or throws if some JavaScript engine would reject it. Node.js 20 supports neither groups
- * with flags nor duplicate group names.
+ * Returns the pattern, or throws if some JavaScript engine would reject it. Older browsers support neither
+ * groups with flags nor duplicate group names.
  */
 export function portable(source: string): string {
   const names = new Set<string>();

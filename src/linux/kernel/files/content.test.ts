@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeUtf8, deepClone, encodeUtf8, omittedIn, sizeStub } from '../../../lib/base';
 import { FileContent } from './content';
@@ -11,7 +11,7 @@ function appended(content: FileContent, ...parts: readonly string[]): FileConten
 }
 
 describe('file content', () => {
-  it("reserves a size stub's space for as long as its line is intact", () => {
+  it("reserves a size stub's space for as long as its line is intact", async () => {
     const stub = sizeStub(5e6);
     const position = fc.oneof(fc.constant(0), fc.nat(90));
     const edit = fc.tuple(position, fc.constantFrom('stub', '7', 'truncate'));
@@ -31,7 +31,7 @@ describe('file content', () => {
         expect(deepClone(content).reserved()).toBe(charged);
       }
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it('grows independently in a clone that shares the last chunk', () => {

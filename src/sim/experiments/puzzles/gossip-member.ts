@@ -70,15 +70,13 @@ const FIXED_CHOICES = {
     return this.own === PROBER && target.state !== 'dead' ? target : undefined;
   },
   pick(this: Roster, count: number, wanted: (member: Member) => boolean) {
-    return (
-      this.byName
-        .values()
-        .filter((member) => member.name !== this.own && wanted(member))
+    return this.byName
+      .values()
+      .filter((member) => member.name !== this.own && wanted(member))
 
-        // Pings already carry updates to the target, so the other nodes come first.
-        .sort((a, b) => Number(a.name === TARGET) - Number(b.name === TARGET))
-        .slice(0, count)
-    );
+      // Pings already carry updates to the target, so the other nodes come first.
+      .sort((a, b) => Number(a.name === TARGET) - Number(b.name === TARGET))
+      .slice(0, count);
   },
 };
 

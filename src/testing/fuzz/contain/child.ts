@@ -6,5 +6,5 @@ Error.stackTraceLimit = 60;
 
 process.on('message', (order: Order) => {
   carryOut(order, (told: Report) => process.send?.(told));
-  process.disconnect();
+  process.disconnect?.();
 });

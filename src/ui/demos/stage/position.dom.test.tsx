@@ -108,7 +108,7 @@ async function pressRandomKeys(name: string, numRuns: number): Promise<void> {
     scripted.slice(1).filter((each) => each.caption === '' || each.picture.length === 0),
   ).toEqual([]);
   const last = fc.constantFrom('ArrowRight', 'ArrowLeft');
-  const property = fc.asyncProperty(PRESSES, last, async (presses, final) => {
+  const property = fc.property(PRESSES, last, async (presses, final) => {
     for (const [key, ms] of presses) {
       if (key === 'click') await simulated().chaos('crash node3');
       // In the list, next would choose another show.

@@ -158,7 +158,7 @@ test('after random keys, next or back shows what the script shows there', SLOW, 
     maxLength: 8,
   });
   const last = fc.constantFrom('ArrowRight', 'ArrowLeft');
-  const property = fc.asyncProperty(presses, last, async (all, final) => {
+  const property = fc.property(presses, last, async (all, final) => {
     for (const [key, ms] of all) {
       if (key !== 'click') press(key);
       else if (location.hash.startsWith('#2')) await crashByClick();

@@ -145,7 +145,7 @@ test('whatever the browser has stored, the export imports', async () => {
   );
   const id = fc.oneof(fc.constantFrom('01-swarm', '04-stack', 'constructor'), fc.string());
   await fc.assert(
-    fc.asyncProperty(fc.dictionary(id, fc.dictionary(name, field)), async (labs) => {
+    fc.property(fc.dictionary(id, fc.dictionary(name, field)), async (labs) => {
       browserWith(labs);
       const file = exportProgress();
       browserWith({});

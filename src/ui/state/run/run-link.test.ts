@@ -24,7 +24,7 @@ test('a run survives a round trip through a link, at a few bytes per key', () =>
   expect(back.lines).toEqual([[52, line.trim()]]);
 });
 
-test('rejects damaged links', () => {
+test('rejects damaged links', async () => {
   const run = serializeRun({
     version: 1,
     scenario: DEFAULT_SCENARIO,
@@ -32,7 +32,7 @@ test('rejects damaged links', () => {
     until: 10 ** 6,
   });
   const { hash } = new URL(addressOf('http://x/', { run, lines: [] }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(hash.length - 1), fc.string({ maxLength: 3 }), (at, other) => {
       const read = runFrom(hash.slice(0, at) + other + hash.slice(at + 1));
       const parsed = read && parseRun(read.run);

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../lib/base';
 import { bytesOf, textOf } from './file-text';
 
-test('an editable file that is saved unchanged keeps every byte', () => {
+test('an editable file that is saved unchanged keeps every byte', async () => {
   const piece = fc.constantFrom('a', 'é', '\r', '\n', '\r\n', '\ufeff', '\u2028');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const data = encodeUtf8(pieces.join(''));
       const file = textOf(data);

@@ -1,11 +1,12 @@
 /** The app map in the App view, where it can be moved and zoomed, and its boxes open their objects. */
-import '@xyflow/react/dist/base.css';
+import '../../kit/flow.css';
 import {
   ReactFlow,
   ReactFlowProvider,
   ViewportPortal,
+  useOptionsStore,
   useReactFlow,
-  useStore,
+  useViewportStore,
 } from '@xyflow/react';
 import type { ReactFlowProps } from '@xyflow/react';
 import { useLayoutEffect, type MouseEvent } from 'react';
@@ -79,7 +80,7 @@ export function Board({ map }: { readonly map: AppMap }) {
 }
 
 function Flow({ map }: { readonly map: AppMap }) {
-  const width = useStore((s) => s.width);
+  const width = useViewportStore((s) => s.width);
   const isUpright = width < UPRIGHT_BELOW;
   const layout = useLayout(map, width - 2 * SIDE_PX, isUpright);
   useNeededHeight(isUpright ? 0 : Math.min(MAX_NEEDED_PX, HEAD_PX + MIN_FIT * layout.height));
@@ -97,7 +98,7 @@ function Flow({ map }: { readonly map: AppMap }) {
 }
 
 function Marks({ map: { marks }, layout }: { readonly map: AppMap; readonly layout: Layout }) {
-  const view = useStore((s) => s.transform);
+  const view = useViewportStore((s) => s.transform);
   const moment = useMoment(() => true);
   return <Motion facts={marks} ways={layout.ways} dead={[]} moment={moment} view={view} hasWhy />;
 }
@@ -105,8 +106,8 @@ function Marks({ map: { marks }, layout }: { readonly map: AppMap; readonly layo
 /** Fits the map into the view. One that is too large shows the box with the ID `focus`. Returns its bounds. */
 function useFit(layout: Layout, focus = ''): [[number, number], [number, number]] {
   const { setViewport } = useReactFlow();
-  const width = useStore((s) => s.width);
-  const height = useStore((s) => s.height);
+  const width = useViewportStore((s) => s.width);
+  const height = useViewportStore((s) => s.height);
   const fit = Math.min((width - 2 * SIDE_PX) / layout.width, height / layout.height);
   const zoom = Math.min(MAX_FIT, Math.max(MIN_FIT, fit));
   const box = layout.boxes.get(focus) ?? [...layout.boxes.values()][0];
@@ -116,7 +117,7 @@ function useFit(layout: Layout, focus = ''): [[number, number], [number, number]
       : Math.min(0, Math.max(room - zoom * size, room / 2 - zoom * middle));
   const x = offset(width, layout.width, box ? box.x + box.width / 2 : 0);
   const y = offset(height, layout.height, box ? box.y + box.height / 2 : 0);
-  const isReady = useStore((s) => s.panZoom !== null);
+  const isReady = useOptionsStore((s) => s.panZoom !== null);
   useLayoutEffect(() => {
     if (isReady) void setViewport({ x, y, zoom });
   }, [setViewport, isReady, x, y, zoom]);

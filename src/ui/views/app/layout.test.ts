@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Rect } from '../marks/ways';
 import { layOut } from './layout';
@@ -14,7 +14,7 @@ function layoutOf(pairs: readonly (readonly [string, string])[], isUpright = fal
 const overlap = (a: Rect, b: Rect) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-test('in any graph, boxes and the marks of edges have room, and no edge crosses a box', () => {
+test('in any graph, boxes and the marks of edges have room, and no edge crosses a box', async () => {
   const pair = fc.tuple(fc.constantFrom(...IDS), fc.constantFrom(...IDS.slice(1)));
   const property = fc.property(
     fc.array(pair, { maxLength: 14 }),
@@ -38,7 +38,7 @@ test('in any graph, boxes and the marks of edges have room, and no edge crosses 
       expect(points.filter(({ x, y }) => isInBox(x, y))).toEqual([]);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 150 });
+  await fc.assert(property, { seed: 1, numRuns: 150 });
 });
 
 test('a new edge between ranks, or back to a caller, moves no box', () => {

@@ -1,5 +1,5 @@
 /** Cutting by drag: a line between nodes cuts all links across it, and a drag from node to node cuts one link. */
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { useEffect, useState } from 'react';
 import { t } from '../../../i18n';
 import { reaches } from '../../../model';
@@ -22,7 +22,7 @@ interface Props {
 }
 
 export function CutLayer({ names, grid }: Props) {
-  const [tx, ty, zoom] = useStore((s) => s.transform);
+  const [tx, ty, zoom] = useViewportStore((s) => s.transform);
   const [stroke, setStroke] = useState<Stroke>();
   const boxes = grid.boxes.map(({ x, y, width, height }) => ({
     x: x * zoom + tx,

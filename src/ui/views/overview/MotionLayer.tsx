@@ -1,5 +1,5 @@
 /** The layer above the nodes, on which requests and protocol messages move. */
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { useImperativeHandle, useMemo, type Ref } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Flight } from '../../../host';
@@ -26,7 +26,7 @@ interface Props {
 const NEAR_PX = 8;
 
 export function MotionLayer({ places, finder }: Props) {
-  const view = useStore((s) => s.transform);
+  const view = useViewportStore((s) => s.transform);
   const facts = useModel(({ inFlight }) => inFlight);
   const dead = useModel(
     useShallow(({ nodes }) => nodes.flatMap(({ name, power }) => (power === 'on' ? [] : name))),

@@ -1,6 +1,6 @@
 /** The Overview's scene: the nodes of the cluster with everything on and between them, or one node from inside. */
-import '@xyflow/react/dist/base.css';
-import { ReactFlow, ReactFlowProvider, useReactFlow, useStore } from '@xyflow/react';
+import '../../kit/flow.css';
+import { ReactFlow, ReactFlowProvider, useReactFlow, useViewportStore } from '@xyflow/react';
 import type { NodeTypes, ReactFlowProps } from '@xyflow/react';
 import { useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import type { ClusterModel } from '../../../model';
@@ -80,8 +80,8 @@ export function Scene() {
 }
 
 function Diagram() {
-  const width = useStore((s) => s.width);
-  const height = useStore((s) => s.height);
+  const width = useViewportStore((s) => s.width);
+  const height = useViewportStore((s) => s.height);
   const scene = useCluster(selectScene);
   const cutting = usePage((s) => s.cutting);
   const host = useHost(width, height);

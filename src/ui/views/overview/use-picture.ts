@@ -1,6 +1,6 @@
 /** The laid-out scene as React Flow's nodes. */
 import { useLanguage } from '../../kit/language';
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { useMemo, useState } from 'react';
 import { taskSettings, type Setting } from '../../../model/host/settings';
 import { useModel } from '../../state/cluster-store';
@@ -95,7 +95,7 @@ export function usePicture(plain: SceneModel, area: Rect, clients: Rect) {
   );
   const network = useModel((model) => model.network);
   const hasTraffic = useModel(({ requests }) => (requests?.report.rate ?? 0) > 0);
-  const canvasHeight = useStore((s) => s.height);
+  const canvasHeight = useViewportStore((s) => s.height);
   const room = useRoom();
   const tiles = Math.max(room?.tiles ?? 0, ...scene.nodes.map((node) => node.tiles.length));
   // As text, the inputs compare by value.
@@ -107,7 +107,7 @@ export function usePicture(plain: SceneModel, area: Rect, clients: Rect) {
     area,
   ]);
   const grid = useMemo(() => arrange(...(JSON.parse(inputs) as [Contents, Rect])), [inputs]);
-  const scale = useStore(
+  const scale = useViewportStore(
     (s) => ZOOM_STEP ** Math.floor(Math.log(s.transform[2]) / Math.log(ZOOM_STEP) + 1e-6),
   );
   const powered = scene.nodes.length > FEW_NODES ? [] : scene.nodes.filter(({ isOff }) => !isOff);

@@ -59,8 +59,8 @@ function tolerate(work: () => unknown): void {
   }
 }
 
-it('parses or rejects any text', () => {
-  fc.assert(
+it('parses or rejects any text', async () => {
+  await fc.assert(
     fc.property(text, (dockerfile) => {
       tolerate(() => {
         const parsed = parseDockerfile(`FROM a\n${dockerfile}`);
@@ -75,8 +75,8 @@ it('parses or rejects any text', () => {
   );
 });
 
-it('unpacks or rejects any archive', () => {
-  fc.assert(
+it('unpacks or rejects any archive', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 1600 }), fc.string(), (bytes, name) => {
       tolerate(() => readTree(bytes));
       const block = new Uint8Array(1024 + bytes.length);
