@@ -3,11 +3,6 @@ name: All tests
 
 on:
   workflow_call:
-    inputs:
-      node:
-        description: The Node versions, as a JSON list
-        type: string
-        default: '[20, 22, 26]'
 
 permissions: {}
 
@@ -25,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci --ignore-scripts
       - id: list
@@ -39,7 +34,6 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ${{ fromJSON(inputs.node) }}
         shard: ${{ fromJSON(needs.shards.outputs.names) }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -51,10 +45,9 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
-      - if: matrix.node == 26
-        run: npm install --global npm@12
+      - run: npm install --global npm@12
       - name: Leave out the site's own labs
         run: git rm -rq --ignore-unmatch site-labs
       - run: npm test -- --all --shard "$SHARD"

@@ -49,7 +49,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci --ignore-scripts
       - id: earlier
@@ -80,7 +80,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - name: Leave out the site's own labs
         run: git rm -rq --ignore-unmatch site-labs
@@ -110,7 +110,7 @@ jobs:
           submodules: true
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci --ignore-scripts
       # Labs and courses come from site-labs, and --repo and --image from site-snapshots/options.txt.

@@ -25,7 +25,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - name: Look up the site's address, if the repository has a site
         run: |
           if site=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url); then

@@ -18,20 +18,12 @@ jobs:
     # pages.yml runs the gate for a push.
     if: github.event_name == 'pull_request'
     uses: ./.github/workflows/all-tests.yml
-    with:
-      node: '[20]'
 
   other-systems:
     strategy:
       fail-fast: false
       matrix:
-        os: [windows-latest, macos-latest]
-        node: ['24']
-        include:
-          - os: ubuntu-latest
-            node: '22'
-          - os: ubuntu-latest
-            node: '26'
+        os: [windows-latest, macos-latest, ubuntu-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -40,7 +32,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npm test
       - if: ${{ !cancelled() }}
         run: npm run test:start

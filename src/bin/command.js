@@ -3,9 +3,8 @@
 import { existsSync } from 'node:fs';
 
 const program = new URL('../../programs/drydock.js', import.meta.url);
-const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(`Drydock requires Node.js 20.19 or later, but found ${process.version}.`);
+if (parseInt(process.versions.node, 10) < 26) {
+  console.error(`Drydock requires Node.js 26 or later, but found ${process.version}.`);
   process.exitCode = 1;
 } else if (!existsSync(program)) {
   console.error(

@@ -9,8 +9,6 @@ import { setFlagsFromString } from 'node:v8';
  */
 export function tuneCompiler(): void {
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
-  // Later releases of V8 have a middle tier for warm code instead of this flag.
-  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=800000');
 }
 
 /** Enlarges the young generation of new threads, so that fewer objects live long enough to reach the old one. */

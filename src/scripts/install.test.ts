@@ -19,18 +19,15 @@ const { packages } = JSON.parse(readFileSync(LOCK_FILE, 'utf8')) as {
   readonly packages: Record<string, Locked>;
 };
 
-test.each(['20.19.0', '22.12.0', '24.0.0', '26.0.0'])(
-  'every dependency supports Node %s',
-  (node) => {
-    const unfit = Object.entries(packages).filter(
-      ([, { optional, os, engines }]) =>
-        (!optional || os) && !satisfies(node, engines?.node ?? '*'),
-    );
-    expect(unfit.map(([path]) => path)).toEqual([]);
-  },
-);
+test('every dependency supports the oldest Node that Drydock does', () => {
+  const unfit = Object.entries(packages).filter(
+    ([, { optional, os, engines }]) =>
+      (!optional || os) && !satisfies('26.0.0', engines?.node ?? '*'),
+  );
+  expect(unfit.map(([path]) => path)).toEqual([]);
+});
 
-test.each('12.22.9 18.20.8 20.18.3 20.19.0 21.7.3 22.11.0 22.12.0 24.0.0 26.1.0'.split(' '))(
+test.each('12.22.9 20.19.0 24.0.0 25.9.0 26.0.0 28.1.0'.split(' '))(
   'the check of Node %s agrees with "engines"',
   (node) => {
     const printed: unknown[] = [];
@@ -39,7 +36,7 @@ test.each('12.22.9 18.20.8 20.18.3 20.19.0 21.7.3 22.11.0 22.12.0 24.0.0 26.1.0'
       process: { version: `v${node}`, versions: { node }, exit: print },
       console: { error: print },
     });
-    const message = `Drydock requires Node.js 20 (from 20.19), or 22.12 or later, but found v${node}.`;
+    const message = `Drydock requires Node.js 26 or later, but found v${node}.`;
     expect(printed).toEqual(satisfies(node, about.engines.node) ? [] : [message, 1]);
   },
 );
@@ -60,7 +57,7 @@ test('an installation needs a repair if it lacks a package, or is for another No
     writeFileSync(join(folder, path, 'package.json'), '{}');
   }
 
-  // npm on Node 22.11 leaves this package out.
+  // npm on an unsupported Node leaves this package out.
   const binding = 'node_modules/@rolldown/binding-linux-x64-gnu';
   recordInstalled(needed.filter((path) => path !== binding));
   expect(missing()).toEqual([binding]);

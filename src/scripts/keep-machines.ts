@@ -83,7 +83,7 @@ async function bundle(checkout: string, script: string): Promise<Uint8Array> {
     publicDir: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
-    build: { ssr: script, target: 'node20', write: false, minify: true },
+    build: { ssr: script, target: 'node26', write: false, minify: true },
   });
   const [{ output }] = [result].flat() as [Rolldown.RolldownOutput];
   return Buffer.from(output[0].code);

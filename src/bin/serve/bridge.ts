@@ -105,34 +105,18 @@ export async function bridgeUpgrade(
   first: Buffer,
   around?: Surroundings,
 ): Promise<void> {
-  let exchange: ApiExchange | undefined;
   socket.on('error', () => undefined);
-  socket.on('close', () => exchange?.hangUp());
-  // Node 26 delivers the body through the request. Earlier versions leave it at the start of the stream.
-  const parsed = await readBody(request);
-  const length = Number(request.headers['content-length'] ?? parsed?.length);
-  if (!parsed || length > MAX_BODY_BYTES || socket.destroyed) {
+  const body = await readBody(request);
+  if (!body || socket.destroyed) {
     socket.destroy();
     return;
   }
-  let held = Buffer.concat([parsed, first]);
-  const begin = () => {
-    const body = held.subarray(0, length);
-    const rest = held.subarray(length);
-    exchange = openRaw(host, node, apiRequest(request, body), socket, around);
-    if (rest.length > 0) exchange.send(new Uint8Array(rest));
-    if (socket.readableEnded) exchange.closeInput();
-  };
-  socket.on('data', (chunk: Buffer) => {
-    if (exchange) {
-      exchange.send(new Uint8Array(chunk));
-      return;
-    }
-    held = Buffer.concat([held, chunk]);
-    if (held.length >= length) begin();
-  });
-  socket.on('end', () => exchange?.closeInput());
-  if (held.length >= length) begin();
+  const exchange = openRaw(host, node, apiRequest(request, body), socket, around);
+  if (first.length > 0) exchange.send(new Uint8Array(first));
+  if (socket.readableEnded) exchange.closeInput();
+  socket.on('data', (chunk: Buffer) => exchange.send(new Uint8Array(chunk)));
+  socket.on('end', () => exchange.closeInput());
+  socket.on('close', () => exchange.hangUp());
 }
 
 function openRaw(

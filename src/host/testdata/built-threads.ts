@@ -25,7 +25,7 @@ export async function installBuiltWorkers(...started: readonly string[]): Promis
     ssr: { noExternal: true },
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       outDir: folder,
       minify: false,
       rolldownOptions: {

@@ -88,7 +88,7 @@ function buildAll(input: string[], { define }: Options): Promise<unknown> {
     ssr: { noExternal: [/^@xterm\/(?!headless)/] },
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       outDir: FOLDER,
       minify: false,
       rolldownOptions: {

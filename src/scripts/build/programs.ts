@@ -28,7 +28,7 @@ export default defineConfig({
   ssr: { noExternal: true, external: ['@lydell/node-pty'] },
   build: {
     ssr: true,
-    target: 'node20',
+    target: 'node26',
     outDir: FOLDER,
     emptyOutDir: true,
     minify: true,

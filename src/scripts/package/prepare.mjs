@@ -4,8 +4,5 @@
  */
 import { execSync } from 'node:child_process';
 
-const { npm_package_resolved: source, npm_config_ignore_scripts: isOff } = process.env;
-const makesPackage = source !== undefined;
-// npm 10.9 runs this script even with --ignore-scripts, so check the setting here.
-if (isOff !== 'true')
-  execSync(`npm run --silent ${makesPackage ? 'package' : 'gen:sources'}`, { stdio: 'inherit' });
+const makesPackage = process.env.npm_package_resolved !== undefined;
+execSync(`npm run --silent ${makesPackage ? 'package' : 'gen:sources'}`, { stdio: 'inherit' });
