@@ -49,7 +49,7 @@ test('once opened, the page works without its server', async ({ page }) => {
   await page.goto(`${site.address}?nodes=3&host=worker`);
   await prompt(page);
   await pressEverything(page);
-  expect(await page.evaluate(() => document.fonts.check('13px "Inter Variable"'))).toBe(true);
+  expect(await page.evaluate(() => document.fonts.check('13px "Inter Variable"', 'a'))).toBe(true);
   expect(failed).toEqual([]);
 });
 

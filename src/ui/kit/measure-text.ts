@@ -35,8 +35,8 @@ export function textEms(given: string, face: Face = 'text'): number {
   const text = given.replace(/\d/g, '0');
   const known = cache.get(face + text);
   if (known !== undefined) return known;
-  // Fonts load in subsets, so the answer depends on the text.
-  const hasFont = globalThis.document?.fonts?.check(FONTS[face], ` ${text}`);
+  // Fonts load in subsets, so the answer depends on the text. Every subset has the space.
+  const hasFont = globalThis.document?.fonts?.check(FONTS[face], `a${text.replace(/\s/g, '')}`);
   if (hasFont) pen ??= document.createElement('canvas').getContext('2d');
   if (!hasFont || !pen) return [...text].reduce((sum, one) => sum + estimateEms(one, face), 0);
   pen.font = FONTS[face];

@@ -162,9 +162,10 @@ export class TerminalSession {
     textarea?.addEventListener('blur', () => textarea.dispatchEvent(new KeyboardEvent('keyup')));
     const { fontFamily } = this.terminal.options;
     const font = `${fontSize()}px ${fontFamily}`;
-    this.hasFont = document.fonts?.check(font);
+    // The default text, a space, would ask for every subset of the font.
+    this.hasFont = document.fonts?.check(font, 'a');
     if (this.hasFont) return;
-    void document.fonts?.load(font).then(() => {
+    void document.fonts?.load(font, 'a').then(() => {
       // Only a changed option makes xterm measure its cells again.
       this.terminal.options.fontFamily = `${fontFamily} `;
       this.hasFont = true;

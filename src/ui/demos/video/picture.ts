@@ -9,8 +9,8 @@ import { toBase64 } from '../../../lib/base';
 /** Animations don't run in an image, and would show their first frame. */
 // untranslated: CSS
 const STILL = '*, ::before, ::after { animation: none !important; transition: none !important }';
-/** Matches the Latin subset of a font. */
-const LATIN = /unicode-range:\s*U\+(0+-0*FF|0*\?\?)(?![\w?])/i;
+/** Matches the subset of a font that has ASCII. */
+const LATIN = /unicode-range:[^;}]*U\+20-7E/i;
 const FONT = /@font-face\s*\{[^}]*\}/g;
 
 /** `change` may alter each copy before it is drawn. If nothing has changed, the camera returns its last image. */
