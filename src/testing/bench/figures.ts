@@ -24,15 +24,15 @@ export const FIGURES = {
   },
   'key-echo': { benchmark: 'page', what: 'Time until a typed key appears, under that load' },
   'idle-cpu': {
-    benchmark: 'laptop:work',
+    benchmark: 'laptop:idle',
     what: 'CPU use of the whole browser for an idle swarm of three managers, without a graphics card',
   },
   'slow-wait': {
-    benchmark: 'laptop:slow',
+    benchmark: 'laptop:gossip',
     what: "Time that input waits in the Gossip view during a five-node partition, with the page's thread slowed four times",
   },
   'slow-age': {
-    benchmark: 'laptop:slow',
+    benchmark: 'laptop:gossip',
     what: 'Age of that picture when the next one replaces it',
   },
   practice: { benchmark: 'practice', what: 'Time to open a practice task' },

@@ -6,10 +6,13 @@ import { workAtFullSpeed } from './laptop/work';
 import type { Measurement } from './row';
 
 export const LAPTOP_PARTS: Readonly<Record<string, Measurement>> = {
-  slow: slowedFourTimes,
+  // The scenes behind the manual's figures are parts of their own, so that those are quick to repeat.
+  gossip: () => slowedFourTimes(['gossip']),
+  idle: () => workAtFullSpeed(['idle']),
+  slow: () => slowedFourTimes(['home', 'lab', 'idle', 'overview', 'raft', 'update']),
   slower: slowedEightTimes,
   load: slowedUnderLoad,
-  work: workAtFullSpeed,
+  work: () => workAtFullSpeed(['gossip', 'update']),
   starts: firstPictures,
   heap: heapOverTime,
 };

@@ -3,6 +3,7 @@
  * to the first prompt in the terminal, and the download size needed for it. The browser uses an on-disk
  * profile, as users' browsers do, because only then does it cache compiled scripts, from the second visit on.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrowserContext } from '@playwright/test';
 import { downloadSizes } from '../sizes';
 import { servePage, withProfile } from './browser';
@@ -45,6 +46,8 @@ export const measurePage: Measurement = async () => {
   try {
     const [cold = 0, ...later] = await withProfile(async (context) => {
       await context.addInitScript(() => localStorage.setItem('drydock.renderer', 'dom'));
+      // A browser that has just started is still busy with its own windows.
+      await sleep(2 * QUIET_MS);
       const times: number[] = [];
       for (let i = 0; i <= TO_WARM_UP + LOADS; i++) times.push(await load(context, server.address));
       return times;

@@ -70,9 +70,9 @@ function waitsIn(scene: keyof typeof SCENES, rate: number, seconds: number) {
 export const summary = (ms: readonly number[]) =>
   ms.length === 0 ? 'none' : `${median(ms).toFixed(0)} ms, at most ${Math.max(...ms).toFixed(0)}`;
 
-export async function slowedFourTimes(): Promise<Row[]> {
+export async function slowedFourTimes(scenes: readonly (keyof typeof SCENES)[]): Promise<Row[]> {
   const rows: Row[] = [];
-  for (const scene of Object.keys(SCENES) as (keyof typeof SCENES)[]) {
+  for (const scene of scenes) {
     const { waits, ages } = await waitsIn(scene, 4, effort(45));
     rows.push({
       what: `${scene}, CPU slowed 4×: wait for the page's thread`,

@@ -31,10 +31,10 @@ function workIn(scene: keyof typeof SCENES, folder?: string) {
 
 const percent = (share: number) => `${Math.round(100 * share)}%`;
 
-export async function workAtFullSpeed(): Promise<Row[]> {
+export async function workAtFullSpeed(scenes: readonly (keyof typeof SCENES)[]): Promise<Row[]> {
   const folder = process.env['DRYDOCK_BASELINE'];
   const rows: Row[] = [];
-  for (const scene of ['idle', 'gossip', 'update'] as const) {
+  for (const scene of scenes) {
     const ours = await workIn(scene);
     const baseline = folder === undefined ? undefined : await workIn(scene, folder);
     const relative = (key: keyof typeof ours, aim: string): Row => ({
