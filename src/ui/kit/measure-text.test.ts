@@ -26,9 +26,10 @@ test('the browser measures once the font has loaded', () => {
     createElement: () => ({ getContext: () => ({ measureText: () => ({ width: 1000 }) }) }),
   });
   onTestFinished(() => void vi.unstubAllGlobals());
-  expect(textWidth('web')).toBeLessThan(30);
+  // The width stays cached for later test files, so no other test may use this word.
+  expect(textWidth('zqx')).toBeLessThan(30);
   isLoaded = true;
-  expect(textWidth('web')).toBeGreaterThanOrEqual(120);
+  expect(textWidth('zqx')).toBeGreaterThanOrEqual(120);
 });
 
 test('a command line is cut between words', () => {
