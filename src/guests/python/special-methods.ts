@@ -161,7 +161,7 @@ const OF_TYPE = new Map(
   Object.entries<Native>({
     __new__: (vm, [meta, ...args], named) => typeNew(vm, meta as PyClass, args, named),
     __call__: (vm, [type, ...args], named) =>
-      vm.enter(() => construct(vm, type as PyClass, args, named)),
+      vm.within(vm.enter(() => construct(vm, type as PyClass, args, named))),
     __init__: () => null,
     __prepare__: () => new PyDict(),
     __instancecheck__: (_vm, [type, v]) => isSubclass(T.typeOf(v!), type as PyClass),

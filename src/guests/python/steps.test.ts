@@ -93,6 +93,23 @@ print([module.decompress(file.getvalue()) == data for module, file in zip(module
   }
 });
 
+test('a program can be copied while a metaclass makes an object', () => {
+  const bench = start(`
+import time
+class Meta(type):
+    def __call__(cls): return super().__call__()
+class Slow(metaclass=Meta):
+    def __init__(self):
+        for _ in range(70): time.sleep(0.001)
+for _ in range(30): Slow()
+print('made')`);
+  bench.run(1_500_000);
+  for (const each of [bench, bench.clone()]) {
+    each.run();
+    expect(each.recorder.text).toBe('made\n');
+  }
+});
+
 test('a loop takes its time, however quick the machine is', () => {
   const empty = start('pass');
   empty.run();
