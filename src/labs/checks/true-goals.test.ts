@@ -83,7 +83,9 @@ test(
     // An experiment runs on a cluster of its own, and has nothing to grade.
     const steps = labs.flatMap((lab) => lab.steps.filter((step) => !isExperimentOnly(lab, step)));
     for (const { title, checks, parts } of steps) {
-      expect(checks.length > 0 || parts.some((part) => 'question' in part), title).toBe(true);
+      // The teacher grades an open question.
+      const asks = parts.some((part) => 'question' in part || part.kind === 'open');
+      expect(checks.length > 0 || asks, title).toBe(true);
       for (const { sentence, script } of checks)
         if (!script) expect(sentence, title).not.toMatch(/\b(ran|tried|printed) /);
     }
