@@ -29,7 +29,7 @@ import { isChallenge, type LabScript } from '../lab/lab';
 import { isSameCommand } from '../progress/command-attempts';
 import { scriptCommand } from '../checks/script';
 import { isUrgent, type Advice } from './advise';
-import { actionsIn, awaitedIn, unmetEffect, type Awaited } from './lesson';
+import { actionsIn, awaitedIn, isUnmet, unmetEffect, type Awaited } from './lesson';
 
 type Copier = Parameters<typeof tryFixes>[0];
 
@@ -123,7 +123,8 @@ function withRemoval(fix: Fix, { about: { facts, node, text } }: Advice): Fix {
 function concernsStep({ about }: Advice, situation: Situation): boolean {
   const { lab, rehearsal, progress } = situation;
   const awaited = awaitedIn(situation);
-  if (isChallenge(lab) || (!awaited && progress.results.every(({ done }) => done))) return false;
+  const isDone = !awaited && !progress.results.some((_, i) => isUnmet(situation, i));
+  if (isChallenge(lab) || isDone) return false;
   // A cure for the symptom alone may remove what the step is about.
   const { objects } = expectedOf(lab, rehearsal, progress.step);
   const isRemoval = about.facts?.docker.some(({ command }) => command.endsWith(' rm'));
@@ -219,7 +220,7 @@ class Trial {
   private async isFurther(effect: Effect | undefined): Promise<boolean> {
     const { lab, progress } = this.situation;
     const goals = lab.steps[progress.step]!.checks.filter(
-      (check, i) => !effect && !progress.results[i]?.done && !isAboutTerminal(check),
+      (check, i) => !effect && isUnmet(this.situation, i) && !isAboutTerminal(check),
     );
     for (const seconds of PAUSES) {
       const { report } = await this.sandbox.step({ forUs: seconds * SECOND_US });

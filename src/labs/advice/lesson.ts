@@ -6,6 +6,7 @@ import { changesDirectory, lessonWords, quotedLike } from '../commands/lesson-wo
 import type { Situation } from '../guide/observation';
 import { heldCommand } from '../progress/cards';
 import { isSameCommand } from '../progress/command-attempts';
+import { openPredictions } from '../progress/progress';
 import { actionsOf, refusalsIn, type Action } from '../effects/actions';
 import { partsOfLines, playedLines, type Effect } from '../effects/rehearsal';
 import { idsIn, objectOf, type ObjectId } from '../effects/object-id';
@@ -29,10 +30,17 @@ export function awaitedIn({ lab, rehearsal, progress }: Situation): Awaited | un
   return effect && { command, effect };
 }
 
+/** Whether the goal at this index is unmet. One that has lapsed must hold again while a prediction is open. */
+export function isUnmet({ lab, progress }: Situation, goal: number): boolean {
+  const { done, hasLapsed } = progress.results[goal] ?? {};
+  return !done || (!!hasLapsed && openPredictions(lab.steps[progress.step]!, progress).length > 0);
+}
+
 /** The last change on the way to the first unmet goal. */
-export function unmetEffect({ rehearsal, progress }: Situation): Effect | undefined {
+export function unmetEffect(situation: Situation): Effect | undefined {
+  const { rehearsal, progress } = situation;
   const lines = rehearsal[progress.step]?.lines ?? [];
-  const due = lines.findIndex(({ goals }) => goals?.some((goal) => !progress.results[goal]?.done));
+  const due = lines.findIndex(({ goals }) => goals?.some((goal) => isUnmet(situation, goal)));
   return lines.slice(0, due + 1).findLast(({ isChange }) => isChange);
 }
 

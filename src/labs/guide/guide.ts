@@ -16,10 +16,11 @@ import { SECOND_US } from '../../lib/base';
 import { isEqual } from '../../model';
 import { commandFacts } from '../../model/commands/facts';
 import { followCards, isOver } from '../progress/cards';
+import { isSameCommand } from '../progress/command-attempts';
 import { isAboutTerminal } from '../format/check';
 import { isKind, type ObjectId } from '../effects/object-id';
 import { listed } from '../effects/state';
-import { isPlayed, type Check } from '../lab/lab';
+import { isPlayed, textOf, type Check } from '../lab/lab';
 import {
   areMet,
   commandsAfter,
@@ -228,12 +229,19 @@ function withJudgment(state: GuideState, seen: Seen, results: Results): GuideSta
 
 /** Rule 3. Once the run is repaired, the commands that test an open prediction must run again. */
 function withTrouble(state: GuideState, seen: Seen, hadOtherSetting: boolean): LabProgress {
-  const { step, progress, isRevisit, commands } = seen;
+  const { step, progress, isRevisit, commands, lines } = seen;
   const isOffTrack = troubleOf(state) !== undefined || Boolean(isRevisit && hasOtherSetting(state));
   if (isOffTrack) return progress.isOffTrack ? progress : { ...progress, isOffTrack };
   const isUndone = progress.isDifferent && hadOtherSetting && !hasOtherSetting(state) && !isRevisit;
   if (!progress.isOffTrack && !isUndone) return progress;
-  const stale = openPredictions(step, progress).flatMap((at) => commandsAfter(step, at));
+  // A skipped change may be its own repair, and the learner has just made it.
+  const isRepair = ({ part, line, effect }: Seen['lines'][number]) =>
+    effect.isChange &&
+    isSameCommand(textOf(line), commands.at(-1)?.lines.at(-1)?.text ?? '') &&
+    !!progress.runs?.[part];
+  const stale = openPredictions(step, progress)
+    .flatMap((at) => commandsAfter(step, at))
+    .filter((part) => part !== lines.find(isRepair)?.part);
   const runs = Object.entries(progress.runs ?? {}).filter(([at]) => !stale.includes(Number(at)));
   const voidedAt = commands.at(-1)?.at;
   const isDifferent = progress.isDifferent && !isUndone;
