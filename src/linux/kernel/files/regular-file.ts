@@ -96,7 +96,9 @@ export class RegularFile implements OpenFile {
   describe(): string {
     const { namespace, root, parent, name } = this.openedAt;
     const folder = this.isDirectory ? this.place : parent;
-    let path = pathOf(namespace, root, folder) ?? '/';
+    // A remote filesystem can't always be asked, and describing a file must not make a call fail.
+    const found = attempt(() => pathOf(namespace, root, folder));
+    let path = typeof found === 'string' ? found : '/';
     if (!this.isDirectory) path = path === '/' ? `/${name}` : `${path}/${name}`;
     return this.stat().nlink === 0 ? `${path} (deleted)` : path;
   }
