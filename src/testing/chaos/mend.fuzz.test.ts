@@ -49,7 +49,9 @@ test(
       for (const [fault, seconds] of steps) {
         const { text, exitCode } = cluster.chaos(fault);
         // A fault can miss, as when there is no leader, or both ends of a link are the same node.
-        if (exitCode === 2) expect(text).toContain('no link to itself');
+        // The manual gives three verbs the code 2 for a miss, too.
+        const isMiss = /^(kill|oom|hang) /.test(fault) && / is (not running|down)/.test(text);
+        if (exitCode === 2 && !isMiss) expect(text).toContain('no link to itself');
         play(cluster, seconds);
       }
       play(cluster, 'mend', 300);

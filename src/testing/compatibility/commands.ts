@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
+import { reserveStdout } from '../../bin/labs/print';
 
 export function scratchFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-golden-'));
@@ -12,6 +13,8 @@ export function scratchFolder(): string {
 
 /** Runs a command, which must end with `exitCode`, and returns its output. */
 export async function outputOf(command: () => Promise<void>, exitCode = 0): Promise<string> {
+  // An earlier test of this worker may have run a command with --json.
+  reserveStdout(false);
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   const errors = vi.spyOn(console, 'error').mockImplementation(() => undefined);
   try {
