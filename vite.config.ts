@@ -12,6 +12,7 @@ import { courses } from './src/scripts/build/courses.ts';
 import { firstChunks } from './src/scripts/build/first-chunks.ts';
 import { keepAssets } from './src/scripts/build/keep-assets.ts';
 import { manual } from './src/scripts/build/manual.ts';
+import { noSymbolFonts } from './src/scripts/build/no-symbol-fonts.ts';
 import { notices } from './src/scripts/build/notices.ts';
 import { offlinePlan } from './src/scripts/build/offline-plan.ts';
 import { packNotices } from './src/scripts/build/pack-notices.ts';
@@ -108,6 +109,7 @@ const building = process.env['DRYDOCK_BUILT']
 export default defineConfig({
   plugins: [
     untranslatedCode,
+    noSymbolFonts,
     react(),
     catalogs(),
     fetchFirst,

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { lookup } from 'mrmime';
 import { build, type Connect, type Plugin, type Rolldown } from 'vite';
+import { noSymbolFonts } from './no-symbol-fonts.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
@@ -23,7 +24,7 @@ export async function buildReader(
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins,
+    plugins: [noSymbolFonts, ...plugins],
     define,
     build: {
       write: false,

@@ -16,6 +16,7 @@ import { heldManual } from './manual.ts';
 import { NOTICES, notices } from './notices.ts';
 import { packNotices } from './pack-notices.ts';
 import { untranslatedCode } from './untranslated-code.ts';
+import { noSymbolFonts } from './no-symbol-fonts.ts';
 import { PACKS, heldPacks } from '../packs/paths.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -207,6 +208,7 @@ export default defineConfig({
     holdPacks,
     loadAtOnce,
     untranslatedCode,
+    noSymbolFonts,
     react(),
     catalogs(Object.keys(LANGUAGES)),
     heldManual(collectNotices),
