@@ -164,6 +164,8 @@ export default defineConfig({
   },
   test: {
     setupFiles: [TEST_SETUP],
+    // Loading a test file starts the build of the tests. A cached file would skip that, and run an old build.
+    fsModuleCache: false,
     server: { deps: { external: [BUILT_FILES] } },
     tags: [{ name: 'slow', description: 'Left out of the gate, `npm test`.' }],
     expect: { requireAssertions: true },
