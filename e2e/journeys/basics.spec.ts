@@ -106,6 +106,16 @@ test('nodes are operated by mouse and by keyboard', async ({ page, context }) =>
     await expect(page.locator('.editor-file')).toHaveCount(0);
   });
 
+  await test.step('a terminal keeps its text when its tab is shown again', async () => {
+    const before = await rows(page);
+    // A running shell would draw a damaged prompt again.
+    await page.getByRole('button', { name: /^Pause/ }).click();
+    await front(page, 'node2');
+    await front(page, 'node1');
+    await expect.poll(() => rows(page)).toBe(before);
+    await page.getByRole('button', { name: /^Resume/ }).click();
+  });
+
   await test.step('links can be cut by drawing a line, then healed; a node can be added and removed', async () => {
     await expect(page.locator('.machine')).toHaveCount(3);
     await page.getByRole('button', { name: 'Cut links' }).click();

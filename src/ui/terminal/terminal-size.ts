@@ -43,7 +43,9 @@ export class TerminalSizer {
 
   /** Fits the terminal to its pane. With `keepsRows`, only its width. */
   fit(keepsRows = false): void {
-    const wanted = this.terminal.element?.isConnected && this.addon.proposeDimensions();
+    // A new pane has no width at first. Fitting to it would cut the prompt and overflow the scrollback.
+    const wanted =
+      this.terminal.element?.parentElement?.clientWidth && this.addon.proposeDimensions();
     if (!wanted || !wanted.cols || !wanted.rows) return;
     const { cols } = wanted;
     const rows = keepsRows ? this.own.rows : wanted.rows;
