@@ -9,7 +9,7 @@ import { serveStaticFiles } from '../backend/static-files';
 
 /** Folder of the built page. */
 export const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
-/** The page as one self-contained file. */
+/** The page as one file, which still lacks its packs (single-page.ts). */
 export const SINGLE_PAGE = fileURLToPath(
   new URL('../../programs/single/index.html', import.meta.url),
 );

@@ -15,7 +15,8 @@ import { COURSE_INDEX, type CourseEntry } from '../labs/format/course';
 import { NEWEST_LABS } from '../labs/released/releases';
 import { ARTICLES, articlesOf } from './article/published';
 import { printError } from './labs/print';
-import { PAGE, SINGLE_PAGE } from './page';
+import { PAGE } from './page';
+import { singlePage } from './single-page';
 import { isDrydockPage, readIndex } from './site-folder/earlier-release';
 import { planUpdate } from './site-folder/update';
 
@@ -67,7 +68,7 @@ function writeFile(path: string): void {
   const file = resolve(isFolder ? join(path, 'drydock.html') : path);
   if (isFolder && existsSync(file) && !isDrydockPage(file))
     throw new Error(`${file} isn't Drydock's page. Move it, or name another file.`);
-  const page = readFileSync(SINGLE_PAGE);
+  const page = singlePage();
   replaceFileSync(file, page);
   console.log(`Wrote ${file} (${megabytes(page.length)}). Open it in any browser.`);
 }

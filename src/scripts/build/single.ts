@@ -17,7 +17,7 @@ import { NOTICES, notices } from './notices.ts';
 import { packNotices } from './pack-notices.ts';
 import { untranslatedCode } from './untranslated-code.ts';
 import { noSymbolFonts } from './no-symbol-fonts.ts';
-import { PACKS, heldPacks } from '../packs/paths.ts';
+import { heldPacks } from '../packs/paths.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const define = buildConstants();
@@ -79,12 +79,6 @@ const holdPacks: Plugin = {
     handler: () => 'export const isWithinPage = true;',
   },
 };
-const packs = () =>
-  JSON.stringify(
-    Object.fromEntries(
-      heldPacks().map((name) => [name, readFileSync(join(PACKS, `${name}.pack`), 'base64')]),
-    ),
-  );
 
 /**
  * Bundles a worker script for inlining. An inlined worker can't access the page's memory, so a worker that
@@ -183,7 +177,8 @@ const putTogether: Plugin = {
       if (/String\.raw`[^`]*<(\/script|!--)/i.test(script))
         this.error('inlined text would close its script element');
       const held = `<script type="text/plain" id="notices">${harmless(String(texts.source))}</script>`;
-      const lent = `<script type="application/json" id="packs">${packs()}</script>`;
+      // Only the names: `drydock site --single` adds the contents (bin/single-page.ts).
+      const lent = `<script type="application/json" id="packs">${JSON.stringify(heldPacks())}</script>`;
       const translator = `<script>${harmless(await staticScript())}</script>`;
       const main = `<script type="module">${harmless(script)}</script>`;
       page.source = String(page.source)
