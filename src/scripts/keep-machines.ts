@@ -15,6 +15,7 @@ import { draftLabs, releaseLabs } from './simulator-builds/archive-labs';
 import { PACKER, PACK_LIST, writeArchive } from './simulator-builds/archive';
 import { nameOfCommit } from './simulator-builds/name';
 import { exitOnHelp } from '../testing/usage';
+import { workerEntry } from '../testing/worker-entry';
 
 const root = join(import.meta.dirname, '../..');
 const LIST = join(root, 'src/host/older/kept.json');
@@ -62,10 +63,7 @@ function messageVersion(commit: string): number | undefined {
 /** Lists the worker scripts: the entry file first, then everything that it loads. */
 function workerFiles(assets: string): readonly [entry: string, ...others: string[]] {
   const all = readdirSync(assets);
-  const entries = all.filter((file) => /^cluster-[\w-]+\.js$/.test(file));
-  const [entry] = entries;
-  if (entry === undefined || entries.length > 1)
-    throw new Error(`expected one worker entry file, found ${entries.join(', ') || 'none'}`);
+  const entry = workerEntry(all);
   const found = new Set([entry]);
   for (const file of found) {
     const text = readFileSync(join(assets, file), 'latin1');

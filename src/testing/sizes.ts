@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Manifest } from 'vite';
 import { SITE_LABS } from '../labs/format/collection';
+import { workerEntry } from './worker-entry';
 
 export const BUDGETS = {
   /** Everything before the first prompt, including styles and fonts. */
@@ -29,7 +30,7 @@ export function downloadSizes(dist: string) {
 
   // Deferred code, languages and servers load later.
   const assets = readdirSync(join(dist, 'assets'));
-  const entry = assets.find((name) => /^cluster-.*js$/.test(name))!;
+  const entry = workerEntry(assets);
   const script = read(`assets/${entry}`);
   const startup = assets.filter((name) => name.startsWith('startup-') && script.includes(name));
   const workers = sum([entry, ...startup].map((name) => `assets/${name}`));
