@@ -14,4 +14,6 @@ test('a wrong option is named at its field, and the dialog stays open', async ()
   await click('Break it');
   await expectAlert('Use a whole number from 3 to 7.');
   expect(document.activeElement).toBe(field);
+  await user.clear(field);
+  expect(screen.queryByRole('alert')).toBeNull();
 });

@@ -101,6 +101,7 @@ function OptionsDialog(props: { readonly folder: StoreFolder; readonly onClose: 
                 defaultValue={[folder.typed[name] ?? []].flat().join('\n')}
                 placeholder={placeholder}
                 aria-invalid={error?.setting === name}
+                onInput={() => error?.setting === name && setError(undefined)}
                 autoCapitalize="off"
                 spellCheck={false}
                 dir="ltr"
