@@ -57,7 +57,7 @@ for (const deck of DECKS)
     if (!IS_PLAYED) await page.route(/embed=1/, (route) => route.abort());
     await page.goto(`/stage.html?talk=courses/${deck}`);
     await expect(page.locator('.deck section')).toHaveCount(slides.length);
-    await expect(page.locator('.talk-problems')).toHaveCount(0);
+    await expect(page.locator('.talk-problems li')).toHaveCount(0);
     for (const { leastFont, ...size } of SCREENS) {
       await page.setViewportSize(size);
       for (const [i, pieces] of slides.entries()) {

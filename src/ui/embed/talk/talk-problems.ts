@@ -40,7 +40,8 @@ export class ProblemList {
       length === 0 ? [] : `${length} ${noun}${length === 1 ? '' : 's'}`;
     this.place.hidden = this.problems.length === 0;
     this.place.dataset['errors'] = String(errors.length > 0);
-    this.summary.textContent = `${[counted(errors, 'error'), counted(notes, 'note')].flat().join(' and ')} in this talk`;
+    const counts = [counted(errors, 'error'), counted(notes, 'note')].flat().join(' and ');
+    this.summary.textContent = counts && `${counts} in this talk`;
     this.list.replaceChildren(...[...errors, ...notes].slice(0, SHOWN_MAX).map(itemOf));
   }
 }
