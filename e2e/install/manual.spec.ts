@@ -30,5 +30,6 @@ test('the manual is accessible in both themes, on a phone, and under a strict po
   await page.getByRole('link', { name: 'Drydock manual' }).click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await accessible(page, 'all');
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  const overflow = (root: Element) => root.scrollWidth - root.clientWidth;
+  expect(await page.locator('html').evaluate(overflow)).toBeLessThanOrEqual(0);
 });

@@ -29,7 +29,7 @@ test.describe('on a phone', () => {
     await page.evaluate(() => document.fonts.ready);
     const size = () => page.evaluate(() => [document.body.scrollWidth, document.body.scrollHeight]);
     const before = await size();
-    expect(before[0]).toBe(390);
+    expect(before[0]).toBe(await page.evaluate(() => document.documentElement.clientWidth));
     for (const id of await figureIds(page)) {
       await liveFigure(page, id);
       expect(await page.locator('iframe').count()).toBeLessThanOrEqual(3);
