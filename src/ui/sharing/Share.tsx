@@ -186,7 +186,7 @@ function Moment({ moment, onCaption }: MomentProps) {
   return (
     <div className="share-moment">
       <h3>{t`This moment`}</h3>
-      <p>{t`Add a caption, and the link plays these ${duration} on the stage, in the current view.`}</p>
+      <p>{t`Add a caption, and the link plays this moment (${duration}) on the stage, in the current view.`}</p>
       <input
         aria-label={t`Caption`}
         placeholder={t`Watch node2: it requests votes`}
