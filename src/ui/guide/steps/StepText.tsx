@@ -147,7 +147,8 @@ interface CardProps {
 
 /** An imported lesson draws its own prose, whose boxes can reach around other parts. */
 function CardParts({ step, card, shown, draw }: CardProps) {
-  if (!useIsLesson()) return drawnOrder(step, card).map(draw);
+  const isTaskFirst = useLab((s) => isChallenge(s.lab));
+  if (!useIsLesson()) return drawnOrder(step, card, { isTaskFirst }).map(draw);
   const to = Math.min(shown, (card.at(-1) ?? -1) + 1);
   return <LessonParts parts={step.parts} from={card[0]} to={to} draw={draw} />;
 }

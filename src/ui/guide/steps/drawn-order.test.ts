@@ -18,6 +18,11 @@ test.each([
   expect(drawnOrder(step, cardsOf(step)[0]!)).toEqual(order);
 });
 
+test('a challenge keeps its task above the prediction', () => {
+  const step = stepOf(TASK, ask('predict'));
+  expect(drawnOrder(step, cardsOf(step)[0]!, { isTaskFirst: true })).toEqual([0, 1, 2]);
+});
+
 test('a remark after a task stands with it, above the goals', () => {
   expect(goalsPlace(stepOf(TASK, 'Flask takes a moment.\n'), 1, 3)).toBe(2);
   expect(goalsPlace(stepOf(TASK, 'Then:\n', block('run', 'ls')), 1, 4)).toBe(1);

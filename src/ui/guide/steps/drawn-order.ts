@@ -1,8 +1,12 @@
 /** The order in which a card's parts and goals are drawn. Parts keep their indexes, which progress refers to. */
 import { commandsAfter, type Card, type LabStep } from '../../../labs';
 
-/** A prediction about a task comes before that task, so that it is seen first. */
-export function drawnOrder(step: LabStep, card: Card): number[] {
+/**
+ * A prediction about a task comes before that task, so that it is seen first. A challenge has `isTaskFirst`,
+ * because its prediction means nothing without the task.
+ */
+export function drawnOrder(step: LabStep, card: Card, { isTaskFirst = false } = {}): Card {
+  if (isTaskFirst) return card;
   const kindOf = (i: number) => step.parts[i]!.kind;
   const placeOf = (i: number) => {
     const task = card.findLast((each) => each < i && kindOf(each) === 'task');
