@@ -3,7 +3,7 @@ import { t } from '../../../i18n';
 import { readContentPolicy } from '../../../host';
 import { decodeUtf8, singleQuote } from '../../../lib/base';
 import type { DrawnPage } from '../../state/screen-store';
-import { renameStyles } from '../../terminal/web/visit';
+import { hideInlineCode } from '../../terminal/web/visit';
 import { tryScript } from '../checks/hidden-shell';
 
 const MAX_LENGTH = 200;
@@ -26,7 +26,7 @@ export async function readPage(node: string, port: number): Promise<DrawnPage> {
     const error = exitCode === COULD_NOT_CONNECT ? t`Connection refused` : t`No response`;
     return { node, port, text: error, isError: true };
   }
-  const page = new DOMParser().parseFromString(renameStyles(stdout), 'text/html');
+  const page = new DOMParser().parseFromString(hideInlineCode(stdout), 'text/html');
   for (const part of page.querySelectorAll(ACTIVE)) part.remove();
   const text = gistOf(page);
   for (const [i, part] of [...page.querySelectorAll('link, img')].entries())

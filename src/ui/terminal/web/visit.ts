@@ -34,6 +34,7 @@ const PARTS_MAX = 20;
 const POLICY = "default-src 'unsafe-inline' data:; connect-src 'none'";
 const INLINE = "'unsafe-inline'";
 const SHEET = 'data-drydock-sheet';
+const INLINE_ATTRIBUTE = /(?<=\s)(?:style|on[a-z]{3,})(?=\s*=)/gi;
 /** Uses of `location`, which can't be redefined. frame-app.js provides a replacement under another name. */
 const LOCATION =
   /(?<=\b(?:window\w*|\w+Window|document|globalThis|self)\.)location\b|(?<![\w$.])location(?=\.(?:hostname|origin|protocol|reload)\b)/g;
@@ -55,7 +56,7 @@ async function framed(body: string, type: string, url: URL): Promise<Framed> {
   const allows = await readContentPolicy();
   const isStrict = !allows('script-src', INLINE) || !allows('style-src', INLINE);
   const parse = (html: string) =>
-    new DOMParser().parseFromString(isStrict ? renameStyles(html) : html, 'text/html');
+    new DOMParser().parseFromString(isStrict ? hideInlineCode(html) : html, 'text/html');
   const isHtml = /html/.test(type);
   const page = parse(isHtml ? body : '<pre></pre>');
   if (!isHtml) page.querySelector('pre')!.textContent = body;
@@ -83,14 +84,14 @@ async function framed(body: string, type: string, url: URL): Promise<Framed> {
 }
 
 /**
- * Hides inline styles from a strict policy, which blocks them even in a parser. The frame's script applies them.
- * Like `<style>`, `<noframes>` holds raw text and is never displayed.
+ * Hides inline styles and event handlers from a strict policy, which reports them even in a parser. The frame's
+ * script applies the styles. Like `<style>`, `<noframes>` holds raw text and is never displayed.
  */
-export function renameStyles(html: string): string {
+export function hideInlineCode(html: string): string {
   return html
     .replace(/<style(?=[\s>])/gi, `<noframes ${SHEET}`)
     .replace(/<\/style(?=[\s>])/gi, '</noframes')
-    .replace(/(<[a-z][^<>]*\s)style(?=\s*=)/gi, '$1data-drydock-style');
+    .replace(/<[a-z][^<>]*/gi, (tag) => tag.replace(INLINE_ATTRIBUTE, 'data-drydock-$&'));
 }
 
 async function embed(part: Element, site: URL, isStrict: boolean): Promise<void> {

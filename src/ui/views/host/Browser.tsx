@@ -9,7 +9,7 @@ import { styleOf } from './Objects';
 const MIN_ZOOM = 0.35;
 const MARGIN_PX = 16;
 
-/** The frame runs no scripts, so this applies the styles that `renameStyles` hid, and fits the page's width. */
+/** The frame runs no scripts, so this applies the styles that `hideInlineCode` hid, and fits the page's width. */
 function present(frame: HTMLIFrameElement): void {
   const page = frame.contentDocument;
   const view = page?.defaultView;
