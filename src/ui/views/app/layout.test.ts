@@ -50,3 +50,14 @@ test('a new edge between ranks, or back to a caller, moves no box', () => {
   expect(sizeless([['b', 'c']])).toEqual(sizeless([]));
   expect(sizeless([['d', 'a']])).toEqual(sizeless([]));
 });
+
+test('an upright map leaves room for lanes only where edges run', () => {
+  const gapBelowClients = (pairs: readonly (readonly [string, string])[]) => {
+    const [clients, ...others] = [...layoutOf(pairs, true).boxes.values()].sort(
+      (a, b) => a.y - b.y,
+    );
+    return others[0]!.y - clients!.y - clients!.height;
+  };
+  expect(gapBelowClients([])).toBe(16);
+  expect(gapBelowClients([['clients', 'a']])).toBe(92);
+});

@@ -39,6 +39,8 @@ const PASSAGE = 4;
 const LANE = { width: 118, height: 58 };
 const MAX_GAP = 210;
 const UPRIGHT_GAP = 92;
+/** Between two upright ranks that no edge crosses. */
+const EMPTY_GAP = 16;
 /** The usual width of a box with its gap. */
 const PITCH = 260;
 /** The distance of a lane's label, and of its badges, from its middle. */
@@ -77,8 +79,12 @@ function slotsOf({ boxes, room, isUpright }: Shape, { ranks, rankOf, links }: Ra
     (room - 2 * MARGIN - sum(ranks.map((rank) => widest(rank, field)))) / Math.max(1, gaps);
   const field = gapWith('fullWidth') >= LANE.width + 24 ? 'fullWidth' : 'width';
   const gap = isUpright ? UPRIGHT_GAP : Math.min(MAX_GAP, Math.max(LANE.width, gapWith(field)));
+  const isCrossed = (i: number) =>
+    links.some(
+      ({ from, to }) => rankOf.get(from) === i || (rankOf.get(from)! < i && i < rankOf.get(to)!),
+    );
   let start = 0;
-  const columns = ranks.map((rank) => {
+  const columns = ranks.map((rank, index) => {
     const depth = widest(rank, isUpright ? 'height' : field);
     const canGrow = rank.length * (widest(rank, 'fullWidth') + BOX_GAP) <= room;
     const across = isUpright ? (canGrow ? 'fullWidth' : 'width') : 'height';
@@ -92,10 +98,10 @@ function slotsOf({ boxes, room, isUpright }: Shape, { ranks, rankOf, links }: Ra
       return [id, { start, end: start + own, middle, breadth }];
     });
     const end = start + depth;
-    start = end + gap;
+    start = end + (isUpright && !isCrossed(index) ? EMPTY_GAP : gap);
     return { end, slots: new Map(slots) };
   });
-  return { columns, gap, length: start - (gaps > last ? 0 : gap) };
+  return { columns, gap, length: gaps > last ? start : (columns.at(-1)?.end ?? 0) };
 }
 
 type Spot = readonly [along: number, across: number];
@@ -162,7 +168,8 @@ function pathsOf(ranked: Ranks, { columns, gap }: ReturnType<typeof slotsOf>, pi
 export function layOut(shape: Shape): Layout {
   const { boxes, links, room, isUpright } = shape;
   const ids = boxes.map(({ id }) => id);
-  const wanted = isUpright ? Math.ceil(ids.length / 2) : Math.max(1, Math.floor(room / PITCH) - 1);
+  const pairs = Math.ceil(ids.filter((id) => id !== CLIENTS).length / 2);
+  const wanted = isUpright ? pairs : Math.max(1, Math.floor(room / PITCH) - 1);
   const ranked = ranksOf(ids, links, wanted);
   const placed = slotsOf(shape, ranked);
   const pitch = isUpright ? LANE.width + 6 : LANE.height + 4;

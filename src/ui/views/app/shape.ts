@@ -10,7 +10,7 @@ export const ROW = 27;
 export const PADDING = 8;
 export const TITLE_PX = 17;
 export const ROW_PX = 13;
-export const IMAGE_PX = 11;
+export const IMAGE_PX = 12;
 /** The width of a row's sign, and of the button in a box's head. */
 export const SIGN = 20;
 
