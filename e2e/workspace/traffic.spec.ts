@@ -28,7 +28,12 @@ test('sends traffic to a port, and rewinds to a failed request', async ({ page }
   for (const size of SIZES.toReversed()) {
     await setScreen(page, size);
     await showPicture(page);
-    await expectToFit(page, `the request strip at ${size.width}x${size.height}`, '.timeline');
+    const where = `at ${size.width}x${size.height}`;
+    await expectToFit(page, `the note about the past ${where}`, '.time-note');
+    // The note floats above the strip, so it would count as clipped there.
+    const style = await page.addStyleTag({ content: '.timeline-note { display: none }' });
+    await expectToFit(page, `the request strip ${where}`, '.timeline');
+    await style.evaluate((element: Element) => element.remove());
   }
   expect((await page.locator('.timeline').boundingBox())!.height).toBe(56);
   await chooseOnTimeline(page, 'Stop traffic');
