@@ -24,5 +24,7 @@ function hiddenParts(): string[] {
 }
 
 export async function expectGoalsInView(page: Page, place: string): Promise<void> {
+  // A pointer that rests where it last clicked could open a term's tooltip over the goals.
+  await page.mouse.move(0, 0);
   await expectNone(() => page.evaluate(hiddenParts), `out of view at ${place}`, 2000);
 }

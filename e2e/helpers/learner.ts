@@ -126,7 +126,10 @@ export class Learner {
     }
     if (step.checks.some(({ store }) => store?.expectsFailure)) {
       await readTo(step.parts.length - 1);
-      await button(page, this.language, 'Break it').click();
+      await page
+        .locator('.break-it-step')
+        .getByRole('button', { name: /break it$/i })
+        .click();
     }
     await this.hurryUntil(() => open.allTextContents(), []);
     await readTo(step.parts.length - 1);
@@ -350,6 +353,8 @@ export class Learner {
     await this.addTerminal(asks.node);
     await expect(this.page.getByRole('tabpanel', { name: /terminal 2$/ })).toBeVisible();
     await prompt(this.page);
+    // On a touch screen, a new terminal doesn't take the focus.
+    await this.goTo({ node: asks.node, slot: 1 });
     const before = await rows(this.page);
     await enter(this.page, asks.text);
     await this.settled(before);

@@ -184,7 +184,7 @@ test('a note leaves the next command’s output free, and Heal all keeps its nam
 test('a note leaves its own error free, and a service’s logs are in Search', async ({ page }) => {
   await open(page);
   await run(page, 'docker service create -q --name web nginx');
-  await type(page, 'node2', 'docker service ls', 'to a manager');
+  await type(page, 'node2', 'docker service ls', 'not a swarm manager');
   await expect(page.locator('.adviser')).toContainText('Tried on a copy');
   const error = (await page.getByText(/^Error response from daemon/).boundingBox())!;
   const note = await boxOf(page, '.adviser');

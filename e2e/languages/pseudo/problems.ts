@@ -12,6 +12,8 @@ const UNSEEN = [
   '.visually-hidden, [cmdk-label], option, title, desc',
   // The cards that a phone isn't showing
   '[data-card=canvas] > :not(.card-canvas), [data-card=terminal] > :not(.card-terminal)',
+  // A narrow column has its step's number, and the title as a tooltip.
+  '.class-grid table:not([data-detail=words]) .class-steps span',
   // A run is named after a command, which may be of any length.
   '.runs-name',
 ];
