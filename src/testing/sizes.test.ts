@@ -14,12 +14,15 @@ test("a site's own labs don't count against the offline budget", () => {
     '.vite/manifest.json': JSON.stringify({ 'index.html': entry, 'src/ui/app/draw.tsx': entry }),
     'index.html': '',
     'boot.js': '',
-    'sw.js': JSON.stringify({ files: ['assets/cluster-a.js', 'site-labs/own.zip'] }),
-    'assets/cluster-a.js': randomBytes(2000),
+    'sw.js': JSON.stringify({ files: ['assets/cluster-zWLs5WVe.js', 'site-labs/own.zip'] }),
+    'assets/cluster-zWLs5WVe.js': randomBytes(2000),
+    // This chunk sorts first, and is no worker script.
+    'assets/cluster-attributes-DJQ3WCLk.js': randomBytes(9000),
     'site-labs/own.zip': randomBytes(5000),
   })) {
     mkdirSync(dirname(join(dist, file)), { recursive: true });
     writeFileSync(join(dist, file), content);
   }
-  expect(Math.floor(downloadSizes(dist).offline / 1000)).toBe(2);
+  const { offline, scripts } = downloadSizes(dist);
+  expect([offline, scripts].map((bytes) => Math.floor(bytes / 1000))).toEqual([2, 2]);
 });
