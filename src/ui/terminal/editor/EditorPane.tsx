@@ -22,11 +22,13 @@ function tabOf(file: OpenFile, isUnsaved: boolean): Tab<string> {
     label: (
       <>
         <span translate="no">
-          {file.path
-            .split('/')
-            .slice(-2)
-            .join('/')
-            .replace(/^(root)?\//, '')}
+          <bdi dir="ltr">
+            {file.path
+              .split('/')
+              .slice(-2)
+              .join('/')
+              .replace(/^(root)?\//, '')}
+          </bdi>
         </span>{' '}
         <small translate="no">{file.node}</small>
         {isUnsaved && <i role="img" aria-label={t`not saved`} />}
