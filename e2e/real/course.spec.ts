@@ -259,4 +259,9 @@ async function quorum(student: Student): Promise<void> {
   await student.choose('Yes');
   await student.run('chaos start node3', 'node2');
   await student.next(ELECTION_MS);
+  await guide
+    .getByRole('textbox')
+    .fill('A change needs a majority, but a running task needs no manager.');
+  await guide.getByRole('button', { name: 'Compare with a sample answer' }).click();
+  await student.next();
 }

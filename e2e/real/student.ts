@@ -96,7 +96,8 @@ export class Student {
     const title = await heading.innerText();
     const button = this.guide.locator('.guide-next');
     await expect.soft(button, title).toHaveText('Next step', { timeout });
-    const open = this.guide.locator('.question:not([data-verdict="right"])');
+    // Only a teacher judges a written answer.
+    const open = this.guide.locator('.question:not([data-verdict="right"], .written)');
     await expect.soft(open, title).toHaveCount(0, { timeout });
     await this.look(`end of "${title}"`);
     await button.click();
