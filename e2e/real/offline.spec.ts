@@ -34,7 +34,8 @@ const FAILURES = [
   ['docker run -d --ulimit memlock=-1 nginx', /can't raise a ulimit/],
   [`docker run python python -c 'b"a" * 1300000000'`, /--memory/],
   ['docker create --name web nginx; docker run --name web nginx', /named web already existed/],
-  ['docker swarm init --advertise-addr eth0; docker node ls', undefined],
+  // Each failed container has its own Why? button in the picture.
+  ['docker container prune -f; docker swarm init --advertise-addr eth0', undefined],
   ['docker service create -d --name a node:22; sleep 5', /--online images/],
   [
     'docker service rm a; docker service create -d ghcr.io/x/y; sleep 5',

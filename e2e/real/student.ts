@@ -57,7 +57,8 @@ export class Student {
   async search(label: string): Promise<void> {
     await this.page.keyboard.press('Control+Shift+K');
     await this.page.locator('[cmdk-input]').fill(label);
-    await this.page.locator('[cmdk-item]', { hasText: label }).click();
+    // The manual's results come last, and may quote the label.
+    await this.page.locator('[cmdk-item]', { hasText: label }).first().click();
   }
 
   /** Asks why the latest command failed, and checks the cause that is named. */
@@ -70,7 +71,10 @@ export class Student {
     // The picture also has buttons for earlier failures.
     const button = (await own!.isVisible()) ? own! : any!;
     // A calm step has no story, and the adviser is silent about a failure that the step asks for.
-    if (!(await this.story.isVisible()) && !(await button.isVisible()))
+    const isSilent = !(await this.story.isVisible()) && !(await button.isVisible());
+    // A notice, such as that of a built-in image, can be first among the adviser's notes.
+    const next = this.adviser.getByRole('button', { name: /^Next \(/ });
+    if (isSilent || (button === any && (await next.isVisible())))
       await this.search('Explain the latest failure');
     // The story's button is hidden once the adviser shows its own, so look again if that happens mid-click.
     else await expect(() => button.click({ timeout: 5000 })).toPass({ timeout: 20_000 });
