@@ -1,6 +1,6 @@
 /**
- * Page loading for the simulated browser. It runs `curl` on a node, so every visit also appears in the Request
- * panel. The frame has no network access, so the site's styles, scripts and images are inlined.
+ * Page loading for the simulated browser. It runs `curl` on a node, so every visit is a request in the cluster.
+ * The frame has no network access, so the site's styles, scripts and images are inlined.
  */
 import { readContentPolicy } from '../../../host';
 import { decodeUtf8, encodeUtf8, toBase64 } from '../../../lib/base';
