@@ -2,7 +2,7 @@
 import { english } from '../../../i18n';
 import { hasFinished, type LabProgress } from '../../../labs';
 import { commandText, isOwnChange, mayWriteFiles } from '../../../labs/guide';
-import { commandFacts } from '../../../model';
+import { commandFacts, type CommandFacts } from '../../../model';
 import { startAttempt, useLab } from '../../lab-state/lab-store';
 import { syncState } from '../../state/cluster-waits';
 import { useCommands } from '../../state/command-store';
@@ -14,16 +14,26 @@ import { filesSavedAfter, rewindBefore } from './rewind';
 import { forgetWritten, shortPath } from '../steps/step-files';
 import { pointBefore } from './undo-points';
 
-/** The changes and saved files that came after a command, and would be discarded with it. */
+/** The changes, unfinished lines and saved files that came after a command, and would be discarded with it. */
 export async function laterWork(id: number): Promise<string[]> {
+  // A command's output reaches the terminal before its trace reaches the page.
+  await syncState();
   const { lab, reached } = useLab.getState();
   const { view } = observation();
   const all = (view.commands ?? []).map(commandFacts);
-  const commands = all
-    .filter((each) => each.id > id)
-    .filter((each) => isOwnChange(each, lab.steps[reached]!) || mayWriteFiles(each, all, view));
+  const isWork = (command: CommandFacts) =>
+    // What a line does is known only once it has ended.
+    (command.isTyped && command.status === undefined) ||
+    isOwnChange(command, lab.steps[reached]!) ||
+    mayWriteFiles(command, all, view);
+  const started = all.filter((each) => each.id > id && isWork(each)).map(commandText);
+  // Adding or removing a node leaves no trace.
+  const nodes = useCommands
+    .getState()
+    .commands.filter((each) => each.id > id && each.did === 'room')
+    .map(({ text }) => text);
   const paths = (await filesSavedAfter(id)).map((path) => shortPath({ path }));
-  return [...new Set([...commands.map(commandText), ...paths])];
+  return [...new Set([...started, ...nodes, ...paths])];
 }
 
 /** The first line of a long command may have been noted as a run before its last was entered. */

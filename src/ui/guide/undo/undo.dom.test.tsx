@@ -1,0 +1,69 @@
+/** The later work that Undo names before it discards it, on a simulated node. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import '../../../testing/dom';
+import { readLab } from '../../../labs/texts';
+import { SECOND_US } from '../../../lib/base';
+import { switchLab } from '../../lab-state/lab-store';
+import { host, simulated, startSession } from '../../state/cluster';
+import { useCluster } from '../../state/cluster-store';
+import { syncState } from '../../state/cluster-waits';
+import { noteLine, useCommands } from '../../state/command-store';
+import { laterWork } from './undo';
+
+let terminal: ReturnType<ReturnType<typeof host>['openTerminal']>;
+
+beforeAll(async () => {
+  await startSession({ nodes: 1, seed: 1, kind: 'inline' });
+  switchLab(readLab('own', '---\ntitle: Own\n---\n## One\nRead this.\n').lab!, true);
+  host().pause();
+  terminal = host().openTerminal('node1', 80, 24, { data() {}, closed() {} });
+  await pass(3);
+});
+afterAll(() => host().stop());
+
+async function pass(seconds: number): Promise<void> {
+  // Lets typed keys arrive first.
+  await syncState();
+  await simulated().runTo(useCluster.getState().clock.now + seconds * SECOND_US);
+  await syncState();
+}
+
+/** As the page's terminal does. */
+function enter(line: string): void {
+  noteLine('node1', line);
+  terminal.write(`${line}\r`);
+}
+
+async function slip(): Promise<number> {
+  enter('docker volume create slip');
+  await pass(1);
+  return useCommands.getState().traces!.at(-1)!.id;
+}
+
+test('a look is no later work', async () => {
+  const id = await slip();
+  enter('docker volume ls');
+  await pass(1);
+  expect(await laterWork(id)).toEqual([]);
+});
+
+test.each(['docker volume create later', 'touch note; sleep 5'])(
+  '%s is later work from its Return on',
+  async (line) => {
+    const id = await slip();
+    enter(line);
+    // The page hasn't heard of the line yet.
+    expect(await laterWork(id)).toEqual([line]);
+    for (const seconds of [0.005, 1, 10]) {
+      await pass(seconds);
+      expect(await laterWork(id)).toEqual([line]);
+    }
+  },
+);
+
+test('an added node is later work', async () => {
+  const id = await slip();
+  await host().addNode();
+  await pass(1);
+  expect(await laterWork(id)).toEqual(['add node2']);
+});
