@@ -37,7 +37,8 @@ export function writeArchive(name: string, files: ReadonlyMap<string, Uint8Array
 /** Writes the files below `prefix` into a folder, and returns their paths. */
 export function extract(name: string, prefix: string, folder: string): string[] {
   // Write the worker's entry file last, because its presence marks the release as completely unpacked.
-  const isEntry = (path: string) => Number(basename(path).startsWith('cluster-'));
+  const isEntry = (path: string) =>
+    Number(RELEASES.some(([, { entry }]) => entry === basename(path)));
   return read(name, (path) => path.startsWith(prefix))
     .sort(([a], [b]) => isEntry(a) - isEntry(b))
     .map(([path, bytes]) => {
