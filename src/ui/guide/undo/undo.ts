@@ -27,7 +27,7 @@ export async function laterWork(id: number): Promise<string[]> {
     isOwnChange(command, lab.steps[reached]!) ||
     mayWriteFiles(command, all, view);
   const started = all.filter((each) => each.id > id && isWork(each)).map(commandText);
-  // Adding or removing a node leaves no trace.
+  // An added or removed node has a record, but no command trace.
   const nodes = useCommands
     .getState()
     .commands.filter((each) => each.id > id && each.did === 'room')

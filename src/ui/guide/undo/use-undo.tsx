@@ -32,7 +32,7 @@ export function useUndo() {
   };
   const question = asked && (
     <div className="undo-question" role="alert">
-      <p>{t`That also discards your later work:`}</p>
+      <p>{t`Undo also discards your later work:`}</p>
       <ul>
         {asked.later.slice(0, MAX_NAMED).map((work) => (
           <li key={work}>
