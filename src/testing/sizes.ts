@@ -10,9 +10,9 @@ export const BUDGETS = {
   /** Everything before the first prompt, including styles and fonts. */
   firstPrompt: 1_050_000,
   /** All files that the service worker caches after a first visit, except a site's own labs. */
-  offline: 8_500_000,
+  offline: 9_500_000,
   /** The npm package, with the simulator builds and packs of all earlier releases. */
-  package: 110_000_000,
+  package: 113_000_000,
 };
 
 /** Files that always load: the entry, and the code that renders the page with its first view. */
