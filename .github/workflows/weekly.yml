@@ -17,7 +17,7 @@ jobs:
     outputs:
       passed: ${{ steps.earlier.outputs.passed }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           fetch-depth: 0
