@@ -55,7 +55,7 @@ export function lastCommit(top: string): FolderTree {
     files.map(({ path }) => path),
     () => undefined,
   );
-  const choice = choose(folder, { isTracked: true });
+  const choice = choose(folder, { ignoredPaths: [] });
   const chosen = new Set(choice.files);
   return {
     branch: branchOf(top),
@@ -78,8 +78,8 @@ function rulesAbove(folder: string): NonNullable<ChoiceOptions['above']> {
   return { path: fromTop(folder), rules };
 }
 
-/** Symbolic links are stored, never followed. `named` are files to take even if git ignores them. */
-export function workingTree(top: string, named: readonly string[] = []): FolderTree {
+/** Symbolic links are stored, never followed. `include` are files to take even if git ignores them. */
+export function workingTree(top: string, include: readonly string[] = []): FolderTree {
   const at = (path: string) => join(top, path);
   const folder: Folder = {
     list: (path) =>
@@ -92,7 +92,7 @@ export function workingTree(top: string, named: readonly string[] = []): FolderT
   };
   const { files, generated, ignored } = choose(folder, {
     above: rulesAbove(realpathSync(top)),
-    named,
+    include,
   });
   const listed = files.map((path) => {
     const stat = lstatSync(at(path));

@@ -58,7 +58,7 @@ function snapshotOf(tree: FolderTree, name: string, standIns: StandIns, tell: Te
   const published = publishedFiles(tree.files, leave);
   const safe = withoutSecrets(
     published.filter(({ mode }) => mode !== LINK_MODE),
-    standIns,
+    { standIns },
   );
   for (const path of safe.keys) leave(path, 'it is a private key');
   for (const path of safe.archives) leave(path, 'it contains secrets or ignored files');
@@ -97,7 +97,7 @@ function imageAt(folder: string, given = '') {
   const reference = parseReference(given);
   if (isReferenceError(reference) || reference.digest !== undefined)
     throw new Error('name the image, as in owner/app:1.0=FOLDER');
-  const tree = workingTree(folder, ['Dockerfile']);
+  const tree = workingTree(folder);
   if (!tree.files.some(({ path }) => path === 'Dockerfile'))
     throw new Error('its folder has no Dockerfile');
   return { source: 'image', name: familiarString(reference), branch: '', tree } as const;

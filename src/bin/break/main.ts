@@ -6,7 +6,7 @@ import { LINK_MODE, workingTree } from '../../backend/snapshots/folder-tree';
 import { installWorkers } from '../../host/node/worker-threads';
 import { replaceFileSync } from '../../host/node/write-file';
 import { breakFolder, type FolderProgress, type StoreFile } from '../../labs/break';
-import { StandIns, withoutSecrets } from '../../labs/folders';
+import { withoutSecrets } from '../../labs/folders';
 import { workerPool, type Pool } from '../../model/try';
 import { print, printError, printJson } from '../labs/print';
 import { tuneCompiler } from '../v8-tuning';
@@ -45,11 +45,11 @@ function threadPool({ jobs }: Options): Pool {
 function filesOf(folder: string, tell: (line: string) => void): StoreFile[] {
   const stats = statSync(folder, { throwIfNoEntry: false });
   if (!stats?.isDirectory()) throw new Error(stats ? "it isn't a folder" : "it doesn't exist");
-  const { files, ignored } = workingTree(resolve(folder), ['Dockerfile', '.dockerignore']);
+  const { files, ignored } = workingTree(resolve(folder));
   for (const path of ignored) tell(`left out ${path}, which git ignores`);
   const links = files.filter(({ mode }) => mode === LINK_MODE);
   const regular = files.filter(({ mode }) => mode !== LINK_MODE);
-  const safe = withoutSecrets(regular, new StandIns());
+  const safe = withoutSecrets(regular);
   for (const path of [...safe.keys, ...safe.archives]) tell(`left out ${path}, which has secrets`);
   for (const path of safe.changed) tell(`replaced the secrets in ${path} with stand-ins`);
   return [

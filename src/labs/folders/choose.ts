@@ -1,16 +1,30 @@
-/** The choice of a folder's files: everything that git would track, and what Docker's files name. */
-import { matchPath } from '../../lib/go-compat';
+/** The choice of a folder's files: what git would track, the project's env files, and what the user includes. */
+import { ignoreRules, readIgnoreFile } from '../../api';
+import { baseOf, joinPath, matchPath } from '../../lib/go-compat';
 import { decodeTextFile } from '../files';
-import { ask, parentOf, pathIn, type FolderEntry, type Reading } from './folder';
+import { isClassFolder, isTeacherCopy } from './class-files';
+import { isEnvFile } from './env-file';
+import { ask, parentOf, pathIn, type FolderEntry, type FolderFile, type Reading } from './folder';
 import { IgnoreRules } from './ignored';
-import { isDockerfile, isYaml, looksLikeCompose, namedByCompose, namedByDockerfile } from './named';
+import {
+  isDockerfile,
+  isYaml,
+  looksLikeCompose,
+  namedByCompose,
+  namedByDockerfile,
+  type Named,
+} from './named';
 
 /** Tools make these again, and their contents belong to the user's computer. */
 const GENERATED = new Set(['.git', 'node_modules', '.venv', 'venv', '__pycache__', '.DS_Store']);
 /** Marks a Python virtual environment of any name. */
 const VENV_MARK = 'pyvenv.cfg';
-/** A name that only a rule for every file matches. */
-const ANY_FILE = '\u0001';
+/** Files that only keep a folder in git. */
+const PLACEHOLDER = /^(\.(git)?keep|\.gitignore|readme(\.\w+)?)$/i;
+/** The builder gets these even if `.dockerignore` lists them. */
+const BUILD_FILES = ['Dockerfile', '.dockerignore'];
+/** Docker reads these without being told. */
+const STARTING_POINT = /^(Dockerfile|(docker-)?compose(\.override)?\.ya?ml)$/;
 
 export interface ChoiceOptions {
   readonly filesMax: number;
@@ -19,18 +33,36 @@ export interface ChoiceOptions {
     readonly path: string;
     readonly rules: readonly (readonly [string, string])[];
   };
-  /** Set if git tracks every file, as in a commit. */
-  readonly isTracked?: boolean;
-  /** Files to take even if git ignores them. */
-  readonly named?: readonly string[];
+  /**
+   * Git's list of what is ignored, which replaces the ignore files. A folder's path may end with a slash. It is
+   * empty for a commit.
+   */
+  readonly ignoredPaths?: readonly string[];
+  /** Files and folders that the user adds, to be taken as they are. They may have wildcards. */
+  readonly include?: readonly string[];
+  /** Set to take only what `.dockerignore` lets into a build of the folder's `Dockerfile`. */
+  readonly isBuildContext?: boolean;
 }
 
+/** In each list, a folder's path ends with a slash. */
 export interface Choice {
   readonly files: readonly string[];
+  /** The files that `include` names. */
+  readonly added: readonly string[];
+  /** The entries of `include` that gave no file. */
+  readonly unmatched: readonly string[];
+  /** Compose files that are left out. They still say which of the other files have secrets. */
+  readonly beside: readonly FolderFile[];
   /** The names of generated files and folders that are left out. */
   readonly generated: readonly string[];
-  /** The paths that are left out because git ignores them. A folder's path ends with a slash. */
+  /** The paths that are left out because git ignores them. */
   readonly ignored: readonly string[];
+  /** The ignored paths that Docker would read. Each can be given to `include`. */
+  readonly needed: readonly string[];
+  /** The paths that are left out because they aren't in the build context. */
+  readonly outside: readonly string[];
+  /** A class's folders and a teacher's copies, which even `include` doesn't take. The top folder is "./". */
+  readonly teacherOnly: readonly string[];
 }
 
 export class TooManyFiles extends Error {
@@ -50,51 +82,73 @@ export function bulkiestFolder(weights: readonly (readonly [string, number])[]):
   return [...sums].find(([, sum]) => sum > half)?.[0] ?? '';
 }
 
+interface Entry extends FolderEntry {
+  readonly path: string;
+  readonly isIgnored: boolean;
+}
+
 interface Opened {
-  readonly entries: readonly (FolderEntry & { readonly path: string })[];
-  readonly ignores: (name: string, isFolder: boolean) => boolean;
+  readonly entries: readonly Entry[];
   readonly rules: IgnoreRules;
 }
 
+const TOP: Entry = { name: '', path: '', isFolder: true, isIgnored: false };
+const shown = ({ path, isFolder }: Entry) => (isFolder ? `${path || '.'}/` : path);
+
 class Chooser {
   readonly files = new Set<string>();
+  readonly added = new Set<string>();
   readonly generated = new Set<string>();
+  readonly outside = new Set<string>();
+  readonly teacherOnly = new Set<string>();
+  readonly beside: FolderFile[] = [];
+  private readonly wanted = new Map<string, Entry>();
   private readonly opened = new Map<string, Opened>();
   private readonly followed = new Set<string>();
+  private readonly ignoredPaths: ReadonlySet<string> | undefined;
+  private isOutside: (entry: Entry) => boolean = () => false;
 
-  constructor(private readonly options: ChoiceOptions) {}
-
-  /** Ignored folders are never opened, so their size doesn't matter. */
-  *take(folder: string, isWhole: boolean): Reading<void> {
-    const { entries, ignores } = yield* this.open(folder);
-    for (const { name, path, isFolder } of entries) {
-      if (!isWhole && ignores(name, isFolder)) continue;
-      if (isFolder) yield* this.take(path, isWhole);
-      else this.add(path);
-    }
+  constructor(private readonly options: ChoiceOptions) {
+    const paths = options.ignoredPaths?.map((path) => path.replace(/\/$/, '').normalize());
+    this.ignoredPaths = paths && new Set(paths);
   }
 
-  /**
-   * Takes what a path names. A folder brings its ignored files only if all of it is ignored: `COPY config` names
-   * no ignored `config/local.yml`. Returns the files that it named directly.
-   */
-  *takeNamed(pattern: string): Reading<string[]> {
-    let found = [{ path: '', isFolder: true }];
-    for (const part of pattern.split('/')) {
-      const folders = found.filter(({ isFolder }) => isFolder);
-      found = [];
-      for (const { path } of folders)
-        for (const entry of (yield* this.open(path)).entries)
-          if (entry.name === part || matchPath(part, entry.name)) found.push(entry);
-    }
-    for (const { path, isFolder } of found) {
-      if (!isFolder) this.add(path);
-      else if ((yield* this.open(path)).ignores(ANY_FILE, false)) yield* this.take(path, true);
-    }
-    return found.flatMap(({ path, isFolder }) => (isFolder ? [] : path));
+  /** Throws, as a build does, if `.dockerignore` has a mistake. */
+  *limitToContext(): Reading<void> {
+    const listed = yield* ask('list', '');
+    const own = listed.find(({ name }) => name === 'Dockerfile.dockerignore');
+    const file = own?.name ?? '.dockerignore';
+    const rules = ignoreRules(readIgnoreFile(yield* this.textOf(file)));
+    if ('patternError' in rules) throw new Error(`${file}: ${rules.patternError}`);
+    this.isOutside = ({ path, isFolder }) =>
+      !BUILD_FILES.includes(path) &&
+      rules.matches(path) !== false &&
+      !(isFolder && rules.mayHaveExceptionBelow(path));
   }
 
-  /** Takes what a Dockerfile or Compose file names. */
+  /** Returns the files that it took. Ignored folders are never opened, so their size doesn't matter. */
+  *take(entry: Entry, isWhole: boolean, taken: string[] = []): Reading<string[]> {
+    if (!entry.isFolder) {
+      taken.push(entry.path);
+      if (this.files.add(entry.path).size > this.options.filesMax)
+        throw new TooManyFiles(bulkiestFolder([...this.files].map((file) => [file, 1])));
+    } else
+      for (const child of yield* this.open(entry))
+        if (isWhole || !child.isIgnored) yield* this.take(child, isWhole, taken);
+    return taken;
+  }
+
+  /** Returns whether the path gave a file. */
+  *include(written: string): Reading<boolean> {
+    const path = joinPath('.', written);
+    const found = path === '.' ? [TOP] : yield* this.find(path, true);
+    const taken: string[] = [];
+    for (const entry of written === '' ? [] : found) yield* this.take(entry, true, taken);
+    for (const file of taken) this.added.add(file);
+    return taken.length > 0;
+  }
+
+  /** Follows what a Dockerfile or Compose file names. */
   *follow(file: string): Reading<void> {
     if (isDockerfile(file)) {
       // `docker build -f docker/Dockerfile .` has the top folder as its context.
@@ -105,37 +159,68 @@ class Chooser {
     const text = isYaml(file) ? yield* this.textOf(file) : '';
     if (!looksLikeCompose(text)) return;
     const dotenv = yield* this.textOf(pathIn(parentOf(file), '.env'));
-    for (const { path, context } of namedByCompose(file, text, dotenv).files)
-      for (const found of yield* this.takeNamed(path))
-        if (context !== undefined) yield* this.followDockerfile(found, context);
+    for (const named of namedByCompose(file, text, dotenv).files)
+      // An image doesn't use what Compose mounts.
+      if (!this.options.isBuildContext || named.role === 'env' || named.role === 'secret')
+        yield* this.followNamed(named);
   }
 
   /** The paths that weren't taken, with one path for a folder that gave nothing. */
-  ignored(): string[] {
+  leftOut(): Pick<Choice, 'ignored' | 'needed'> {
     const used = new Set<string>();
     for (const file of this.files)
       for (let path = file; path !== '' && !used.has(path); path = parentOf(path)) used.add(path);
-    const below = (folder: string): string[] => {
-      const { entries, ignores } = this.opened.get(folder)!;
-      return entries.flatMap(({ name, path, isFolder }) => {
-        if (!used.has(path) && ignores(name, isFolder)) return isFolder ? `${path}/` : path;
-        return isFolder ? below(path) : [];
-      });
-    };
-    return below('');
+    const below = (folder: string): string[] =>
+      (this.opened.get(folder)?.entries ?? []).flatMap((entry) =>
+        entry.isIgnored && !used.has(entry.path) ? shown(entry) : below(entry.path),
+      );
+    const isCovered = (path: string): boolean =>
+      path !== '' && (this.wanted.has(parentOf(path)) || isCovered(parentOf(path)));
+    const needed = [...this.wanted.values()].filter(
+      ({ path, isFolder }) =>
+        !isCovered(path) &&
+        (isFolder ? below(path).length > 0 || !used.has(path) : !used.has(path)),
+    );
+    return { ignored: below(''), needed: needed.map(shown).sort() };
+  }
+
+  /** Takes env files and secret files, and notes the other ignored files as needed. */
+  private *followNamed({ path, role, context }: Named): Reading<void> {
+    for (const entry of yield* this.find(path)) {
+      const getsStandIns = role === 'secret' || role === 'env';
+      if (getsStandIns || (!entry.isFolder && isEnvFile(entry.path))) yield* this.take(entry, true);
+      else if (entry.isIgnored || (yield* this.hasOnlyIgnored(entry)))
+        this.wanted.set(entry.path, entry);
+      if (context !== undefined && !entry.isFolder)
+        yield* this.followDockerfile(entry.path, context);
+    }
+  }
+
+  /** `COPY config` doesn't need an ignored `config/local.yml`, but `COPY dist` needs `dist/*`. */
+  private *hasOnlyIgnored(entry: Entry): Reading<boolean> {
+    const entries = entry.isFolder ? yield* this.open(entry) : [];
+    const contents = entries.filter(({ name }) => !PLACEHOLDER.test(name));
+    return contents.length > 0 && contents.every(({ isIgnored }) => isIgnored);
   }
 
   private *followDockerfile(file: string, context: string): Reading<void> {
     const key = `${file}\0${context}`;
     if (this.followed.has(key)) return;
     this.followed.add(key);
-    for (const { path } of namedByDockerfile(yield* this.textOf(file), context))
-      yield* this.takeNamed(path);
+    for (const named of namedByDockerfile(yield* this.textOf(file), context))
+      yield* this.followNamed(named);
   }
 
-  private add(path: string): void {
-    if (this.files.add(path).size > this.options.filesMax)
-      throw new TooManyFiles(bulkiestFolder([...this.files].map((file) => [file, 1])));
+  /** With `prefersName`, a part such as `[id]` is a wildcard only if no entry has that name. */
+  private *find(pattern: string, prefersName = false): Reading<Entry[]> {
+    let found = [TOP];
+    for (const part of pattern.split('/')) {
+      const entries: Entry[] = [];
+      for (const folder of found) if (folder.isFolder) entries.push(...(yield* this.open(folder)));
+      const isName = prefersName && entries.some(({ name }) => name === part);
+      found = entries.filter(({ name }) => name === part || (!isName && matchPath(part, name)));
+    }
+    return found;
   }
 
   private *textOf(path: string): Reading<string> {
@@ -143,45 +228,85 @@ class Chooser {
     return bytes ? decodeTextFile(bytes) : '';
   }
 
-  /** A folder's parent must have been opened. */
-  private *open(folder: string): Reading<Opened> {
-    const known = this.opened.get(folder);
-    if (known) return known;
-    const { above = { path: '', rules: [] }, isTracked } = this.options;
-    const listed = yield* ask('list', folder);
-    const has = (name: string) => listed.some((entry) => entry.name === name);
-    const inCheckout = [above.path, folder].filter(Boolean).join('/');
+  private *rulesIn(folder: string, listed: readonly FolderEntry[]): Reading<IgnoreRules> {
+    const { above = { path: '', rules: [] } } = this.options;
     let rules =
       folder === ''
         ? above.rules
             .reduce((all, [path, text]) => all.with(path, text), new IgnoreRules())
             .opened(above.path)
         : this.opened.get(parentOf(folder))!.rules;
-    for (const file of isTracked ? [] : ['.git/info/exclude', '.gitignore'])
-      if (has(file.split('/')[0]!))
-        rules = rules.with(inCheckout, yield* this.textOf(pathIn(folder, file)));
-    const isVenv = folder !== '' && has(VENV_MARK);
-    if (isVenv) this.generated.add(folder);
-    for (const { name } of listed) if (GENERATED.has(name)) this.generated.add(name);
-    const entries = listed
-      .filter(({ name }) => !isVenv && !GENERATED.has(name))
-      .map((entry) => ({ ...entry, path: pathIn(folder, entry.name) }));
-    const ignores = (name: string, isFolder: boolean) =>
-      rules.ignores(pathIn(inCheckout, name), isFolder);
-    return this.opened.set(folder, { entries, ignores, rules }).get(folder)!;
+    for (const file of this.ignoredPaths ? [] : ['.git/info/exclude', '.gitignore'])
+      if (listed.some(({ name }) => name === file.split('/')[0]))
+        rules = rules.with(this.inCheckout(folder), yield* this.textOf(pathIn(folder, file)));
+    return rules;
+  }
+
+  private inCheckout(path: string): string {
+    return [this.options.above?.path, path].filter(Boolean).join('/');
+  }
+
+  /** Returns the entries that may be taken. A folder's parent must have been opened. */
+  private *open(folder: Entry): Reading<readonly Entry[]> {
+    const known = this.opened.get(folder.path);
+    if (known) return known.entries;
+    let listed = yield* ask('list', folder.path);
+    const isVenv = folder !== TOP && listed.some(({ name }) => name === VENV_MARK);
+    const isClass = yield* isClassFolder(folder.path, listed);
+    if (isVenv) this.generated.add(folder.path);
+    if (isClass) this.teacherOnly.add(shown(folder));
+    if (isVenv || isClass) listed = [];
+    const rules = yield* this.rulesIn(folder.path, listed);
+    const entries: Entry[] = [];
+    for (const { name, isFolder } of listed) {
+      const path = pathIn(folder.path, name);
+      const isIgnored =
+        folder.isIgnored ||
+        (this.ignoredPaths?.has(path.normalize()) ??
+          rules.ignores(this.inCheckout(path), isFolder));
+      const entry = { name, isFolder, path, isIgnored };
+      const isOutside = this.isOutside(entry);
+      if (GENERATED.has(name)) this.generated.add(name);
+      else if (isTeacherCopy(name)) this.teacherOnly.add(shown(entry));
+      else if (isOutside) this.outside.add(shown(entry));
+      else entries.push(entry);
+      if (!isFolder && !folder.isIgnored && (isIgnored || isOutside))
+        yield* this.noteLeftOut(entry, isOutside);
+    }
+    this.opened.set(folder.path, { entries, rules });
+    return entries;
+  }
+
+  private *noteLeftOut(entry: Entry, isOutside: boolean): Reading<void> {
+    const { path } = entry;
+    const isRead = this.options.isBuildContext
+      ? path === 'Dockerfile'
+      : STARTING_POINT.test(baseOf(path));
+    if (isRead && !isOutside) this.wanted.set(path, entry);
+    const data = isYaml(path) ? yield* ask('read', path) : undefined;
+    if (data && looksLikeCompose(decodeTextFile(data))) this.beside.push({ path, data });
   }
 }
 
 /** Throws `TooManyFiles` as soon as that is certain. */
 export function* chooseFiles(options: ChoiceOptions): Reading<Choice> {
   const chooser = new Chooser(options);
-  yield* chooser.take('', false);
-  for (const path of options.named ?? []) yield* chooser.takeNamed(path);
+  if (options.isBuildContext) yield* chooser.limitToContext();
+  yield* chooser.take(TOP, false);
+  const unmatched: string[] = [];
+  for (const path of options.include ?? [])
+    if (!(yield* chooser.include(path))) unmatched.push(path);
   // The loop also visits the files that it adds.
-  if (!options.isTracked) for (const file of chooser.files) yield* chooser.follow(file);
+  if (options.ignoredPaths?.length !== 0)
+    for (const file of chooser.files) yield* chooser.follow(file);
   return {
     files: [...chooser.files],
+    added: [...chooser.added],
+    unmatched,
+    beside: chooser.beside.filter(({ path }) => !chooser.files.has(path)),
     generated: [...chooser.generated],
-    ignored: chooser.ignored(),
+    ...chooser.leftOut(),
+    outside: [...chooser.outside],
+    teacherOnly: [...chooser.teacherOnly],
   };
 }

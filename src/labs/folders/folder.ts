@@ -6,6 +6,11 @@ export interface FolderEntry {
   readonly isFolder: boolean;
 }
 
+export interface FolderFile {
+  readonly path: string;
+  readonly data: Uint8Array;
+}
+
 /** Paths are relative to the folder, which is '' itself. */
 export interface Folder {
   list(path: string): readonly FolderEntry[];

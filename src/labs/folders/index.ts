@@ -1,6 +1,14 @@
 /**
- * The one rule for what Drydock takes from a user's folder, for a drop, `--image` and `--repo`. `chooseFiles`
- * decides which files to read, and `withoutSecrets` then removes private keys and replaces secrets.
+ * The one rule for what Drydock takes from a user's folder, for a drop, `--image`, `--repo` and `drydock break`:
+ * only what is plainly public, until the user adds more. It has two steps.
+ *
+ *     const choice = readSync(chooseFiles({ filesMax, include }), folder);
+ *     const safe = withoutSecrets(read(choice.files), { ...choice, standIns, restore });
+ *
+ * `chooseFiles` decides which files to read. Ignored files stay out, except the env files and secret files that
+ * Docker's files name, and `needed` lists those that the project would use. `withoutSecrets` then leaves out private
+ * keys, replaces every value that isn't plainly harmless, and names the variables in `replaced`. It needs the
+ * choice's `added` and `beside`, with paths in the same form as the files' paths.
  */
 export {
   bulkiestFolder,
@@ -9,6 +17,6 @@ export {
   type Choice,
   type ChoiceOptions,
 } from './choose';
-export { folderOfFiles, readAsync, readSync, type Folder } from './folder';
-export { removeSecrets, withoutSecrets, type FolderFile } from './secrets';
+export { folderOfFiles, readAsync, readSync, type Folder, type FolderFile } from './folder';
+export { removeSecrets, withoutSecrets } from './secrets';
 export { containsStandIn, StandIns } from './stand-ins';

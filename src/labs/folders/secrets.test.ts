@@ -7,7 +7,7 @@ type Files = Record<string, string | Uint8Array>;
 
 function protect(given: Files, standIns?: StandIns) {
   const all = Object.entries(given).map(([path, data]) => ({ path, data: Buffer.from(data) }));
-  const { files, ...told } = withoutSecrets(all, standIns);
+  const { files, ...told } = withoutSecrets(all, standIns && { standIns });
   const data = Object.fromEntries(files.map((file) => [file.path, Buffer.from(file.data)]));
   const text = (path: string) => data[path]!.toString().replaceAll('drydock-stand-in-', '~');
   return { ...told, data, text };

@@ -2,23 +2,36 @@
 import { baseOf, matchPath } from '../../lib/go-compat';
 import { filesInArchive } from './archives';
 import { chooseFiles } from './choose';
-import { isEnvFile, replaceInEnvFile, secretSources, type Replace } from './env-file';
+import { isEnvFile, replaceInEnvFile, secretSources, variablesIn, type Replace } from './env-file';
 import { textIn } from './file-text';
-import { folderOfFiles, parentOf, pathIn, readSync } from './folder';
+import { folderOfFiles, parentOf, pathIn, readSync, type FolderFile } from './folder';
 import { isKeyFile, replaceKeys } from './keys';
 import { isYaml, looksLikeCompose, namedByCompose } from './named';
 import { replaceInSecretFile } from './secret-file';
 import { STAND_IN, StandIns } from './stand-ins';
 
-export interface FolderFile {
+export interface SecretOptions {
+  /** Share them between folders that may share secrets. */
+  readonly standIns?: StandIns;
+  /** The files that the user added. They stay as they are, even env files and private keys. */
+  readonly added?: readonly string[];
+  /** Compose files that aren't taken, but say which of the files have secrets. */
+  readonly beside?: readonly FolderFile[];
+  /** The variables that keep their real values, which are then kept wherever else they appear. */
+  readonly restore?: readonly Variables[];
+}
+
+export interface Variables {
   readonly path: string;
-  readonly data: Uint8Array;
+  readonly variables: readonly string[];
 }
 
 export interface Protected<T> {
   readonly files: T[];
   /** The paths of the files that now have stand-ins. */
   readonly changed: string[];
+  /** For each of those, the variables that were replaced. A secret file has none, and neither has a comment. */
+  readonly replaced: Variables[];
   /** The paths that are left out: private keys, and archives with secrets or ignored files. */
   readonly keys: string[];
   readonly archives: string[];
@@ -60,7 +73,7 @@ function* isPrivateArchive({ path, data }: FolderFile): Steps<boolean> {
   if (packed.size === 0) return false;
   const folder = folderOfFiles(packed.keys(), (each) => packed.get(each)?.data);
   if (readSync(chooseFiles({ filesMax: Infinity }), folder).ignored.length > 0) return true;
-  const { changed, keys } = yield* removeSecrets([...packed.values()], new StandIns(), true);
+  const { changed, keys } = yield* removeSecrets([...packed.values()], {}, true);
   return changed.length + keys.length > 0;
 }
 
@@ -92,7 +105,7 @@ function withoutRepeats(text: string, secrets: ReadonlyMap<string, string>): str
  */
 export function* removeSecrets<T extends FolderFile>(
   all: readonly T[],
-  standIns: StandIns,
+  { standIns = new StandIns(), added = [], beside = [], restore = [] }: SecretOptions = {},
   isPacked = false,
 ): Steps<Protected<T>> {
   const texts = new Map<string, string>();
@@ -102,7 +115,10 @@ export function* removeSecrets<T extends FolderFile>(
     texts.set(file.path, textOf(file));
     yield;
   }
-  const { isEnv, isSecret, secretVariables } = composeFacts(texts);
+  const { isEnv, isSecret, secretVariables } = composeFacts(
+    new Map([...beside.map((file) => [file.path, textOf(file)] as const), ...texts]),
+  );
+  const asIs = new Set(added);
   const names = new Set(secretVariables);
   const withoutKeys = (text: string) => replaceKeys(text, (key) => standIns.of(key, 'private-key'));
   const holders = new Map<string, (replace: Replace) => string>();
@@ -112,6 +128,7 @@ export function* removeSecrets<T extends FolderFile>(
   for (const file of sorted) {
     const { path } = file;
     const holdsVariables = isEnvFile(path) || isEnv(path);
+    if (asIs.has(path)) continue;
     if (holdsVariables || isSecret(path)) {
       const { text } = textIn(file.data);
       texts.set(path, text);
@@ -128,8 +145,15 @@ export function* removeSecrets<T extends FolderFile>(
   }
 
   const values = new Set<string>();
-  for (const edit of holders.values()) edit((value) => (values.add(value), value));
   const known = new Set(['']);
+  for (const [path, edit] of holders)
+    edit((value, name) => {
+      const isRestored = restore.some(
+        (each) => each.path === path && each.variables.includes(name),
+      );
+      (isRestored ? known : values).add(value);
+      return value;
+    });
   for (const text of edits.values()) {
     for (const value of values) if (!known.has(value) && isIn(text, value)) known.add(value);
     yield;
@@ -145,21 +169,29 @@ export function* removeSecrets<T extends FolderFile>(
 
   const changed = new Set([...edits.keys()].filter((path) => edits.get(path) !== texts.get(path)));
   const files = all
-    .filter(({ path }) => edits.has(path))
+    .filter(({ path }) => edits.has(path) || asIs.has(path))
     .map((file) =>
       changed.has(file.path)
         ? { ...file, data: textIn(file.data).encode(edits.get(file.path)!) }
         : file,
     );
-  return { files, changed: [...changed], keys, archives };
+  const replaced = [...changed].map((path) => {
+    const before = variablesIn(texts.get(path)!);
+    const after = isEnvFile(path) || isEnv(path) ? [...variablesIn(edits.get(path)!)] : [];
+    return {
+      path,
+      variables: after.flatMap(([name, value]) => (before.get(name) === value ? [] : name)),
+    };
+  });
+  return { files, changed: [...changed], replaced, keys, archives };
 }
 
 /** `removeSecrets` without pauses. */
 export function withoutSecrets<T extends FolderFile>(
   files: readonly T[],
-  standIns = new StandIns(),
+  options?: SecretOptions,
 ): Protected<T> {
-  const steps = removeSecrets(files, standIns);
+  const steps = removeSecrets(files, options);
   for (;;) {
     const { done, value } = steps.next();
     if (done) return value;

@@ -90,7 +90,7 @@ async function protect({ node, folder, isLoose }: Target, real: readonly FolderF
   for (let at = folder; isLoose && at !== '/'; at = dirOf(at))
     beside.push(...(await yamlFilesIn(node, at)).filter(({ path }) => !own.has(path)));
   const all = [...real, ...beside].map(({ path, data }) => ({ path: path.slice(1), data }));
-  const safe = await inSlices(removeSecrets(all, standIns));
+  const safe = await inSlices(removeSecrets(all, { standIns }));
   const absolute = (paths: string[]) =>
     paths.map((path) => `/${path}`).filter((path) => own.has(path));
   const changed = new Set(absolute(safe.changed));
