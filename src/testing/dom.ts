@@ -3,7 +3,7 @@
  * network. Import it before the page's modules, because some of them read the storage as they load.
  */
 import 'fake-indexeddb/auto';
-import { cleanup, configure, screen, waitFor } from '@testing-library/react';
+import { cleanup, configure, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, expect, vi } from 'vitest';
 
@@ -79,6 +79,15 @@ export const valueOf = async (label: Name) => (await field(label)).value;
 
 export const click = async (name: Name, role = 'button') =>
   user.click(await screen.findByRole(role, { name }));
+
+/** Answers the confirmation with one of its buttons, by keyboard, and returns what it said. */
+export async function answer(name: Name): Promise<string> {
+  const asked = await screen.findByRole('alertdialog');
+  const { textContent } = asked;
+  within(asked).getByRole('button', { name }).focus();
+  await user.keyboard('{Enter}');
+  return textContent;
+}
 
 export async function fill(label: Name, text: string): Promise<void> {
   await user.clear(await field(label));

@@ -13,6 +13,8 @@ interface Props {
   readonly isModal?: boolean;
   /** Leaves out the heading and the Close button, for content that has its own. */
   readonly isBare?: boolean;
+  /** The ID of a message that needs an answer. It makes this an alert dialog, which its backdrop doesn't close. */
+  readonly alert?: string;
   /** Sets the position and size. The default is a panel below the top bar. */
   readonly className?: string;
   readonly children: ReactNode;
@@ -38,11 +40,14 @@ export function Dialog(props: Props) {
     <dialog
       ref={element}
       className={`dialog ${className}`}
+      role={props.alert && 'alertdialog'}
       aria-label={title}
+      aria-describedby={props.alert}
       tabIndex={-1}
       onClose={onClose}
       onKeyDown={onKeyDown}
       onPointerDown={({ target, currentTarget, clientX: x, clientY: y }) => {
+        if (props.alert) return;
         const { left, right, top, bottom } = currentTarget.getBoundingClientRect();
         if (target === currentTarget && (x < left || x > right || y < top || y > bottom)) onClose();
       }}
