@@ -21,6 +21,6 @@ test.each([
 });
 
 test('a computer without a network has only its own name', () => {
-  expect(reachableNames('::', {})).toEqual(['localhost']);
+  expect(reachableNames('::', {})).toEqual(['127.0.0.1']);
   expect(reachableNames('::1', {})).toEqual(['[::1]']);
 });

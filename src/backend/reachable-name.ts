@@ -21,7 +21,7 @@ export function reachableNames(listen: string, adapters = networkInterfaces()): 
     }
   }
   const names = [...likely, ...unlikely];
-  return names.length > 0 ? names : ['localhost'];
+  return names.length > 0 ? names : ['127.0.0.1'];
 }
 
 export const reachableName = (listen: string): string => reachableNames(listen)[0]!;

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import fastify from 'fastify';
 import open from 'open';
-import { reachableName } from '../backend/reachable-name';
+import { startPage } from '../backend/page-port';
 import { serveStaticFiles } from '../backend/static-files';
 
 /** Folder of the built page. */
@@ -13,17 +13,17 @@ export const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
 export const SINGLE_PAGE = fileURLToPath(
   new URL('../../programs/single/index.html', import.meta.url),
 );
-const PORT = 4173;
-const PORTS_TRIED = 20;
 
 export async function servePage(args: readonly string[], usage: string): Promise<void> {
   const { host, port, opens } = optionsOf(args, usage);
-  const wanted = port === undefined ? PORT : Number(port);
-  const tries = port === undefined ? PORTS_TRIED : 1;
-  const own = await listenFrom(host, wanted, tries);
-  const address = `http://${reachableName(host)}:${own}/`;
-  console.log(`Drydock is ready at ${address}`);
-  if (opens) openBrowser(address);
+  const listen = (at: number, headers: Record<string, string>) => listenAt(host, at, headers);
+  try {
+    const { address } = await startPage({ root: PAGE, host, port, listen });
+    if (opens) openBrowser(address);
+  } catch (error) {
+    console.error((error as Error).message);
+    process.exit(1);
+  }
 }
 
 function optionsOf(args: readonly string[], usage: string) {
@@ -46,23 +46,12 @@ function optionsOf(args: readonly string[], usage: string) {
   }
 }
 
-/** Listens on the first free port, starting at the given one. */
-async function listenFrom(host: string, port: number, tries: number): Promise<number> {
+async function listenAt(host: string, port: number, headers: Record<string, string>) {
   const server = fastify();
+  server.addHook('onRequest', async (_request, reply) => void reply.headers(headers));
   await serveStaticFiles(server, { root: PAGE });
-  try {
-    await server.listen({ host, port });
-    return (server.server.address() as AddressInfo).port;
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    if (code === 'EADDRINUSE' && tries > 1) return listenFrom(host, port + 1, tries - 1);
-    console.error(
-      code === 'EADDRINUSE'
-        ? `Port ${port} is already in use. Choose another with --port.`
-        : message,
-    );
-    process.exit(1);
-  }
+  await server.listen({ host, port });
+  return (server.server.address() as AddressInfo).port;
 }
 
 /** If opening the browser fails, the URL is still printed in the terminal. */

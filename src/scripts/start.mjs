@@ -36,21 +36,28 @@ installPackages();
 const { preview } = await import('vite');
 await import('../host/node/load-typescript.mjs');
 const { buildPage } = await import('../backend/page-build.ts');
+const { startPage } = await import('../backend/page-port.ts');
 const { keepAssets } = await import('./build/keep-assets.ts');
 const { latePacks } = await import('./build/packs.ts');
-try {
-  process.env.DRYDOCK_PACKS_LATER = '1';
-  buildPage(root);
-  const server = await preview({
+const site = join(root, 'dist');
+
+async function listen(at, headers) {
+  const { httpServer } = await preview({
     root,
     // The configuration takes seconds to load, and only the build needs it.
     configFile: false,
-    plugins: [keepAssets, latePacks(join(root, 'dist'))],
-    preview: { host, port: Number(port ?? 4173), strictPort: port !== undefined },
+    plugins: [keepAssets, latePacks(site)],
+    preview: { host, port: at, strictPort: true, headers },
     logLevel: 'warn',
   });
-  const { local, network } = server.resolvedUrls;
-  console.log(`Drydock is ready at ${[...network, ...local][0]}`);
+  return httpServer.address().port;
+}
+
+try {
+  process.env.DRYDOCK_PACKS_LATER = '1';
+  buildPage(root);
+  const { isServing } = await startPage({ root: site, host, port, listen });
+  if (!isServing) process.exit(0);
 } catch (error) {
   console.error(error.message);
   process.exit(1);

@@ -1,10 +1,10 @@
 /** The options of `drydock break`. */
 import { parseArgs } from 'node:util';
 import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../api';
+import { USUAL_ADDRESS } from '../../backend/page-port';
 import { BadSetting, numberIn, readSettings, SETTING_NAMES, templateText } from '../../labs/break';
 import { SEARCH_TRIALS } from '../../labs/search';
 
-const DEFAULT_SITE = 'http://localhost:4173/';
 const MAX_TRIALS = 10_000;
 const MAX_SEED = 100_000;
 const MAX_JOBS = 64;
@@ -27,7 +27,7 @@ Options:
       --jobs N            Folders to test at once (default: one for each core)
       --json              Print the results as JSON
       --save FOLDER       Write each failing run to a file in FOLDER
-      --site URL          The page that links open (default ${DEFAULT_SITE})
+      --site URL          The page that links open (default ${USUAL_ADDRESS})
 
 The store's API:
       --write REQUEST     Method, path and body (default '${templateText(DEFAULT_STORE_API.write)}')
@@ -53,9 +53,9 @@ const TEXTS = Object.fromEntries(NAMES.map((name) => [name, { type: 'string' }])
   { type: 'string' }
 >;
 
-function siteOf(text = DEFAULT_SITE): string {
+function siteOf(text = USUAL_ADDRESS): string {
   if (/^(https?|file):\/\//.test(text) && URL.canParse(text)) return text;
-  throw new BadSetting('site', text, `Use an address such as ${DEFAULT_SITE}.`);
+  throw new BadSetting('site', text, `Use an address such as ${USUAL_ADDRESS}.`);
 }
 
 /** `own` are the arguments before `--`, and `args` those after it. */
