@@ -92,8 +92,8 @@ function stampSources(): Plugin {
   };
 }
 
-const nameMachines: Plugin = {
-  name: 'drydock-name-machines',
+const nameBuild: Plugin = {
+  name: 'drydock-name-build',
   apply: 'build',
   config: () => ({ define: nameConstant() }),
 };
@@ -126,7 +126,7 @@ export default defineConfig({
     writeScormPlan(),
     offlinePlan(),
     keepAssets,
-    nameMachines,
+    nameBuild,
     generate,
     packs,
     stampSources(),

@@ -8,7 +8,7 @@ import type {
   RealBackend,
   Speed,
 } from './protocol/cluster-host';
-import { TODAYS } from './older/machines';
+import { CURRENT_BUILD } from './older/builds';
 import type { Connect } from './protocol/connection';
 import { MessageHost } from './client/message-host';
 import type { SimulatedHost } from './protocol/sim-host';
@@ -37,7 +37,7 @@ export interface HostOptions
   /** Size of the worker pool; defaults to the number of CPUs minus one. */
   readonly workers?: number;
   /** Name of the simulator build; defaults to the current one. `loadRun` switches to the run's build. */
-  readonly machines?: string;
+  readonly build?: string;
   /** Called once the worker can continue without the page's thread. Only the built site reports this. */
   readonly onWorkerStart?: () => void;
 }
@@ -51,7 +51,7 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
     speed = 1,
     paused = false,
     workers: asked,
-    machines = TODAYS,
+    build = CURRENT_BUILD,
     awaitsRun = false,
     skipsSnapshots = false,
     skipsTraceHash = false,
@@ -64,19 +64,19 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
   const workers = kind === 'pool' ? (asked ?? poolSize()) : kind === 'worker' ? 0 : 1;
   const connectTo = (name: string) => connectionTo(name, kind, onWorkerStart);
   const savings = { skipsSnapshots, skipsTraceHash, reportsAtStops };
-  const plan = { scenario, speed, paused, workers, machines, awaitsRun, ...savings };
-  return new MessageHost(plan, connectTo(machines), undefined, connectTo);
+  const plan = { scenario, speed, paused, workers, machines: build, awaitsRun, ...savings };
+  return new MessageHost(plan, connectTo(build), undefined, connectTo);
 }
 
 /**
- * Chooses how to connect to the simulator build named `machines`. Only older builds need a dynamic import, so
+ * Chooses how to connect to the simulator build named `build`. Only older builds need a dynamic import, so
  * the current build doesn't delay page startup.
  */
-function connectionTo(machines: string, kind: HostKind, onWorkerStart?: () => void): Connect {
-  if (machines === TODAYS) return connectionOf(kind, onWorkerStart);
+function connectionTo(build: string, kind: HostKind, onWorkerStart?: () => void): Connect {
+  if (build === CURRENT_BUILD) return connectionOf(kind, onWorkerStart);
   return async (receive, broke) => {
     const { connectOlder } = await import('./connections/older-connection');
-    return connectOlder(machines)(receive, broke);
+    return connectOlder(build)(receive, broke);
   };
 }
 

@@ -20,7 +20,7 @@ export { readContentPolicy, type ContentPolicy } from './platform/content-policy
 export type { SimulatedHost } from './protocol/sim-host';
 export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './protocol/messages';
 export type { FromCluster, RawUpdate, TerminalPurpose, ToCluster } from './protocol/messages';
-export { machinesOf, onTodaysMachines } from './older/machines';
+export { buildOf, onCurrentBuild } from './older/builds';
 export * from './protocol/fork-data';
 export type * from './protocol/sandbox-data';
 export { FlowControl } from './updates/flow-control';

@@ -7,7 +7,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createHost } from '../host/create';
-import { NoMachines, machinesOf, onTodaysMachines } from '../host/older/machines';
+import { MissingBuild, buildOf, onCurrentBuild } from '../host/older/builds';
 import { installWorkers } from '../host/node/worker-threads';
 import type { SimulatedHost } from '../host/protocol/sim-host';
 import { parseRun } from '../sim/loop';
@@ -40,10 +40,10 @@ async function printScreens(host: SimulatedHost, run: string): Promise<void> {
 }
 
 async function replay(run: string, screens: boolean): Promise<void> {
-  const machines = machinesOf(run)!;
+  const build = buildOf(run)!;
   installWorkers();
   const options = { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true } as const;
-  const host = createHost('inline', { ...options, machines });
+  const host = createHost('inline', { ...options, build });
   const failed = new Promise<never>((_resolve, reject) => {
     host.onFailure((message) => reject(new Error(message)));
   });
@@ -84,17 +84,16 @@ async function main(): Promise<number> {
   }
   const { run } = shared;
   // Use the current simulator if asked to, or if the run was saved by a page built from these exact sources.
-  const isOurs =
-    values.today || machinesOf(run) === nameOfFiles(join(import.meta.dirname, '../..'));
+  const isOurs = values.today || buildOf(run) === nameOfFiles(join(import.meta.dirname, '../..'));
   try {
     await makeMissingPacks();
-    await replay(isOurs ? onTodaysMachines(run) : run, values.screens);
+    await replay(isOurs ? onCurrentBuild(run) : run, values.screens);
     return 0;
   } catch (error) {
-    if (error instanceof NoMachines) {
+    if (error instanceof MissingBuild) {
       console.error(
-        `This run needs simulator build ${error.machines}, which is not available. ` +
-          `Run "npm run gen:release -- ${error.machines}" to build it from this repository's history, ` +
+        `This run needs simulator build ${error.build}, which is not available. ` +
+          `Run "npm run gen:release -- ${error.build}" to build it from this repository's history, ` +
           'or pass --today to use the current simulator, which may give different results.',
       );
     } else console.error(error instanceof Error ? error.message : String(error));

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { createHost } from '../host/create';
-import { machinesOf, onTodaysMachines } from '../host/older/machines';
+import { buildOf, onCurrentBuild } from '../host/older/builds';
 import { installWorkers } from '../host/node/worker-threads';
 import { serializeRun } from '../sim/loop';
 import { readRun } from '../ui/state/run/read-run';
@@ -37,7 +37,7 @@ const TRANSCRIPT = join(ROOT, 'e2e/transcripts/javascript-engines.txt');
 const TIMEOUT_MINUTES = 10;
 
 /** Plays the transcript and saves the run as the Share button does. */
-async function newRun(machines: string): Promise<SharedRun> {
+async function newRun(buildName: string): Promise<SharedRun> {
   const transcript = readTranscript(readFileSync(TRANSCRIPT, 'utf8'));
   const options = { settings: {}, folder: ROOT, show: () => undefined };
   const { failures, run } = await playTranscript(transcript, options);
@@ -52,10 +52,10 @@ async function newRun(machines: string): Promise<SharedRun> {
   }));
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true });
   await host.start();
-  await host.loadRun(onTodaysMachines(serializeRun({ ...run, inputs })));
+  await host.loadRun(onCurrentBuild(serializeRun({ ...run, inputs })));
   const saved = JSON.parse(await host.saveRun()) as object;
   await host.stop();
-  return { run: JSON.stringify({ ...saved, machines }), lines: [] };
+  return { run: JSON.stringify({ ...saved, machines: buildName }), lines: [] };
 }
 
 function runIn(file: string): SharedRun {
@@ -99,13 +99,10 @@ async function compare(names: string[], file: string | undefined, folder: string
 
   await makeMissingPacks();
   installWorkers();
-  const machines = nameOfFiles(ROOT);
-  const shared = file === undefined ? await newRun(machines) : runIn(file);
+  const buildName = nameOfFiles(ROOT);
+  const shared = file === undefined ? await newRun(buildName) : runIn(file);
   const { run } = shared;
-  const expected = await observe(
-    machinesOf(run) === machines ? onTodaysMachines(run) : run,
-    'inline',
-  );
+  const expected = await observe(buildOf(run) === buildName ? onCurrentBuild(run) : run, 'inline');
   if (file === undefined && expected.screens.length === 0)
     throw new Error('The new link shows nothing.');
   const lines = expected.screens.join('\n').split('\n').length;
@@ -117,7 +114,7 @@ async function compare(names: string[], file: string | undefined, folder: string
   let failed = Number(expected.hasStrayed);
   const site = await serveLink(
     addressOf('', shared),
-    machines,
+    buildName,
     join(folder, 'site'),
     workerPlugins,
   );

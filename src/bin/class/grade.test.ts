@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { onTodaysMachines, parseRun, serializeRun } from '../../host';
+import { onCurrentBuild, parseRun, serializeRun } from '../../host';
 import { writeAssignment, writeSubmission, type SubmittedPart } from '../../labs/class';
 import { WEEK1 } from '../../testing/class/invented-book';
 import { doAssignment } from '../../testing/class/scripted-student';
@@ -17,7 +17,7 @@ function afterFirstStep({ run: text, lines, steps }: SubmittedPart): SubmittedPa
   const until = steps[1]!.startedAt;
   const inputs = run.inputs.filter(({ at }) => at < until);
   const cut = serializeRun({ ...run, inputs, until, marks: [] });
-  return { run: onTodaysMachines(cut), lines: lines.slice(0, 1), steps: { 0: steps[0]! } };
+  return { run: onCurrentBuild(cut), lines: lines.slice(0, 1), steps: { 0: steps[0]! } };
 }
 
 test('a continued run counts, and a namesake’s is named', { tags: ['slow'] }, async () => {

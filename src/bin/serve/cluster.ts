@@ -2,7 +2,7 @@
 import { RACK_SIZE } from '../../api';
 import type { SimulatedHost } from '../../host';
 import { createHost } from '../../host/create';
-import { onTodaysMachines } from '../../host/older/machines';
+import { onCurrentBuild } from '../../host/older/builds';
 import { installWorkers } from '../../host/node/worker-threads';
 import { fetchWhere } from '../../host/sources/outside';
 import { answerFrom } from '../../host/sources/snapshots';
@@ -56,14 +56,14 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
 async function goOnFrom(host: SimulatedHost, run: string): Promise<void> {
   let isOlder = false;
   const stop = host.onSeek({
-    noMachines: () => (isOlder = true),
+    missingBuild: () => (isOlder = true),
   });
   await host.loadRun(run);
   if (isOlder) {
     console.error(
       'Warning: this run was saved by another Drydock release and may replay differently.',
     );
-    await host.loadRun(onTodaysMachines(run));
+    await host.loadRun(onCurrentBuild(run));
   }
   stop();
 }

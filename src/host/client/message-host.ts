@@ -30,7 +30,7 @@ import {
   type FromCluster,
   type ToCluster,
 } from '../protocol/messages';
-import { FIRST, NoMachines, TODAYS, machinesOf } from '../older/machines';
+import { FIRST, MissingBuild, CURRENT_BUILD, buildOf } from '../older/builds';
 import { missingPackIn, type MissingPack } from '../packs/missing-pack';
 import { printedPack } from '../older/printed-pack';
 import { applyPatch } from '../protocol/patch';
@@ -85,7 +85,7 @@ export class MessageHost implements SimulatedHost {
     private readonly connect: Connect,
     public can: Capabilities = SIMULATED,
     /** Connects to another release's simulator build. Undefined if this host can't switch builds. */
-    private readonly connectTo?: (machines: string) => Connect,
+    private readonly connectTo?: (build: string) => Connect,
   ) {}
 
   paceBy(drawn: MessageHost['drawn']): void {
@@ -130,9 +130,16 @@ export class MessageHost implements SimulatedHost {
    * Replaces this cluster with one that runs on another release's build of the simulator. The old cluster
    * keeps running until the new one is ready.
    */
-  private async changeMachines(machines: string, connect: Connect): Promise<void> {
+  private async changeBuild(build: string, connect: Connect): Promise<void> {
     const { speed, paused } = this.subscribers.last?.clock ?? this.plan;
-    const plan = { ...this.plan, machines, speed, paused, awaitsRun: true, topics: undefined };
+    const plan = {
+      ...this.plan,
+      machines: build,
+      speed,
+      paused,
+      awaitsRun: true,
+      topics: undefined,
+    };
     // Older simulator builds can't delay startup until a run is loaded, so give them just one node in the
     // meantime.
     const scenario = { ...plan.scenario, nodes: 1 };
@@ -356,13 +363,13 @@ export class MessageHost implements SimulatedHost {
   }
 
   async loadRun(run: string, at?: number): Promise<boolean> {
-    const machines = machinesOf(run);
+    const build = buildOf(run);
     try {
-      if (machines !== undefined && machines !== this.plan.machines && this.connectTo)
-        await this.changeMachines(machines, this.connectTo(machines));
+      if (build !== undefined && build !== this.plan.machines && this.connectTo)
+        await this.changeBuild(build, this.connectTo(build));
     } catch (error) {
-      if (!(error instanceof NoMachines)) throw error;
-      for (const { noMachines } of this.seekHandlers) noMachines?.(error.machines, run, at);
+      if (!(error instanceof MissingBuild)) throw error;
+      for (const { missingBuild } of this.seekHandlers) missingBuild?.(error.build, run, at);
       // The nodes may be delaying their boot until a saved run is loaded. This run's simulator build is
       // missing, so load an empty run to let them start.
       return this.control.load('');
@@ -394,7 +401,7 @@ export class MessageHost implements SimulatedHost {
 
   /** Whether the cluster uses an earlier release's simulator build, because a saved run requires that build. */
   get isOlder(): boolean {
-    return this.plan.machines !== undefined && this.plan.machines !== TODAYS;
+    return this.plan.machines !== undefined && this.plan.machines !== CURRENT_BUILD;
   }
 
   onSeek(handlers: SeekHandlers): () => void {

@@ -1,5 +1,5 @@
 /** Connection to a cluster on an earlier release's simulator build, whose files are served next to the page. */
-import { FIRST, NoMachines } from '../older/machines';
+import { FIRST, MissingBuild } from '../older/builds';
 import type { Connect } from '../protocol/connection';
 import { connectWorker } from './worker-connection';
 import { inBatches } from '../older/batches';
@@ -22,13 +22,13 @@ const KEPT: ReadonlyMap<string, Kept> = new Map(Object.entries(kept));
 /** The builds that were released before the page set the pace. */
 const NEVER_WAIT = [FIRST, '9da35908783a', '122a6610225a', '7f6ec572b2dc', '070b0008220a'];
 
-export function connectOlder(machines: string): Connect {
-  const found = KEPT.get(machines);
-  if (!found) return () => Promise.reject(new NoMachines(machines));
+export function connectOlder(build: string): Connect {
+  const found = KEPT.get(build);
+  if (!found) return () => Promise.reject(new MissingBuild(build));
   // The path is relative to the page. All releases share one folder, so that `../packs/` resolves to the
   // page's own package archives.
   const file = `machines/${found.entry}`;
   const connect = connectWorker(() => new Worker(file, { type: 'module' }));
   const translated = inTodaysWords(connect, found.messages);
-  return NEVER_WAIT.includes(machines) ? inBatches(translated) : translated;
+  return NEVER_WAIT.includes(build) ? inBatches(translated) : translated;
 }

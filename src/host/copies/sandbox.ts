@@ -2,7 +2,7 @@
 import { SECOND_US, english } from '../../lib/base';
 import { serializeRun } from '../../sim/loop';
 import type { Copy, Kept } from './copy';
-import { TODAYS } from '../older/machines';
+import { CURRENT_BUILD } from '../older/builds';
 import { missingPackIn } from '../packs/missing-pack';
 import { reportOf } from '../updates/node-states';
 import type { Sandbox, SandboxState, SandboxStep } from '../protocol/sandbox-data';
@@ -45,7 +45,7 @@ export class FleetSandbox implements Sandbox {
       notices: loop.notices.all,
       traffic: Object.fromEntries(traffic),
       missingPack: missingPackIn(loop.inputs(), lastId)?.pack,
-      run: step.saves ? serializeRun({ ...loop.save(), machines: TODAYS }) : undefined,
+      run: step.saves ? serializeRun({ ...loop.save(), machines: CURRENT_BUILD }) : undefined,
       answers: await Promise.all((step.looks ?? []).map(({ node, path }) => copy.look(node, path))),
     };
   }

@@ -7,7 +7,7 @@ import type { StoreProblem, StoreRequest, TrialOrder } from '../../api';
 import type { TrialRecording, TrialResult } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { serializeRun } from '../../sim/loop';
-import { TODAYS } from '../older/machines';
+import { CURRENT_BUILD } from '../older/builds';
 import type { Copy, Kept } from './copy';
 import { EventPlayer } from './trial-events';
 import { evidenceSince, filesSince, hasFailedByItself, refusalIn } from './trial-evidence';
@@ -132,7 +132,7 @@ async function record(copy: Copy, order: TrialOrder, stage: Stage): Promise<Tria
     messages: session.wiretap.messages(),
     faults: faults.recorded(session.now, requests),
     files: order.saves ? await filesSince(copy, session.startedAt, order.replicas) : [],
-    run: order.saves ? serializeRun({ ...copy.loop.save(), machines: TODAYS }) : undefined,
+    run: order.saves ? serializeRun({ ...copy.loop.save(), machines: CURRENT_BUILD }) : undefined,
   };
 }
 

@@ -2,10 +2,10 @@
  * Location of the web page's static files, for code that runs in Node.js: `public/` in a source checkout, or
  * the built page's `dist/` in a release.
  */
-import { TODAYS, UNRELEASED } from '../older/machines';
+import { CURRENT_BUILD, UNRELEASED } from '../older/builds';
 
 export const PAGE = new URL(
-  TODAYS === UNRELEASED ? '../../../public/' : '../../../dist/',
+  CURRENT_BUILD === UNRELEASED ? '../../../public/' : '../../../dist/',
   import.meta.url,
 );
 

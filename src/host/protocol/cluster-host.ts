@@ -228,7 +228,7 @@ export interface SeekHandlers {
    * Called when `loadRun` is given a saved run whose simulator build is unavailable here. The cluster is
    * unchanged.
    */
-  readonly noMachines?: (machines: string, run: string, at: number | undefined) => void;
+  readonly missingBuild?: (build: string, run: string, at: number | undefined) => void;
 }
 
 export interface TerminalHandlers {
@@ -356,7 +356,7 @@ export interface ClusterHost {
   saveRest(known: number, lastId: number): Promise<RunPart>;
   /**
    * Seeks to a time in a saved run (by default its end), using the simulator build that it was recorded with.
-   * Returns false if the text is not a run or if that build is unavailable (`SeekHandlers.noMachines`).
+   * Returns false if the text is not a run or if that build is unavailable (`SeekHandlers.missingBuild`).
    */
   loadRun(run: string, at?: number): Promise<boolean>;
 }

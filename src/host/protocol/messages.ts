@@ -29,7 +29,7 @@ import type { TerminalText } from './terminal-log';
 /**
  * Version of the message format. Each release keeps its simulator build, and later pages still talk to it. So
  * any change here, or in the types referenced here, must increment this number and be translated in
- * older/messages.ts, unless it only adds an optional field. scripts/keep-machines.ts reads the number from
+ * older/messages.ts, unless it only adds an optional field. scripts/archive-release.ts reads the number from
  * the source text.
  */
 export const MESSAGES = 2;
@@ -176,7 +176,7 @@ export interface ClusterPlan {
   readonly paused: boolean;
   /** Number of workers that share the nodes; 0 means one per node. */
   readonly workers: number;
-  /** Name of the simulator build, which is recorded in saved runs. */
+  /** Name of the simulator build, which is recorded in saved runs. Archived builds read this field. */
   readonly machines?: string;
   /** If set, no node starts until a saved run is loaded, since that run defines its own nodes. */
   readonly awaitsRun?: boolean;

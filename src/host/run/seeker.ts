@@ -21,8 +21,8 @@ export class Seeker {
   savedRun(): SavedRun {
     const { loop, plan, terminals } = this.runner;
     const marks = this.runner.marks.at(loop.now, terminals);
-    const { machines } = plan;
-    return { ...loop.save(), ...(machines === undefined ? {} : { machines }), marks };
+    const { machines: build } = plan;
+    return { ...loop.save(), ...(build === undefined ? {} : { machines: build }), marks };
   }
 
   wholeRun(): SavedRun {

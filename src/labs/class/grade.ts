@@ -3,7 +3,7 @@
  * students and steps.
  */
 import { english } from '../../i18n';
-import { machinesOf, onTodaysMachines, parseRun } from '../../host';
+import { buildOf, onCurrentBuild, parseRun } from '../../host';
 import type { HostKind } from '../../host/create';
 import { openQuestionIn } from '../lab/lab';
 import { partsOf, variantOf, type Assignment, type Part } from './assignment';
@@ -224,13 +224,13 @@ class Grader {
 
     const replayer = (this.replayer ??= new Replayer(this.options.host));
     const examination = new Examination(part, submitted, run, replayer);
-    const build = machinesOf(submitted.run)!;
+    const build = buildOf(submitted.run)!;
     let pack: string | undefined;
     const replay = async () => {
       if (!(await replayer.load(submitted.run))) {
         if (!this.options.usesToday) return false;
         note(english`${title}: replayed on today’s simulator, because build ${build} is missing.`);
-        await replayer.load(onTodaysMachines(submitted.run));
+        await replayer.load(onCurrentBuild(submitted.run));
       }
       await examination.replay();
       pack = await replayer.missingPack();

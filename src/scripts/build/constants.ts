@@ -15,6 +15,6 @@ export const sourceConstants = () => ({
 });
 
 /** The simulator build's name, which saved runs record. A development build has no name. */
-export const nameConstant = () => ({ DRYDOCK_MACHINES: JSON.stringify(nameOfFiles(ROOT)) });
+export const nameConstant = () => ({ DRYDOCK_SIMULATOR_BUILD: JSON.stringify(nameOfFiles(ROOT)) });
 
 export const buildConstants = () => ({ ...sourceConstants(), ...nameConstant() });

@@ -115,8 +115,8 @@ async function buildWorker(path: string): Promise<string> {
  * Empties the list of older simulator builds. They are served next to a hosted page, but the single-file page
  * contains only the current build.
  */
-const leaveOlderMachines: Plugin = {
-  name: 'drydock-leave-older-machines',
+const leaveOlderBuilds: Plugin = {
+  name: 'drydock-leave-older-builds',
   enforce: 'pre',
   load: { filter: { id: /\/host\/older\/kept\.json$/ }, handler: () => '{}' },
 };
@@ -197,7 +197,7 @@ export default defineConfig({
   base: './',
   publicDir: false,
   plugins: [
-    leaveOlderMachines,
+    leaveOlderBuilds,
     stayInWorkers,
     holdWorkers(),
     holdPacks,

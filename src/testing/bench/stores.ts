@@ -1,7 +1,7 @@
 /** Benchmarks of the search for a run that breaks a store (docs/stores.md): its cost, and what it finds. */
 import { createHost } from '../../host/create';
 import { installWorkers } from '../../host/node/worker-threads';
-import { TODAYS } from '../../host/older/machines';
+import { CURRENT_BUILD } from '../../host/older/builds';
 import { serializeRun } from '../../host';
 import { SEARCH_TRIALS, breakStore, checkStore } from '../../labs/search';
 import type { StorePromise, TrialCopy } from '../../labs/search';
@@ -41,7 +41,7 @@ const measureSearch: Measurement = async () => {
   installWorkers();
   const host = createHost('pool', { ...cluster.save().scenario, workers: 1 });
   await host.start();
-  await host.loadRun(serializeRun({ ...cluster.save(), machines: TODAYS }));
+  await host.loadRun(serializeRun({ ...cluster.save(), machines: CURRENT_BUILD }));
   host.resume();
   const costs: number[] = [];
   const open = async (): Promise<TrialCopy> => {

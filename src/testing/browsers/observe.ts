@@ -1,6 +1,6 @@
 /** Replay of a saved run, by the same code in Node and in each browser. */
 import { createHost, type HostKind } from '../../host/create';
-import { machinesOf } from '../../host/older/machines';
+import { buildOf } from '../../host/older/builds';
 import { parseRun } from '../../sim/loop';
 
 export interface Observation {
@@ -13,7 +13,7 @@ export interface Observation {
 
 export async function observe(run: string, kind: HostKind): Promise<Observation> {
   const options = { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true } as const;
-  const host = createHost(kind, { ...options, machines: machinesOf(run)! });
+  const host = createHost(kind, { ...options, build: buildOf(run)! });
   const failed = new Promise<never>((_resolve, reject) => {
     host.onFailure((message) => reject(new Error(message)));
   });

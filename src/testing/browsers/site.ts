@@ -15,11 +15,11 @@ export interface Site {
 
 /**
  * Builds and serves a test site for a saved run. `link` is the run's URL fragment (`#run=...`), and
- * `machines` is the name of the current simulator build. `workerPlugins` are those of the real site.
+ * `buildName` is the name of the current simulator build. `workerPlugins` are those of the real site.
  */
 export async function serveLink(
   link: string,
-  machines: string,
+  buildName: string,
   outDir: string,
   workerPlugins: () => PluginOption[],
 ): Promise<Site> {
@@ -32,7 +32,7 @@ export async function serveLink(
   } as const;
   await build({
     ...config,
-    define: { DRYDOCK_MACHINES: JSON.stringify(machines) },
+    define: { DRYDOCK_SIMULATOR_BUILD: JSON.stringify(buildName) },
     worker: { format: 'es', plugins: workerPlugins },
     build: { outDir, target: 'es2022' },
   });

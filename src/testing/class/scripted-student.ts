@@ -1,6 +1,6 @@
 /** A scripted student for tests and benchmarks, who types each lab's solution and hands in the run. */
 import { inlineMachines } from '../../bin/labs/inline-machines';
-import { onTodaysMachines, serializeRun } from '../../host';
+import { onCurrentBuild, serializeRun } from '../../host';
 import { InlineCluster } from '../../host/inline';
 import {
   errorMessage,
@@ -91,7 +91,7 @@ async function doLab({ lab }: Part, habits: Habits): Promise<SubmittedPart> {
   steps = withReports(lab, steps, visited, cluster);
   const run = cluster.save();
   const lines = returnsIn(run).map(({ id }, i): [number, string] => [id, typed[i]!]);
-  return { run: onTodaysMachines(serializeRun(run)), lines, steps };
+  return { run: onCurrentBuild(serializeRun(run)), lines, steps };
 }
 
 function answered(step: LabStep, before: LabProgress, cluster: InlineCluster): LabProgress {

@@ -40,7 +40,7 @@ const Desk = lazyPart(() => import('../class/student/Desk').then((m) => m.Desk))
 const Catalog = lazyPart(() => import('../catalog/Catalog').then((m) => m.Catalog));
 const MyRuns = lazyPart(() => import('../runs/MyRuns').then((m) => m.MyRuns));
 const Share = lazyPart(() => import('../sharing/Share').then((m) => m.Share));
-const RunMachines = lazyPart(() => import('../sharing/RunMachines').then((m) => m.RunMachines));
+const RunBuild = lazyPart(() => import('../sharing/RunBuild').then((m) => m.RunBuild));
 const Sizes = lazyPart(() => import('../views/large/Sizes').then((m) => m.SizesDialog));
 const Starting = lazyPart(() => import('../views/large/Starting').then((m) => m.Starting));
 const LabPuzzle = lazyPart(() => import('../guide/puzzles/LabPuzzle').then((m) => m.LabPuzzle));
@@ -149,7 +149,7 @@ function Workspace({ phone }: { readonly phone: boolean }) {
 
 function BuildNotice() {
   const applies = useSeek((s) => s.isOlder || (s.homeless ?? s.strayedAt) !== undefined);
-  return <Overlay name={t`The version notice`} open={applies} Part={RunMachines} />;
+  return <Overlay name={t`The version notice`} open={applies} Part={RunBuild} />;
 }
 
 interface OverlayProps {

@@ -5,7 +5,7 @@ import { inSlices } from '../kit/in-slices';
 import { host, hostStarted } from '../state/cluster';
 import { knowLines } from '../state/command-store';
 import { noteNotSaved, noteResumed } from '../state/run/runs-state';
-import { loadKnown, takeTodaysMachines, useSeek } from '../state/seek';
+import { loadKnown, takeCurrentBuild, useSeek } from '../state/seek';
 import type { KeptRun } from './kept-run';
 import { keptStory } from './kept-story';
 import { Autosave } from './autosave';
@@ -69,7 +69,7 @@ async function repeat(whole: WholeRun, left: unknown): Promise<void> {
   noteResumed(formatDate(kept.touched));
   await loadKnown(text, kept.at, keptStory(kept));
   // Unreleased simulator builds are not kept, so replay the inputs on the current one.
-  if (useSeek.getState().homeless) await takeTodaysMachines();
+  if (useSeek.getState().homeless) await takeCurrentBuild();
   showEditor(left ?? kept.view);
   host().setSpeed(kept.speed);
   if (!kept.paused) host().resume();

@@ -1,6 +1,6 @@
 /** The page's side of seeking: replays, and what the page knows of the time after the one that it shows. */
 import { create } from 'zustand';
-import { onTodaysMachines } from '../../host';
+import { onCurrentBuild } from '../../host';
 import { writeRun } from './run/write-run';
 import { host, simulated } from './cluster';
 import { restoreStory, rewindCluster, useCluster, type ClusterState } from './cluster-store';
@@ -41,7 +41,7 @@ interface SeekState {
 }
 
 interface Homeless {
-  readonly machines: string;
+  readonly build: string;
   readonly run: string;
   readonly at: number | undefined;
 }
@@ -92,9 +92,9 @@ export function followSeeks(): void {
     rewound,
     strayed: (strayedAt) => useSeek.setState({ strayedAt }),
     noPack: ({ pack, at }) => useSeek.setState({ strayedAt: at, missingPack: pack }),
-    noMachines(machines, run, at) {
+    missingBuild(build, run, at) {
       arrival = undefined;
-      useSeek.setState({ homeless: { machines, run, at } });
+      useSeek.setState({ homeless: { build, run, at } });
     },
   });
   useCluster.subscribe(({ clock, knownUntil, notices }, before) => {
@@ -196,11 +196,11 @@ export async function seekToPresent(): Promise<void> {
 }
 
 /** Replays the current run, or the one whose build is missing, on the current simulator build. */
-export async function takeTodaysMachines(): Promise<void> {
+export async function takeCurrentBuild(): Promise<void> {
   const { homeless } = useSeek.getState();
   const run = homeless?.run ?? (await host().saveRun());
   const at = homeless ? homeless.at : useCluster.getState().clock.now;
-  await repeating(host().loadRun(onTodaysMachines(run), at), at);
+  await repeating(host().loadRun(onCurrentBuild(run), at), at);
   host().resume();
 }
 

@@ -1,6 +1,6 @@
 /** Finds the runtimes, servers, npm packs and snapshots that an assignment needs, by playing its solutions. */
 import { t } from '../../../i18n';
-import { machinesOf, onTodaysMachines } from '../../../host';
+import { buildOf, onCurrentBuild } from '../../../host';
 import { findSnapshot } from '../../../host/sources/snapshots';
 import { createWatchedHost } from '../../../host/watched-host';
 import { hasSolutions, partsOf, type Assignment, type Part } from '../../../labs/class';
@@ -87,6 +87,6 @@ async function buildImages({ lab }: Part, all: readonly ListedSnapshot[], create
 function needsOtherBuild(link: string): boolean {
   const shared = readRun(link);
   if (typeof shared === 'string') return false;
-  const build = machinesOf(shared.run);
-  return build !== undefined && build !== machinesOf(onTodaysMachines(shared.run));
+  const build = buildOf(shared.run);
+  return build !== undefined && build !== buildOf(onCurrentBuild(shared.run));
 }

@@ -1,5 +1,5 @@
 /** Opening and closing the labs of an assignment. Neither loads a page, so both work without the server. */
-import { onTodaysMachines, serializeRun } from '../../../host';
+import { onCurrentBuild, serializeRun } from '../../../host';
 import { t, translated } from '../../../i18n';
 import { EDITION, type Lab } from '../../../labs';
 import { scenarioOf, termsIn, type Part } from '../../../labs/class';
@@ -12,7 +12,7 @@ import { beginFresh, forgetLast } from '../../state/run/tab-run';
 import { writeRun } from '../../state/run/write-run';
 import { host, hostStarted } from '../../state/cluster';
 import { setDesk, setGuide, showTerminal } from '../../state/page-store';
-import { takeTodaysMachines, useSeek } from '../../state/seek';
+import { takeCurrentBuild, useSeek } from '../../state/seek';
 import { isOpenPart, showTrouble } from './desk-store';
 import { openWork } from './follow-work';
 import { finishCommands } from './left-steps';
@@ -33,7 +33,7 @@ export async function storedRun(id: string | undefined) {
 }
 
 const emptyRun = (lab: Lab) =>
-  onTodaysMachines(serializeRun({ version: 1, scenario: scenarioOf(lab), inputs: [], until: 0 }));
+  onCurrentBuild(serializeRun({ version: 1, scenario: scenarioOf(lab), inputs: [], until: 0 }));
 
 /** Waits for a lab that the page is opening or resuming. */
 export async function labSettled(): Promise<void> {
@@ -54,7 +54,7 @@ export async function openPart(part: Part): Promise<void> {
   // The lab's text may have been corrected since the run was stored.
   const lab = { ...state, files: part.files };
   await openRun({ run: emptyRun(part.lab), lines: [], ...stored, lab });
-  if (useSeek.getState().homeless) await takeTodaysMachines();
+  if (useSeek.getState().homeless) await takeCurrentBuild();
   if (stored) host().resume();
 }
 

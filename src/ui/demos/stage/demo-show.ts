@@ -9,7 +9,7 @@ import { versionNamed } from '../../../api/versions';
 import {
   clusterFor,
   demoNamed,
-  onTodaysMachines,
+  onCurrentBuild,
   parseRun,
   playCommand,
   serializeRun,
@@ -82,7 +82,7 @@ async function startNewCluster(demo: Demo): Promise<void> {
   const scenario = { ...settings, ...clusterFor(demo, versionNamed(urlOption('engine'))) };
   const refusal = refusalOf(scenario.nodes);
   if (refusal) throw new Error(refusal);
-  const fresh = onTodaysMachines(serializeRun({ ...run, scenario, inputs: [], until: SECOND_US }));
+  const fresh = onCurrentBuild(serializeRun({ ...run, scenario, inputs: [], until: SECOND_US }));
   await changeRun(async () => {
     detachLab();
     knowLines([]);

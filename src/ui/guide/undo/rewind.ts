@@ -3,7 +3,7 @@
  * so they don't replay.
  */
 import { versionNamed } from '../../../api/versions';
-import { onTodaysMachines, serializeRun, startingWith, type RunPart } from '../../../host';
+import { onCurrentBuild, serializeRun, startingWith, type RunPart } from '../../../host';
 import type { Lab } from '../../../labs';
 import type { CommandFacts } from '../../../model';
 import { keepAndChangeRun } from '../../state/run/change-run';
@@ -107,7 +107,7 @@ export async function rewindToBoot(lab: Lab): Promise<void> {
   const { version, scenario: before } = await currentRun();
   const { isOlder } = host();
   const scenario = isOlder ? fittedTo(lab, before) : grownFor(lab, before);
-  const run = onTodaysMachines(serializeRun({ version, scenario, inputs: [], until: 0 }));
+  const run = onCurrentBuild(serializeRun({ version, scenario, inputs: [], until: 0 }));
   if (!isOlder) return replaceBranch(run, 0);
   // Only its own build can repeat the old run, so it stays in My runs.
   await keepAndChangeRun(() => {

@@ -7,22 +7,22 @@ import { useState } from 'react';
 import { rich } from '../kit/language';
 import { t } from '../../i18n';
 import { ManualLink } from '../kit/manual/ManualLink';
-import { takeTodaysMachines, useSeek } from '../state/seek';
+import { takeCurrentBuild, useSeek } from '../state/seek';
 import { formatClock } from '../state/virtual-time';
-import './run-machines.css';
+import './run-build.css';
 
-export function RunMachines() {
+export function RunBuild() {
   const { isOlder, homeless, strayedAt, missingPack, underway } = useSeek();
   const isNews = homeless !== undefined || strayedAt !== undefined;
   // A new warning opens the panel. The user's choice holds until the next one.
-  const news = `${isOlder} ${strayedAt} ${homeless?.machines}`;
+  const news = `${isOlder} ${strayedAt} ${homeless?.build}`;
   const [chosen, choose] = useState({ news: '', isOpen: false });
   const isOpen = chosen.news === news ? chosen.isOpen : isNews;
   const setOpen = (open: boolean) => choose({ news, isOpen: open });
   if (underway || !(isOlder || isOpen)) return null;
   if (!isOpen) {
     return (
-      <div className="run-machines" role="status">
+      <div className="run-build" role="status">
         <button
           type="button"
           aria-label={t`Earlier simulator version`}
@@ -35,10 +35,10 @@ export function RunMachines() {
     );
   }
   return (
-    <section className="run-machines" aria-label={t`Simulator version of this run`}>
+    <section className="run-build" aria-label={t`Simulator version of this run`}>
       <button
         type="button"
-        className="run-machines-close"
+        className="run-build-close"
         aria-label={t`Close`}
         onClick={() => setOpen(false)}
       >
@@ -55,7 +55,7 @@ export function RunMachines() {
       {homeless && (
         <p role="alert">
           <strong>{t`This run needs a simulator version that isn’t available here`}</strong> (
-          {homeless.machines}). {t`Open it on the site where it was saved.`}
+          {homeless.build}). {t`Open it on the site where it was saved.`}
         </p>
       )}
       {isOlder && !isNews && (
@@ -77,10 +77,10 @@ function Today() {
       </p>
       <button
         type="button"
-        className="run-machines-go"
+        className="run-build-go"
         // A click must not take focus from the terminal.
         onMouseDown={(event) => event.preventDefault()}
-        onClick={() => void takeTodaysMachines()}
+        onClick={() => void takeCurrentBuild()}
       >{t`Replay on the current version`}</button>
     </>
   );

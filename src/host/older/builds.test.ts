@@ -3,7 +3,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { DEFAULT_SCENARIO, parseRun, type SavedRun } from '../../sim/loop';
 import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
 import { connectLocal } from '../connections/local-connection';
-import { NoMachines } from './machines';
+import { MissingBuild } from './builds';
 import type { Connect } from '../protocol/connection';
 import { MessageHost } from '../client/message-host';
 
@@ -12,15 +12,15 @@ const started: MessageHost[] = [];
 const strayed: number[] = [];
 const reached: string[] = [];
 
-function connectTo(machines: string): Connect {
-  if (machines === 'gone') return () => Promise.reject(new NoMachines(machines));
-  reached.push(machines);
+function connectTo(build: string): Connect {
+  if (build === 'gone') return () => Promise.reject(new MissingBuild(build));
+  reached.push(build);
   return local;
 }
 
-async function open(machines: string): Promise<MessageHost> {
+async function open(build: string): Promise<MessageHost> {
   const scenario = { ...DEFAULT_SCENARIO, seed: 5, nodes: 3 };
-  const plan = { scenario, speed: 0, paused: true, workers: 0, machines };
+  const plan = { scenario, speed: 0, paused: true, workers: 0, machines: build };
   const host = new MessageHost(plan, local, undefined, connectTo);
   host.onSeek({
     strayed: (at) => strayed.push(at),
@@ -37,8 +37,8 @@ afterEach(async () => {
 });
 
 /** Types ten lines, one every tenth of a second. */
-async function typedRun(machines: string): Promise<{ host: MessageHost; saved: SavedRun }> {
-  const host = await open(machines);
+async function typedRun(build: string): Promise<{ host: MessageHost; saved: SavedRun }> {
+  const host = await open(build);
   const nothing = () => undefined;
   const terminal = host.openTerminal('node1', 80, 24, { data: nothing, closed: nothing });
   for (let line = 1; line <= 10; line++) {
@@ -128,8 +128,8 @@ it("keeps the current cluster if a run's simulator build is unavailable", async 
   const run = JSON.stringify({ ...saved, machines: 'gone' });
   const asked: unknown[] = [];
   const nothing = () => undefined;
-  const noMachines = (...words: unknown[]) => asked.push(words);
-  host.onSeek({ rewound: nothing, branched: nothing, noMachines });
+  const missingBuild = (...words: unknown[]) => asked.push(words);
+  host.onSeek({ rewound: nothing, branched: nothing, missingBuild });
   expect(await host.loadRun(run, 300_000)).toBe(false);
   expect(asked).toEqual([['gone', run, 300_000]]);
   expect(await host.traceHash()).toBe(hash);

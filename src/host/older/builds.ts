@@ -7,33 +7,37 @@
 export const FIRST = '752ef0b';
 
 /** The name of the simulator build, injected at build time (vite.config.ts). */
-declare const DRYDOCK_MACHINES: string | undefined;
+declare const DRYDOCK_SIMULATOR_BUILD: string | undefined;
 
 /** The name used for development builds of the simulator, which have no permanent name. */
 export const UNRELEASED = 'development';
 
 /** Name of the simulator build bundled with this program. */
-export const TODAYS = typeof DRYDOCK_MACHINES === 'undefined' ? UNRELEASED : DRYDOCK_MACHINES;
+export const CURRENT_BUILD =
+  typeof DRYDOCK_SIMULATOR_BUILD === 'undefined' ? UNRELEASED : DRYDOCK_SIMULATOR_BUILD;
 
 /** Name of the simulator build that a saved run needs; undefined if the text is not a saved run. */
-export function machinesOf(run: string): string | undefined {
+export function buildOf(run: string): string | undefined {
   try {
-    const { version, machines = FIRST } = JSON.parse(run) as { version?: 1; machines?: string };
+    const { version, machines: build = FIRST } = JSON.parse(run) as {
+      version?: 1;
+      machines?: string;
+    };
     if (version !== 1) return undefined;
-    return machines === UNRELEASED ? TODAYS : machines;
+    return build === UNRELEASED ? CURRENT_BUILD : build;
   } catch {
     return undefined;
   }
 }
 
 /** Changes a saved run to use the current simulator build, on which it may produce different results. */
-export function onTodaysMachines(run: string): string {
-  return JSON.stringify({ ...(JSON.parse(run) as object), machines: TODAYS });
+export function onCurrentBuild(run: string): string {
+  return JSON.stringify({ ...(JSON.parse(run) as object), machines: CURRENT_BUILD });
 }
 
 /** Error for a run that needs a simulator build that is unavailable here. */
-export class NoMachines extends Error {
-  constructor(readonly machines: string) {
-    super(`simulator build ${machines} is not available`);
+export class MissingBuild extends Error {
+  constructor(readonly build: string) {
+    super(`simulator build ${build} is not available`);
   }
 }

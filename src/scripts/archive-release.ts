@@ -9,7 +9,7 @@ import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { build, type Rolldown } from 'vite';
-import { FIRST } from '../host/older/machines';
+import { FIRST } from '../host/older/builds';
 import { NEWEST_LABS } from '../labs/released/releases';
 import { draftLabs, releaseLabs } from './simulator-builds/archive-labs';
 import { PACKER, PACK_LIST, writeArchive } from './simulator-builds/archive';
