@@ -55,7 +55,7 @@ export function lastCommit(top: string): FolderTree {
     files.map(({ path }) => path),
     () => undefined,
   );
-  const choice = choose(folder, { ignoredPaths: [] });
+  const choice = choose(folder, { isTracked: true });
   const chosen = new Set(choice.files);
   return {
     branch: branchOf(top),

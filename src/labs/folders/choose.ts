@@ -22,7 +22,7 @@ const VENV_MARK = 'pyvenv.cfg';
 /** Files that only keep a folder in git. */
 const PLACEHOLDER = /^(\.(git)?keep|\.gitignore|readme(\.\w+)?)$/i;
 /** The builder gets these even if `.dockerignore` lists them. */
-const BUILD_FILES = ['Dockerfile', '.dockerignore'];
+const BUILD_FILES = ['Dockerfile', 'dockerfile', '.dockerignore'];
 /** Docker reads these without being told. */
 const STARTING_POINT = /^(Dockerfile|(docker-)?compose(\.override)?\.ya?ml)$/;
 
@@ -33,11 +33,8 @@ export interface ChoiceOptions {
     readonly path: string;
     readonly rules: readonly (readonly [string, string])[];
   };
-  /**
-   * Git's list of what is ignored, which replaces the ignore files. A folder's path may end with a slash. It is
-   * empty for a commit.
-   */
-  readonly ignoredPaths?: readonly string[];
+  /** Set if git tracks every file, as in a commit. */
+  readonly isTracked?: boolean;
   /** Files and folders that the user adds, to be taken as they are. They may have wildcards. */
   readonly include?: readonly string[];
   /** Set to take only what `.dockerignore` lets into a build of the folder's `Dockerfile`. */
@@ -105,13 +102,9 @@ class Chooser {
   private readonly wanted = new Map<string, Entry>();
   private readonly opened = new Map<string, Opened>();
   private readonly followed = new Set<string>();
-  private readonly ignoredPaths: ReadonlySet<string> | undefined;
   private isOutside: (entry: Entry) => boolean = () => false;
 
-  constructor(private readonly options: ChoiceOptions) {
-    const paths = options.ignoredPaths?.map((path) => path.replace(/\/$/, '').normalize());
-    this.ignoredPaths = paths && new Set(paths);
-  }
+  constructor(private readonly options: ChoiceOptions) {}
 
   /** Throws, as a build does, if `.dockerignore` has a mistake. */
   *limitToContext(): Reading<void> {
@@ -236,7 +229,7 @@ class Chooser {
             .reduce((all, [path, text]) => all.with(path, text), new IgnoreRules())
             .opened(above.path)
         : this.opened.get(parentOf(folder))!.rules;
-    for (const file of this.ignoredPaths ? [] : ['.git/info/exclude', '.gitignore'])
+    for (const file of this.options.isTracked ? [] : ['.git/info/exclude', '.gitignore'])
       if (listed.some(({ name }) => name === file.split('/')[0]))
         rules = rules.with(this.inCheckout(folder), yield* this.textOf(pathIn(folder, file)));
     return rules;
@@ -258,12 +251,10 @@ class Chooser {
     if (isVenv || isClass) listed = [];
     const rules = yield* this.rulesIn(folder.path, listed);
     const entries: Entry[] = [];
-    for (const { name, isFolder } of listed) {
+    for (const { name, isFolder, isIgnored: byGit } of listed) {
       const path = pathIn(folder.path, name);
       const isIgnored =
-        folder.isIgnored ||
-        (this.ignoredPaths?.has(path.normalize()) ??
-          rules.ignores(this.inCheckout(path), isFolder));
+        folder.isIgnored || (byGit ?? rules.ignores(this.inCheckout(path), isFolder));
       const entry = { name, isFolder, path, isIgnored };
       const isOutside = this.isOutside(entry);
       if (GENERATED.has(name)) this.generated.add(name);
@@ -297,8 +288,7 @@ export function* chooseFiles(options: ChoiceOptions): Reading<Choice> {
   for (const path of options.include ?? [])
     if (!(yield* chooser.include(path))) unmatched.push(path);
   // The loop also visits the files that it adds.
-  if (options.ignoredPaths?.length !== 0)
-    for (const file of chooser.files) yield* chooser.follow(file);
+  if (!options.isTracked) for (const file of chooser.files) yield* chooser.follow(file);
   return {
     files: [...chooser.files],
     added: [...chooser.added],

@@ -4,6 +4,8 @@ import { baseOf } from '../../lib/go-compat';
 export interface FolderEntry {
   readonly name: string;
   readonly isFolder: boolean;
+  /** Git's answer, which replaces that of the ignore files. */
+  readonly isIgnored?: boolean | undefined;
 }
 
 export interface FolderFile {

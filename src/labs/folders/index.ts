@@ -17,6 +17,7 @@ export {
   type Choice,
   type ChoiceOptions,
 } from './choose';
+export { isClassFolder, isTeacherCopy } from './class-files';
 export { folderOfFiles, readAsync, readSync, type Folder, type FolderFile } from './folder';
 export { removeSecrets, withoutSecrets } from './secrets';
 export { containsStandIn, StandIns } from './stand-ins';

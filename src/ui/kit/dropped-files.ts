@@ -50,13 +50,10 @@ async function gather(top: readonly FileSystemEntry[], isTracked: boolean): Prom
     const file = entry?.isFile ? await fileOf(entry) : undefined;
     return file && file.size <= BYTES_MAX ? bytesOf(file) : undefined;
   };
-  const choice = await readAsync(
-    chooseFiles({ filesMax: FILES_MAX, ...(isTracked && { ignoredPaths: [] }) }),
-    {
-      list,
-      read,
-    },
-  ).catch((error: unknown) => {
+  const choice = await readAsync(chooseFiles({ filesMax: FILES_MAX, isTracked }), {
+    list,
+    read,
+  }).catch((error: unknown) => {
     throw error instanceof TooManyFiles ? tooMany(error.folder) : error;
   });
   const files = await inBatches(choice.files, async (path) => {
