@@ -45,7 +45,6 @@ class SilentWorker extends EventTarget {
 export const fetched = vi.fn(
   async (_url: string, _request?: RequestInit) => new Response('', { status: 404 }),
 );
-export const confirmed = vi.fn((_question: string) => true);
 export const visited = vi.fn<(url: string | URL) => void>();
 const blobUrls = vi.fn((_blob: Blob) => '#download');
 
@@ -53,7 +52,6 @@ vi.stubGlobal('localStorage', new Storage());
 vi.stubGlobal('sessionStorage', new Storage());
 vi.stubGlobal('isSecureContext', true);
 vi.stubGlobal('fetch', fetched);
-vi.stubGlobal('confirm', confirmed);
 vi.stubGlobal('WebSocket', FakeSocket);
 vi.stubGlobal('Worker', SilentWorker);
 location.assign = visited;

@@ -14,6 +14,7 @@ import {
   stuckText,
   type BookPage,
 } from '../../../labs/gradebook';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { download } from '../../kit/download';
 import { EvictionWarning } from '../../kit/EvictionWarning';
 import { ClassGrid, type Selected } from '../grid/ClassGrid';
@@ -129,8 +130,14 @@ function Header({ page, onShow }: Pick<SheetProps, 'page' | 'onShow'>) {
   const exportCsv = exporting(() =>
     download(fileName([title], 'csv'), assignmentCsv(page), 'text/csv'),
   );
-  const remove = () =>
-    confirm(t`Remove “${title}” and its grades from this browser?`) && removePage(page);
+  const remove = async () => {
+    const isConfirmed = await confirmLoss({
+      question: t`Remove “${title}” from the gradebook?`,
+      loss: t`This deletes its submissions and grades, with your corrections and comments.`,
+      action: t`Delete the grades`,
+    });
+    if (isConfirmed) removePage(page);
+  };
   return (
     <>
       <header className="class-row">

@@ -4,6 +4,7 @@ import { t, translated } from '../../../i18n';
 import type { Column } from '../../../labs/class';
 import { askAgain, comment, correct, removeRows, rename } from '../../../labs/gradebook';
 import type { BookPage, BookRow } from '../../../labs/gradebook';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { book } from './book-store';
 import { Button, Field, PointsField } from './controls';
 import { openStudentRun } from './open-run';
@@ -25,9 +26,14 @@ export function RowActions({ page, row, columns, step }: Props) {
     openStudentRun(assignment, result!.id, columns[step]!, moment, run).catch(
       ({ message }: Error) => setTrouble(message),
     );
-  const remove = () =>
-    confirm(t`Remove this row of ${name}, with its files?`) &&
-    removeRows(book, assignment.id, [row]);
+  const remove = async () => {
+    const isConfirmed = await confirmLoss({
+      question: t`Remove this row of ${name}?`,
+      loss: t`This deletes the row’s files and its grade from the gradebook.`,
+      action: t`Remove row`,
+    });
+    if (isConfirmed) removeRows(book, assignment.id, [row]);
+  };
   return (
     <>
       {error && (

@@ -4,6 +4,7 @@ import * as grading from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
 import * as gradebook from '../../../labs/gradebook';
 import { builtInVersion } from '../../../labs/released';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { setTab } from '../teacher/class-store';
 import { setAssignment, useTeach } from '../teacher/teach-store';
 import { rememberedTerm, rememberTerm } from '../term';
@@ -96,11 +97,12 @@ async function takeGradebook(file: File): Promise<void> {
   if (file.size > gradebook.BOOK_MAX_BYTES) throw new Error(gradebook.BOOK_TOO_LARGE);
   const records = gradebook.readGradebook(await readTextFile(file));
   const hasGrades = book.records.some(({ kind }) => kind === 'upload');
-  if (
-    hasGrades &&
-    !confirm(t`Merge ${file.name} into this gradebook? Where they differ, the newer entry applies.`)
-  )
-    return;
+  const merging = {
+    question: t`Merge ${file.name} into this gradebook?`,
+    loss: t`Where they differ, the newer entry replaces the older one.`,
+    action: t`Merge`,
+  };
+  if (hasGrades && !(await confirmLoss(merging))) return;
   book.merge(records);
   setAssignment(new gradebook.Gradebook(records).latest);
   showView('term');
@@ -117,8 +119,12 @@ async function takeAssignment(file: File): Promise<void> {
   const trial = new gradebook.Gradebook(book.all('assignment')).addAssignment(offered);
   const rules = (each: grading.Assignment) =>
     JSON.stringify([grading.rulesDigest(each), each.labs.map(({ earlier }) => earlier)]);
-  const question = t`${file.name} changes the checks or answers of “${own?.title}”. Grade with it?`;
-  if (own && rules(own) !== rules(trial) && !confirm(question)) return;
+  const regrading = {
+    question: t`Grade with ${file.name}?`,
+    loss: t`It replaces the checks or answers of “${own?.title}”, so grades may change.`,
+    action: t`Grade with it`,
+  };
+  if (own && rules(own) !== rules(trial) && !(await confirmLoss(regrading))) return;
   setAssignment(book.addAssignment(offered));
 }
 

@@ -73,6 +73,7 @@ test('Grade collects the current assignment’s work, and asks before it changes
 
   await click(/^Ben/);
   await click('Remove this row');
+  await answer('Remove row');
   copies.set('Ann', 2);
   await openGrade();
   await expectWork('Ann 2');

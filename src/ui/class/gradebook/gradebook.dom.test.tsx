@@ -3,8 +3,8 @@ import { act, render, screen, waitFor } from '@testing-library/react';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import {
+  answer,
   click,
-  confirmed,
   downloaded,
   enter,
   expectAlert,
@@ -109,15 +109,16 @@ test('a damaged submission, and one for another assignment, are refused', async 
 test('removing and merging ask first, and a saved gradebook restores the grades', async () => {
   await click(/Student Two/);
   await click('Remove this row');
-  confirmed.mockReturnValue(false);
+  await answer('Remove row');
   await click('Remove assignment');
+  expect(await answer('Cancel')).toContain('deletes its submissions and grades');
   await add('gradebook.jsonl');
-  await waitFor(() => expect(confirmed).toHaveBeenCalledTimes(3));
+  await answer('Cancel');
   await expectTotals('Student One: 5');
 
   const saved = String(await downloaded('Save gradebook'));
-  confirmed.mockReturnValue(true);
   await click('Remove assignment');
+  await answer('Delete the grades');
   await expectText('or a saved gradebook');
   await add('saved.jsonl', saved);
   await expectTotals('Student One: 5');
@@ -157,6 +158,7 @@ test('a page that comes back from the browser’s history catches up', async () 
   await enter(/Write the sign/, '3');
   await click(/Student Two/);
   await click('Remove this row');
+  await answer('Remove row');
   await isSaved();
   await asleep.catchUp();
   expect(pagesOf(asleep.book, 'Fall 2027')).toMatchObject([{ possible: 8, rows: [{ points: 7 }] }]);
@@ -192,6 +194,7 @@ test('a namesake and a changed result are questions, and an export names the stu
       { ...result, id: 'later', signatures: [] },
     ]),
   );
+  await answer('Merge');
   await expectText('Is it the same student?');
   expect(String(await downloaded('Export CSV'))).toContain('"Student Two","",""');
   await expectAlert(/no total in the export.*Student Two \(Homework 3\): several submissions/);

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { localized, t } from '../../../i18n';
 import { passedIn, passesIn } from '../../../labs/class';
+import { confirmLoss, type Loss } from '../../kit/controls/confirm-loss';
 import { useLab } from '../../lab-state/lab-store';
 import { setDesk } from '../../state/page-store';
 import { cellsOf, isOpenPart, showTrouble, useDesk } from '../student/desk-store';
@@ -42,8 +43,8 @@ export function LmsStatus({ bridge: { session }, onHandIn }: Props) {
       <p>{t`This page isn’t connected to an LMS, so your score isn’t reported. When you’re done, click Hand in and send the file to your teacher.`}</p>
     );
   const finish = async () => {
-    const question = questionBeforeFinish(session, steps);
-    if (isFinishing || (question && !confirm(question))) return;
+    const loss = lossByFinishing(session, steps);
+    if (isFinishing || (loss && !(await confirmLoss(loss)))) return;
     setFinishing(true);
     showTrouble('');
     if (!(session.isExam || hasWritten) || (await onHandIn())) {
@@ -88,11 +89,20 @@ export function LmsStatus({ bridge: { session }, onHandIn }: Props) {
   );
 }
 
-function questionBeforeFinish({ isExam, passed }: LmsSession, steps: number): string | undefined {
+function lossByFinishing({ isExam, passed }: LmsSession, steps: number): Loss | undefined {
+  const action = t`Finish now`;
   if (isExam)
-    return t`Finish the exam? This downloads the file that you must send to your teacher.`;
+    return {
+      question: t`Finish the exam?`,
+      loss: t`This ends your attempt, and downloads the file that you must send to your teacher.`,
+      action,
+    };
   if (passed === steps) return undefined;
-  return t`Finish with ${passed} of ${steps} steps? To continue later, close this page instead.`;
+  return {
+    question: t`Finish with ${passed} of ${steps} steps?`,
+    loss: t`This ends your attempt. To continue later, close this page instead.`,
+    action,
+  };
 }
 
 /**

@@ -2,6 +2,7 @@
 import { useState, type FormEvent } from 'react';
 import { t, translated } from '../../../i18n';
 import { NAME, NAME_MAX } from '../../../labs/class';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { FileButton } from '../FileButton';
 import { takeAssignment, takeAssignmentFile } from './desk-store';
 import { leaveClass, useLive } from './live';
@@ -101,10 +102,21 @@ export function AssignmentList() {
           <button
             type="button"
             className="class-link"
-            onClick={() => leaveClass()}
+            onClick={() => void askToLeaveClass()}
           >{t`Leave the class`}</button>
         )}
       </div>
     </>
   );
+}
+
+/** Resolves to whether the student left. */
+export async function askToLeaveClass(): Promise<boolean> {
+  const isConfirmed = await confirmLoss({
+    question: t`Leave the class?`,
+    loss: t`You lose your seat. To join again with the same name, your teacher must give it back.`,
+    action: t`Leave`,
+  });
+  if (isConfirmed) leaveClass();
+  return isConfirmed;
 }

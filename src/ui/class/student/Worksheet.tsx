@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { rich } from '../../kit/language';
 import { form, localized, plural, t, translated } from '../../../i18n';
 import { isDone, termsIn, type Part } from '../../../labs/class';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { openRunStore } from '../../runs/open-store';
 import { useRuns } from '../../state/run/runs-state';
 import { openTabRun } from '../../state/run/tab-run';
@@ -15,7 +16,7 @@ import { countedCells, scormPackage } from '../scorm/follow-lms';
 import { LmsStatus } from '../scorm/LmsStatus';
 import { useCopies, type CopyState } from './class-copy';
 import { closeAssignment, showTrouble, useDesk } from './desk-store';
-import { fieldOf, NameField } from './Entrance';
+import { askToLeaveClass, fieldOf, NameField } from './Entrance';
 import { isCurrentInClass, leaveClass, sendWork, useLive } from './live';
 import { enterName } from './naming';
 import { closeLabOf, showPart } from './parts';
@@ -29,10 +30,8 @@ type Failure = (reason: string) => string;
 const report = (failure: Failure) => (error: Error) =>
   showTrouble(failure(translated(error.message)));
 
-function leave(): void {
-  const question = t`Leave the class? To join again with the same name, your teacher must give your seat back.`;
-  if (!confirm(question)) return;
-  leaveClass();
+async function leave(): Promise<void> {
+  if (!(await askToLeaveClass())) return;
   // On a shared computer, the next student joins here.
   setDesk('join');
 }
@@ -50,7 +49,7 @@ export function Worksheet() {
           <button
             type="button"
             className="class-link"
-            onClick={() => (isInClass ? leave() : setRenaming(true))}
+            onClick={() => (isInClass ? void leave() : setRenaming(true))}
           >
             {isInClass ? t`Leave the class` : t`Change name`}
           </button>
@@ -182,8 +181,18 @@ function PartLine({ part }: { readonly part: Part }) {
 
 /** For a shared computer. */
 function Remove({ id }: { readonly id: string }) {
-  const [isAsking, setAsking] = useState(false);
   const remove = async () => {
+    const losses = [
+      t`This deletes your name and all your work on this assignment from this browser.`,
+      isCurrentInClass(id) &&
+        t`You also leave the class, and your teacher must give your seat back.`,
+    ];
+    const isConfirmed = await confirmLoss({
+      question: t`Remove this assignment?`,
+      loss: losses.filter(Boolean).join(' '),
+      action: t`Delete my work`,
+    });
+    if (!isConfirmed) return;
     if (isCurrentInClass(id)) leaveClass();
     await closeLabOf(id);
     const runs = await openRunStore().catch(() => undefined);
@@ -196,25 +205,10 @@ function Remove({ id }: { readonly id: string }) {
     openTabRun('fresh');
   };
   return (
-    <>
-      <button
-        type="button"
-        className="class-link"
-        aria-expanded={isAsking}
-        onClick={() => setAsking(!isAsking)}
-      >{t`Remove from this browser`}</button>
-      {isAsking && (
-        <div className="class-row" role="alert">
-          {t`This deletes your name and all your work on this assignment from this browser.`}{' '}
-          {isCurrentInClass(id) &&
-            t`You also leave the class, and your teacher must give your seat back.`}
-          <button
-            type="button"
-            className="class-button"
-            onClick={() => void remove()}
-          >{t`Delete my work`}</button>
-        </div>
-      )}
-    </>
+    <button
+      type="button"
+      className="class-link"
+      onClick={() => void remove()}
+    >{t`Remove from this browser`}</button>
   );
 }

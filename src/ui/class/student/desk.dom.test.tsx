@@ -2,8 +2,8 @@
 import { render, waitFor } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import {
+  answer,
   click,
-  confirmed,
   dialog,
   downloaded,
   enter,
@@ -155,11 +155,11 @@ test('removing an earlier assignment keeps the seat, and the current one warns t
   const reload = vi.spyOn(location, 'reload').mockReturnValue();
   await joinWith([assignmentOf([[['lab.md', SMALL_LAB]]])]);
   await click('Remove from this browser');
-  await expectAlert('You also leave the class');
+  expect(await answer('Cancel')).toContain('You also leave the class');
   await click('Other assignments');
   await click(/^Open ?Homework/);
   await click('Remove from this browser');
-  await click('Delete my work');
+  await answer('Delete my work');
   await waitFor(() => expect(reload).toHaveBeenCalled());
   expect(keptAssignments().map(({ title }) => title)).toEqual(['Midterm']);
   expect([useLive.getState().state, localStorage.getItem('drydock.class')]).toEqual([
@@ -193,7 +193,7 @@ test('a student in a class gets its exam and the teacher’s messages, and can l
   expect(server.sent).toContainEqual({ type: 'decline' });
   expect(textsOf('alert').join()).not.toContain('asks to show');
   await click('Leave the class');
-  expect(confirmed).toHaveBeenCalledOnce();
+  await answer('Leave');
   await dialog('Join the class');
   expect(document.body.textContent).not.toContain('Five more minutes');
   expect(await valueOf('Your name')).toBe('');

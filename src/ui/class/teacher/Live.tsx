@@ -9,6 +9,7 @@ import {
   type LiveStudent,
   type Row,
 } from '../../../labs/class';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { ClassGrid, type Selected } from '../grid/ClassGrid';
 import { NodesPicture } from '../grid/NodesPicture';
 import { CommonErrors, StudentPanel } from '../grid/StudentPanel';
@@ -171,7 +172,14 @@ function MessageForm({ label, action, to }: MessageProps) {
 
 function Actions({ student: { id, name } }: { readonly student: LiveStudent }) {
   const request = useClass((s) => s.requests[id]);
-  const [isRemoving, setRemoving] = useState(false);
+  const remove = async () => {
+    const isConfirmed = await confirmLoss({
+      question: t`Remove ${name} from the class?`,
+      loss: t`This deletes their progress and all their work on this computer, in every assignment. If they only need to join again, give their seat back instead.`,
+      action: t`Remove and delete work`,
+    });
+    if (isConfirmed) tellClass({ type: 'remove', id });
+  };
   return (
     <>
       <MessageForm label={t`Hint for ${name}`} action={t`Send a hint`} to={id} />
@@ -194,12 +202,8 @@ function Actions({ student: { id, name } }: { readonly student: LiveStudent }) {
         )}
       </p>
       <GiveSeatBack student={{ id, name }} />
-      <button
-        type="button"
-        className="class-link"
-        onClick={() => (isRemoving ? tellClass({ type: 'remove', id }) : setRemoving(true))}
-      >
-        {isRemoving ? t`Yes, remove ${name}` : t`Remove from the class`}
+      <button type="button" className="class-link" onClick={() => void remove()}>
+        {t`Remove from the class`}
       </button>
     </>
   );

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { dateLocale, t } from '../../../i18n';
 import { addressWarnings, type Assignment } from '../../../labs/class';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { startInClass, tellClass, useClass, type LiveClass } from './class-store';
 
 export function AddressNotes({ live }: { readonly live: LiveClass }) {
@@ -56,9 +57,13 @@ interface PickerProps {
 }
 
 export function AssignmentPicker({ live: { assignment, earlier }, shown, onShow }: PickerProps) {
-  const withdraw = () => {
-    const question = t`Remove “${shown.title}” from the class? This deletes the progress and the copies of students’ work on this computer.`;
-    if (confirm(question)) tellClass({ type: 'withdraw', id: shown.id });
+  const withdraw = async () => {
+    const isConfirmed = await confirmLoss({
+      question: t`Remove “${shown.title}” from the class?`,
+      loss: t`This deletes the progress and the copies of students’ work on this computer.`,
+      action: t`Remove and delete work`,
+    });
+    if (isConfirmed) tellClass({ type: 'withdraw', id: shown.id });
   };
   return (
     <>
@@ -85,7 +90,7 @@ export function AssignmentPicker({ live: { assignment, earlier }, shown, onShow 
       <button
         type="button"
         className="class-link teach-withdraw"
-        onClick={withdraw}
+        onClick={() => void withdraw()}
       >{t`Remove assignment`}</button>
     </>
   );
