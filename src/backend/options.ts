@@ -44,6 +44,7 @@ const FLAGS = [
     '',
     "Let nodes clone this checkout's last commit as OWNER/NAME (repeatable)",
   ],
+  ['include', 'PATH', '', 'With --repo, add an ignored or secret file or folder (repeatable)'],
   [
     'online',
     'LEVEL',
@@ -202,6 +203,7 @@ const OPTIONS = z.strictObject({
   'on-interrupt': z.enum(['ask', 'keep', 'delete']),
   images: z.string(),
   repo: z.array(z.string()),
+  include: z.array(z.string()),
   online: z.enum(['', 'images', 'web'], 'expected images or web'),
   hub: mirror,
   pull: z.array(publicImage),
@@ -306,6 +308,7 @@ export function readOptions(args: readonly string[]): Options {
       ...known,
       attach: MANY,
       repo: MANY,
+      include: MANY,
       pull: MANY,
       allow: MANY,
       deny: MANY,
@@ -331,6 +334,7 @@ export function readOptions(args: readonly string[]): Options {
   const unset = {
     attach: [],
     repo: [],
+    include: [],
     pull: [],
     allow: [],
     deny: [],

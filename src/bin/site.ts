@@ -48,7 +48,9 @@ export async function writeSite(args: readonly string[]): Promise<void> {
       allowPositionals: true,
     });
     const [folder] = positionals;
-    const extra = (['article', 'course', 'repo', 'image'] as const).find((name) => values[name]);
+    const extra = (['article', 'course', 'repo', 'image', 'include'] as const).find(
+      (name) => values[name],
+    );
     if (values.help) console.log(USAGE);
     else if (values.single !== undefined && extra)
       throw new Error(`--${extra} can't be used with --single`);

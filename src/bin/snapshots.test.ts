@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -77,42 +76,4 @@ test("a snapshot lacks Hugo's drafts in every format", () => {
     'content/e/b.pdc': '',
   };
   expect(published({ repo: [`a/b=${folderWith({ ...kept, ...hidden })}`] })).toEqual(kept);
-});
-
-test('neither a commit nor a folder supplies secrets or ignored files', () => {
-  const top = folderWith({
-    '.gitignore': 'dist\nnotes.txt',
-    'web/Dockerfile': 'COPY dist /www\nCOPY . .',
-    'web/.env': 'PASSWORD=hunter2',
-    'web/dist/index.html': 'built',
-    'web/id_rsa': 'key',
-    'web/notes.txt': 'private',
-  });
-  for (const line of ['init', 'add .', '-c user.name=A -c user.email=a@localhost commit -m A'])
-    execFileSync('git', line.split(' '), {
-      cwd: top,
-      env: { PATH: process.env['PATH'] },
-      stdio: 'pipe',
-    });
-  const web = {
-    Dockerfile: 'COPY dist /www\nCOPY . .',
-    '.env': 'PASSWORD=drydock-stand-in-password',
-  };
-  expect(published({ repo: [`a/b=${top}`] })).toEqual({
-    '.gitignore': 'dist\nnotes.txt',
-    'web/Dockerfile': web.Dockerfile,
-    'web/.env': web['.env'],
-  });
-  for (const flag of ['repo', 'image'])
-    expect(published({ [flag]: [`a/b=${top}/web`] })).toEqual({
-      ...web,
-      'dist/index.html': 'built',
-    });
-  const told: string[] = [];
-  published({ image: [`a/b=${top}/web`] }, told);
-  expect(told).toEqual([
-    'Left notes.txt out of a/b: git ignores it.',
-    'Left id_rsa out of a/b: it is a private key.',
-    'Replaced the secrets in .env of a/b with stand-ins.',
-  ]);
 });

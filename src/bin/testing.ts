@@ -3,7 +3,7 @@
  * exits when the process that started it does.
  */
 import { fork, type ChildProcess } from 'node:child_process';
-import { resolve as resolvePath } from 'node:path';
+import { relative, resolve as resolvePath, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const COMMAND = fileURLToPath(new URL('command.js', import.meta.url));
@@ -40,6 +40,11 @@ export interface SwarmOptions {
    * pull builds the image. A name without a tag serves every tag.
    */
   readonly images?: Readonly<Record<string, string>>;
+  /**
+   * Files and folders of the `images` to take as they are, even if git ignores them or they have secrets:
+   * `['app/dist']`. A saved run contains them.
+   */
+  readonly include?: readonly string[];
 }
 
 export interface ExecOptions {
@@ -68,6 +73,15 @@ function imageArguments(images: SwarmOptions['images'] = {}): string[] {
   if (Object.prototype.toString.call(images) !== '[object Object]')
     throw new TypeError("images must map names to folders, as in { 'shop/web:1': 'app' }");
   return Object.entries(images).map(([name, folder]) => `--image=${name}=${resolvePath(folder)}`);
+}
+
+/** The command's advice to use `--include`, as the option of `startSwarm`. */
+function asOptions(said: string): string {
+  const base = process.env['INIT_CWD'] ?? '';
+  return said.trim().replace(/(?<=[Uu]se )--include "?(.+?)"?(?=\.?$)/gm, (_, path: string) => {
+    const own = relative('', resolvePath(base, path)).replaceAll(sep, '/');
+    return `include: [${JSON.stringify(own)}]`;
+  });
 }
 
 export interface SwarmNode {
@@ -160,7 +174,7 @@ export interface Explanation {
 /** Starts a cluster. Resolves once it is fully ready, and rejects if an option is unknown or invalid. */
 export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
   const { nodes, managers, seed, speed, date, run, engineVersion, ...rest } = options;
-  const { containerStart, writable = [], registries = [], images, ...others } = rest;
+  const { containerStart, writable = [], registries = [], images, include = [], ...others } = rest;
   refuseOthers('startSwarm', others);
   const flags = Object.entries({ nodes, managers, seed, speed, date, run });
   const args = flags.flatMap(([name, value]) =>
@@ -171,6 +185,8 @@ export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
   for (const folder of writable) args.push('--writable', folder);
   for (const address of registries) args.push('--registry', address);
   args.push(...imageArguments(images));
+  if (!Array.isArray(include)) throw new TypeError("include must be a list, as in ['app/dist']");
+  for (const path of include) args.push(`--include=${resolvePath(path)}`);
   // Don't pass the test runner's Node.js flags to the child process.
   const plain = { silent: true, execArgv: [] };
   const server = fork(COMMAND, ['serve', '--port', '0', ...args], plain);
@@ -179,10 +195,10 @@ export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
   const ports = await new Promise<Readonly<Record<string, number>>>((resolve, reject) => {
     server.once('message', (message) => resolve(message as Readonly<Record<string, number>>));
     server.once('error', reject);
-    server.once('exit', () => reject(new Error(`the cluster did not start: ${said.trim()}`)));
+    server.once('exit', () => reject(new Error(`the cluster did not start: ${asOptions(said)}`)));
   });
   // Warnings, such as the files that were left out of an image.
-  if (said !== '') console.warn(said.trim());
+  if (said !== '') console.warn(asOptions(said));
   return new Swarm(server, ports);
 }
 

@@ -52,7 +52,17 @@ const HELP: Readonly<Record<string, (args: string[]) => unknown>> = {
   grades: runGrades,
 };
 /** The options whose files are only read. */
-const INPUTS = ['--cert', '--key', '--config', '--image', '--images', '--repo', '--run', '--sheet'];
+const INPUTS = [
+  '--cert',
+  '--key',
+  '--config',
+  '--image',
+  '--images',
+  '--include',
+  '--repo',
+  '--run',
+  '--sheet',
+];
 
 it('has a row for each command, and for each option that names an output', async () => {
   const source = readFileSync(join(import.meta.dirname, 'drydock.ts'), 'utf8');

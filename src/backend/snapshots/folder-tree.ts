@@ -1,17 +1,8 @@
 /** The files that a folder or a commit supplies to a snapshot, before their secrets are removed. */
-import {
-  existsSync,
-  lstatSync,
-  readFileSync,
-  readdirSync,
-  readlinkSync,
-  realpathSync,
-  statSync,
-} from 'node:fs';
-import { dirname, join, relative, sep } from 'node:path';
+import { existsSync, lstatSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
 import { listingProblem, SOURCE_FILES_MAX, type ListedFile, type SourceTree } from '../../api';
 import { selectFiles } from '../../host/sources/snapshots';
-import { decodeTextFile } from '../../labs/files';
 import {
   bulkiestFolder,
   chooseFiles,
@@ -19,22 +10,22 @@ import {
   readSync,
   TooManyFiles,
 } from '../../labs/folders';
-import type { ChoiceOptions, Folder } from '../../labs/folders';
-import { branchOf, committedFiles, isCheckout, readCommitted } from './git';
+import type { Choice, ChoiceOptions, Folder } from '../../labs/folders';
+import { askingGit, diskFolder, isOfClass, isTeacherOnly, rulesAbove } from './disk-folder';
+import { branchOf, committedFiles, readCommitted } from './git';
 
 export const LINK_MODE = '120000';
 
-export interface FolderTree extends SourceTree {
-  /** The paths that git ignores. Unlike `omitted`, they aren't published. */
-  readonly ignored: readonly string[];
-}
+/** Of the lists of left-out paths, only `omitted` is published. */
+export type FolderTree = SourceTree & Omit<Choice, 'files' | 'generated'>;
 
 const mostly = (path: string) => (path === '' ? '' : `, mostly in ${path}`);
 
-function choose(folder: Folder, options: Omit<ChoiceOptions, 'filesMax'>) {
+function choose(folder: Folder, options: Partial<ChoiceOptions>) {
   try {
-    const choice = readSync(chooseFiles({ ...options, filesMax: SOURCE_FILES_MAX }), folder);
-    return { ...choice, generated: choice.generated.filter((name) => name !== '.git') };
+    const choice = readSync(chooseFiles({ filesMax: SOURCE_FILES_MAX, ...options }), folder);
+    const { generated, ...rest } = choice;
+    return { ...rest, omitted: generated.filter((name) => name !== '.git') };
   } catch (error) {
     if (!(error instanceof TooManyFiles)) throw error;
     throw new Error(`it has more than ${SOURCE_FILES_MAX} files${mostly(error.folder)}`);
@@ -48,63 +39,72 @@ function checked<T extends ListedFile>(files: readonly T[]): readonly T[] {
   throw new Error(problem + (problem.endsWith(' MB') ? mostly(bulkiestFolder(sizes)) : ''));
 }
 
-/** Unlike the working tree, a commit has no untracked files, and no line endings that Windows converted. */
-export function lastCommit(top: string): FolderTree {
-  const { files, omitted } = selectFiles(committedFiles(top));
-  const folder = folderOfFiles(
-    files.map(({ path }) => path),
-    () => undefined,
-  );
-  const choice = choose(folder, { isTracked: true });
-  const chosen = new Set(choice.files);
-  return {
-    branch: branchOf(top),
-    omitted: [...omitted, ...choice.generated],
-    ignored: [],
-    files: readCommitted(top, checked(files.filter(({ path }) => chosen.has(path)))),
-  };
+function chooseOnDisk(path: string, options: Partial<ChoiceOptions>) {
+  const top = realpathSync.native(path);
+  return choose(diskFolder(top, askingGit(top)), { above: rulesAbove(top), ...options });
 }
 
-/** The ignore files above a folder, up to the top of its checkout if it has one. */
-function rulesAbove(folder: string): NonNullable<ChoiceOptions['above']> {
-  const parents: string[] = [];
-  for (let at = folder; !isCheckout(at) && dirname(at) !== at;) parents.unshift((at = dirname(at)));
-  const fromTop = (path: string) => relative(parents[0] ?? folder, path).replaceAll(sep, '/');
-  const rules = parents.flatMap((parent) =>
-    [join(parent, '.git/info/exclude'), join(parent, '.gitignore')]
-      .filter((file) => existsSync(file))
-      .map((file) => [fromTop(parent), decodeTextFile(readFileSync(file))] as const),
-  );
-  return { path: fromTop(folder), rules };
-}
-
-/** Symbolic links are stored, never followed. `include` are files to take even if git ignores them. */
-export function workingTree(top: string, include: readonly string[] = []): FolderTree {
-  const at = (path: string) => join(top, path);
-  const folder: Folder = {
-    list: (path) =>
-      readdirSync(at(path), { withFileTypes: true })
-        .filter((entry) => entry.isFile() || entry.isDirectory() || entry.isSymbolicLink())
-        .map((entry) => ({ name: entry.name, isFolder: entry.isDirectory() }))
-        .sort((a, b) => (a.name < b.name ? -1 : 1)),
-    read: (path) =>
-      existsSync(at(path)) && statSync(at(path)).isFile() ? readFileSync(at(path)) : undefined,
-  };
-  const { files, generated, ignored } = choose(folder, {
-    above: rulesAbove(realpathSync(top)),
-    include,
-  });
-  const listed = files.map((path) => {
-    const stat = lstatSync(at(path));
+/** Symbolic links are stored, never followed. */
+function readFromDisk(top: string, paths: readonly string[]) {
+  const listed = paths.map((path) => {
+    const stat = lstatSync(join(top, path));
     const mode = stat.isSymbolicLink() ? LINK_MODE : stat.mode & 0o100 ? '100755' : '100644';
     return { path, mode, size: stat.size };
   });
   const read = ({ path, mode }: ListedFile) =>
-    mode === LINK_MODE ? readlinkSync(at(path), 'buffer') : readFileSync(at(path));
+    mode === LINK_MODE ? readlinkSync(join(top, path), 'buffer') : readFileSync(join(top, path));
+  return checked(listed).map((file) => ({ ...file, data: read(file) }));
+}
+
+/**
+ * Unlike the working tree, a commit has no untracked files, and no line endings that Windows converted. The included
+ * files that it lacks come from the working tree.
+ */
+export function lastCommit(top: string, include: readonly string[]): FolderTree {
+  const { files, omitted } = selectFiles(committedFiles(top));
+  const byPath = new Map(files.map((file) => [file.path, file]));
+  const folder = folderOfFiles(byPath.keys(), (path) =>
+    byPath.has(path) ? readCommitted(top, [byPath.get(path)!])[0]!.data : undefined,
+  );
+  const choice = choose(folder, { isTracked: true, include });
+  const onDisk = chooseOnDisk(top, { include, filesMax: Infinity });
+  const chosen = new Set(choice.files);
+  const uncommitted = readFromDisk(
+    top,
+    onDisk.added.filter((path) => !byPath.has(path)),
+  );
+  const committed = files.filter(({ path }) => chosen.has(path));
+  checked([...committed, ...uncommitted]);
   return {
-    branch: 'main',
-    omitted: generated,
-    ignored,
-    files: checked(listed).map((file) => ({ ...file, data: read(file) })),
+    ...choice,
+    branch: branchOf(top),
+    omitted: [...omitted, ...choice.omitted],
+    added: [...choice.added, ...onDisk.added],
+    unmatched: choice.unmatched.filter((path) => onDisk.unmatched.includes(path)),
+    needed: onDisk.needed,
+    files: [...readCommitted(top, committed), ...uncommitted],
   };
+}
+
+function refuseClass(top: string): void {
+  if (isTeacherOnly(top) || isOfClass(realpathSync.native(top)))
+    throw new Error(
+      "it has a class's secret or its students' work. Keep the class in a folder of its own, with --state",
+    );
+}
+
+export function workingTree(top: string, include: readonly string[]): FolderTree {
+  refuseClass(top);
+  const choice = chooseOnDisk(top, { include });
+  return { ...choice, branch: 'main', files: readFromDisk(top, choice.files) };
+}
+
+/** The files that a build of the folder's `Dockerfile` gets. */
+export function buildContext(top: string, include: readonly string[]): FolderTree {
+  refuseClass(top);
+  const choice = chooseOnDisk(top, { include, isBuildContext: true });
+  // The Dockerfile's own ignore file replaces the general one, which the build must not apply afterward.
+  const replaced = existsSync(join(top, 'Dockerfile.dockerignore')) ? '.dockerignore' : '';
+  const files = choice.files.filter((path) => path !== replaced);
+  return { ...choice, branch: 'main', files: readFromDisk(top, files) };
 }

@@ -1,16 +1,65 @@
-/** The last commit of a checkout, and its origin. */
+/** Questions to git: a checkout's last commit, its origin, and what it ignores. */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { isBranchName, type ListedFile } from '../../api';
 
 export const isCheckout = (folder: string): boolean => existsSync(join(folder, '.git'));
 
-function git(folder: string, args: readonly string[], input = ''): Buffer {
+/** The top of the checkout that a folder is in. */
+export function checkoutOf(folder: string): string | undefined {
+  if (isCheckout(folder)) return folder;
+  return dirname(folder) === folder ? undefined : checkoutOf(dirname(folder));
+}
+
+function run(top: string, args: readonly string[], { input = '', cwd = top, env = {} } = {}) {
+  const place = { GIT_DIR: join(top, '.git'), GIT_WORK_TREE: top, GIT_INDEX_FILE: undefined };
   // With no protocol allowed, a partial clone can't download the files that it lacks.
-  const env = { ...process.env, GIT_DIR: join(folder, '.git'), GIT_ALLOW_PROTOCOL: '' };
+  const all = { ...process.env, ...place, GIT_ALLOW_PROTOCOL: '', ...env };
+  // A checkout's settings can name a program as its monitor, and the checkout may be a student's.
+  const words = ['-c', 'core.fsmonitor=', ...args];
+  return execFileSync('git', words, { cwd, env: all, input, stdio: 'pipe', maxBuffer: Infinity });
+}
+
+const LIST_IGNORED = [
+  'ls-files',
+  '-z',
+  '--others',
+  '--ignored',
+  '--exclude-standard',
+  '--directory',
+];
+
+function isIgnoredFolder(top: string, folder: string): boolean {
   try {
-    return execFileSync('git', args, { env, input, stdio: 'pipe', maxBuffer: Infinity });
+    return folder !== top && run(top, ['check-ignore', '.'], { cwd: folder }).length > 0;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Returns a test for the paths below a folder, or undefined if it is in no checkout, or git fails. The test's answer
+ * is undefined where the ignore files must decide.
+ */
+export function ignoredByGit(folder: string) {
+  const top = checkoutOf(folder);
+  if (top === undefined) return undefined;
+  // The user has named this folder, so it isn't hidden as a whole. Git then knows only some of its rules.
+  const isOpened = isIgnoredFolder(top, folder);
+  const env = isOpened ? { GIT_WORK_TREE: folder, GIT_INDEX_FILE: join(top, '.git/no-index') } : {};
+  try {
+    const listed = run(top, LIST_IGNORED, { cwd: folder, env }).toString().split('\0');
+    const paths = new Set(listed.map((path) => resolve(folder, path).normalize()));
+    return (path: string) => paths.has(path.normalize()) || (isOpened ? undefined : false);
+  } catch {
+    return undefined;
+  }
+}
+
+function git(folder: string, args: readonly string[], input = ''): Buffer {
+  try {
+    return run(folder, args, { input });
   } catch (error) {
     const { code, stderr } = error as { code?: string; stderr?: Buffer };
     const why = code === 'ENOENT' ? 'git is not installed' : String(stderr).trim();

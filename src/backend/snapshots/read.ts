@@ -9,14 +9,14 @@ import {
   writeSnapshot,
 } from '../../api';
 import type { SnapshotOptions, SourceSnapshot } from '../../host/node/snapshots';
-import { StandIns, withoutSecrets } from '../../labs/folders';
+import { StandIns } from '../../labs/folders';
 import { publishedFiles } from '../../labs/import';
-import { lastCommit, LINK_MODE, workingTree, type FolderTree } from './folder-tree';
+import { buildContext, lastCommit, workingTree, type FolderTree } from './folder-tree';
 import { isCheckout, originOf } from './git';
+import { Included } from './included';
+import { publicFiles, tellChoice, tellLeftOut, type Telling } from './public-files';
 
 const NAMED_FOLDER = /^(?:([^=]*)=)?([^]*)$/;
-
-type Tell = (line: string) => void;
 
 /**
  * Throws an Error with a message for the user. `base` defaults to the folder in which the user typed the command,
@@ -25,51 +25,54 @@ type Tell = (line: string) => void;
 export function readSnapshots(
   options: SnapshotOptions,
   base = process.env['INIT_CWD'] ?? '',
-  tell: Tell = () => {},
+  tell: Telling['tell'] = () => {},
 ) {
-  const all = new Map<string, SourceSnapshot>();
-  const standIns = new StandIns();
+  const included = new Included(options.include, base);
+  const sources = new Map<string, ReturnType<typeof sourceAt> & { option: string }>();
   for (const flag of ['repo', 'image'] as const)
-    for (const value of options[flag] ?? [])
-      try {
-        const [, given, path = ''] = NAMED_FOLDER.exec(value)!;
-        const folder = resolve(base, path);
-        if (path === '' || !statSync(folder, { throwIfNoEntry: false })?.isDirectory())
-          throw new Error(`"${path}" is not a folder`);
-        const { source, name, branch, tree } = (flag === 'repo' ? repositoryAt : imageAt)(
-          folder,
-          given,
-        );
-        const key = `${flag} ${name.toLowerCase()} ${branch}`;
-        if (all.has(key)) throw new Error(`${name} is given twice`);
-        all.set(key, { source, name, branch, snapshot: snapshotOf(tree, name, standIns, tell) });
-      } catch (error) {
-        throw new Error(`--${flag} ${value}: ${(error as Error).message}`);
-      }
-  return [...all.values()];
+    for (const value of options[flag] ?? []) {
+      const option = `--${flag} ${value}`;
+      naming(option, () => {
+        const found = sourceAt(flag, value, base, included);
+        const key = `${flag} ${found.name.toLowerCase()} ${found.branch}`;
+        if (sources.has(key)) throw new Error(`${found.name} is given twice`);
+        sources.set(key, { ...found, option });
+      });
+    }
+  const all = [...sources.values()];
+  included.check(all.map(({ folder }) => folder));
+  const standIns = new StandIns();
+  return all.map(({ source, name, branch, tree, folder, option }): SourceSnapshot => {
+    const optionFor = (path: string) => included.optionFor(folder, path);
+    const snapshot = naming(option, () => snapshotOf(tree, standIns, { name, tell, optionFor }));
+    return { source, name, branch, snapshot };
+  });
 }
 
-function snapshotOf(tree: FolderTree, name: string, standIns: StandIns, tell: Tell): Uint8Array {
-  const leave = (file: string, why: string) => tell(`Left ${file} out of ${name}: ${why}.`);
-  for (const path of tree.omitted)
-    leave(path, path === 'submodules' ? 'they are other repositories' : 'it is generated');
-  for (const path of tree.ignored) leave(path, 'git ignores it');
+/** Names the option in an error's message. */
+function naming<T>(option: string, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw new Error(`${option}: ${(error as Error).message}`);
+  }
+}
+
+function sourceAt(flag: 'repo' | 'image', value: string, base: string, included: Included) {
+  const [, given, path = ''] = NAMED_FOLDER.exec(value)!;
+  const folder = resolve(base, path);
+  if (path === '' || !statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    throw new Error(`"${path}" is not a folder`);
+  return { ...(flag === 'repo' ? repositoryAt : imageAt)(folder, given, included), folder };
+}
+
+function snapshotOf(tree: FolderTree, standIns: StandIns, telling: Telling): Uint8Array {
+  tellChoice(tree, telling);
   // Hidden pages go first: a value that only they repeat is still a secret.
-  const published = publishedFiles(tree.files, leave);
-  const safe = withoutSecrets(
-    published.filter(({ mode }) => mode !== LINK_MODE),
-    { standIns },
-  );
-  for (const path of safe.keys) leave(path, 'it is a private key');
-  for (const path of safe.archives) leave(path, 'it contains secrets or ignored files');
-  for (const path of safe.changed)
-    tell(`Replaced the secrets in ${path} of ${name} with stand-ins.`);
-  const kept = new Map(safe.files.map((file) => [file.path, file]));
-  const files = published.flatMap((file) =>
-    file.mode === LINK_MODE ? file : (kept.get(file.path) ?? []),
-  );
+  const published = publishedFiles(tree.files, (path, why) => tellLeftOut(telling, path, why));
+  const { files } = publicFiles({ ...tree, files: published }, standIns, telling);
   if (files.length === 0) throw new Error('it has no files');
-  return writeSnapshot({ ...tree, files });
+  return writeSnapshot({ branch: tree.branch, omitted: tree.omitted, files });
 }
 
 /** The repository and the folder of each valid `--repo`. */
@@ -87,17 +90,22 @@ function nameOf(folder: string, given: string | undefined): string {
   return name;
 }
 
-function repositoryAt(folder: string, given: string | undefined) {
+function repositoryAt(folder: string, given: string | undefined, included: Included) {
   const name = nameOf(folder, given);
-  const tree = isCheckout(folder) ? lastCommit(folder) : workingTree(folder);
+  const read = isCheckout(folder) ? lastCommit : workingTree;
+  const tree = included.from(folder, (include) => read(folder, include));
   return { source: 'repository', name, branch: tree.branch, tree } as const;
 }
 
-function imageAt(folder: string, given = '') {
-  const reference = parseReference(given);
+function imageAt(folder: string, given: string | undefined, included: Included) {
+  const reference = parseReference(given ?? '');
   if (isReferenceError(reference) || reference.digest !== undefined)
     throw new Error('name the image, as in owner/app:1.0=FOLDER');
-  const tree = workingTree(folder);
+  const tree = included.from(folder, (include) => buildContext(folder, include));
+  if (tree.needed.includes('Dockerfile'))
+    throw new Error(
+      `git ignores its Dockerfile. To add it, use ${included.optionFor(folder, 'Dockerfile')}`,
+    );
   if (!tree.files.some(({ path }) => path === 'Dockerfile'))
     throw new Error('its folder has no Dockerfile');
   return { source: 'image', name: familiarString(reference), branch: '', tree } as const;

@@ -9,6 +9,7 @@ import { put } from '../../testing/writing-commands';
 import { readRun } from '../../ui/state/run/read-run';
 import { runBreak } from './main';
 import type { Outcome } from './output';
+import { Progress } from './progress';
 
 const root = mkdtempSync(join(tmpdir(), 'drydock-stores-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -45,6 +46,22 @@ it('gives each folder a row, and the reason why it has no verdict', async () => 
   );
   expect(text).toMatch(/gone +no verdict .* it doesn't exist/);
   expect(text).toMatch(/The image didn't build\.\n\n[^]*oops/);
+  expect(exitCode).toBe(2);
+});
+
+it('names what a store lacks, and refuses a misspelled --include before any search', async () => {
+  const files = { '.gitignore': 'dist', 'dist/a.js': '', 'Dockerfile.old': 'COPY dist /' };
+  const folder = folderWith('ignoring', files);
+  const told = vi.spyOn(Progress.prototype, 'tell').mockReturnValue();
+  await run(folder, '-e', 'TOKEN=k3Jx9QwLp2Zr', '-e', 'PEERS={peers}');
+  expect(told.mock.calls.join('\n')).toMatch(
+    /Left dist\/ out: .* needs it.* --include \S+ignoring.dist\.\n.*Replaced TOKEN of --env/,
+  );
+  told.mockClear();
+  await run(folder, '--include', join(root, 'ignor*', 'dist'));
+  expect(told.mock.calls).toEqual([]);
+  const { text, exitCode } = await run('--json', folder, '--include', join(folder, 'dust'));
+  expect(JSON.parse(text).error).toMatch(/dust: no such file or folder$/);
   expect(exitCode).toBe(2);
 });
 
@@ -87,7 +104,8 @@ it('tests a store with templates, under ts-node', { tags: ['slow'] }, async () =
   ];
   const answers = ['--field', 'data.v', '--absent', 'empty', '--not-leader', 'go away'];
   const command = ['--', 'npx', 'ts-node', 'store.ts', '{number}'];
-  const outcome = await outcomeOf(folder, ...requests, ...answers, ...command);
+  const secret = ['-e', 'PASSWORD=k3Jx9QwLp2Zr'];
+  const outcome = await outcomeOf(folder, ...secret, ...requests, ...answers, ...command);
   expect(outcome).toMatchObject({ verdict: 'failure', port: 9000, exitCode: 1 });
   expect(outcome.sentence).toMatch(/^node1 said that “\w+” was saved/);
   const shared = readRun(outcome.link!);
@@ -98,6 +116,7 @@ it('tests a store with templates, under ts-node', { tags: ['slow'] }, async () =
       : '',
   );
   expect(written.join()).toMatch(/API_TOKEN=(?!hunter2)/);
+  expect(JSON.stringify(inputs)).toContain('-e PASSWORD=drydock-stand-in-password ');
 });
 
 it.each([

@@ -2,17 +2,20 @@
 import { accessSync, constants, existsSync, mkdirSync, mkdtempSync, statSync } from 'node:fs';
 import { availableParallelism, tmpdir, totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
-import { LINK_MODE, workingTree } from '../../backend/snapshots/folder-tree';
+import { buildContext, LINK_MODE } from '../../backend/snapshots/folder-tree';
+import { Included } from '../../backend/snapshots/included';
+import { publicFiles, tellChoice } from '../../backend/snapshots/public-files';
 import { installWorkers } from '../../host/node/worker-threads';
 import { replaceFileSync } from '../../host/node/write-file';
 import { breakFolder, type FolderProgress, type StoreFile } from '../../labs/break';
-import { withoutSecrets } from '../../labs/folders';
+import { StandIns } from '../../labs/folders';
 import { workerPool, type Pool } from '../../model/try';
 import { print, printError, printJson } from '../labs/print';
 import { tuneCompiler } from '../v8-tuning';
 import { parseOptions, USAGE, type Options } from './options';
 import { needsFile, outcomeOf, progressText, reportText, type Outcome } from './output';
 import { Progress } from './progress';
+import { filesOfVariables, variablesFrom } from './variables';
 
 const EXIT = { passed: 0, failed: 1, noVerdict: 2, interrupted: 130 };
 const WORKER_BYTES = 600 * 2 ** 20;
@@ -41,21 +44,49 @@ function threadPool({ jobs }: Options): Pool {
   return workerPool(jobs ?? Math.min(availableParallelism(), fitting));
 }
 
-/** A link to the run contains the files, so they are read by the rule for folders, without their secrets. */
-function filesOf(folder: string, tell: (line: string) => void): StoreFile[] {
+function treeOf(folder: string, included: Included) {
   const stats = statSync(folder, { throwIfNoEntry: false });
   if (!stats?.isDirectory()) throw new Error(stats ? "it isn't a folder" : "it doesn't exist");
-  const { files, ignored } = workingTree(resolve(folder));
-  for (const path of ignored) tell(`left out ${path}, which git ignores`);
-  const links = files.filter(({ mode }) => mode === LINK_MODE);
-  const regular = files.filter(({ mode }) => mode !== LINK_MODE);
-  const safe = withoutSecrets(regular);
-  for (const path of [...safe.keys, ...safe.archives]) tell(`left out ${path}, which has secrets`);
-  for (const path of safe.changed) tell(`replaced the secrets in ${path} with stand-ins`);
-  return [
-    ...safe.files.map((file) => ({ ...file, mode: parseInt(file.mode, 8) & 0o777 })),
-    ...links.map((file) => ({ ...file, mode: 'link' as const })),
-  ];
+  return included.from(folder, (include) => buildContext(resolve(folder), include));
+}
+
+/** Throws before any search if a path of `--include` gives no file. */
+function checkedIncluded({ include, folders }: Options): Included {
+  const included = new Included(include);
+  for (const folder of include.length > 0 ? folders : [])
+    try {
+      treeOf(folder, included);
+    } catch (error) {
+      // Among several folders, this one's verdict has the cause.
+      if (folders.length === 1) throw new Error(`${folder}: ${(error as Error).message}`);
+    }
+  included.check(folders);
+  return included;
+}
+
+/** A link to the run contains the files and the variables, so the search already runs without their secrets. */
+function storeOf(
+  folder: string,
+  env: readonly string[],
+  included: Included,
+  tell: (line: string) => void,
+) {
+  const tree = treeOf(folder, included);
+  const telling = { tell, optionFor: (path: string) => included.optionFor(folder, path) };
+  tellChoice(tree, telling);
+  const safe = publicFiles(tree, new StandIns(), telling, filesOfVariables(env));
+  const variables = variablesFrom(env, safe.others);
+  const replaced = env.flatMap((each, i) => (each === variables[i] ? [] : each.split('=')[0]!));
+  if (replaced.length > 0)
+    tell(
+      `Replaced ${replaced.join(', ')} of --env with stand-ins. To keep a value, set it in the Dockerfile.`,
+    );
+  const files = safe.files.map(({ path, data, mode }): StoreFile => ({
+    path,
+    data,
+    mode: mode === LINK_MODE ? 'link' : parseInt(mode, 8) & 0o777,
+  }));
+  return { files, env: variables };
 }
 
 /** Writes runs to files that are named after their folders. It never replaces a file. */
@@ -81,6 +112,7 @@ function runWriter({ save }: Options) {
 
 async function breakAll(options: Options, pool: Pool): Promise<number> {
   const { folders, settings, seed, trialCount } = options;
+  const included = checkedIncluded(options);
   const withFile = runWriter(options);
   const progress = new Progress(folders.length);
   const stopper = new AbortController();
@@ -89,9 +121,10 @@ async function breakAll(options: Options, pool: Pool): Promise<number> {
   async function test(folder: string): Promise<Outcome> {
     const onProgress = (now: FolderProgress) => progress.show(folder, progressText(now));
     try {
-      const files = filesOf(folder, (line) => progress.tell(`${folder}: ${line}`));
+      const tell = (line: string) => progress.tell(`${folder}: ${line}`);
+      const { files, env } = storeOf(folder, settings.env, included, tell);
       const how = { pool, seed, trialCount, signal, onProgress };
-      return outcomeOf(folder, await breakFolder(files, settings, how), options);
+      return outcomeOf(folder, await breakFolder(files, { ...settings, env }, how), options);
     } catch (error) {
       const why = signal.aborted ? 'it was interrupted' : (error as Error).message;
       const reason = `The folder wasn't tested, because ${why}.`;

@@ -22,6 +22,7 @@ Options:
       --replicas N        Number of replicas, ${minReplicas} to ${maxReplicas} (default ${minReplicas})
       --port PORT         The store's port (default: from EXPOSE, or 8000)
   -e, --env NAME=VALUE    Set a variable. NODE={node} is set by default
+      --include PATH      Add an ignored or secret file or folder as it is (repeatable)
       --trials N          Number of trials (default ${SEARCH_TRIALS})
       --seed N            Play other trials (default 0)
       --jobs N            Folders to test at once (default: one for each core)
@@ -66,6 +67,7 @@ export function parseOptions(own: readonly string[], args: readonly string[]) {
     options: {
       ...TEXTS,
       env: { type: 'string', short: 'e', multiple: true, default: [] },
+      include: { type: 'string', multiple: true, default: [] },
       json: { type: 'boolean', default: false },
     },
   });
@@ -73,6 +75,7 @@ export function parseOptions(own: readonly string[], args: readonly string[]) {
   try {
     return {
       folders: [...new Set(positionals)],
+      include: values.include,
       settings: readSettings({ ...values, args }),
       trialCount: numberIn('trials', values.trials, 1, MAX_TRIALS) ?? SEARCH_TRIALS,
       seed: numberIn('seed', values.seed, 0, MAX_SEED) ?? 0,

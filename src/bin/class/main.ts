@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { CLASS_FOLDER } from '../../backend/class-folder';
 import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE } from '../../host/node/snapshots';
 import { checkedSnapshots } from '../snapshots';
 import { addressWarnings } from '../../labs/class';
@@ -21,7 +22,7 @@ Options:
       --port PORT      Port to listen on (default 4180)
       --name NAME      Host name for students, such as my-laptop.local
                        (default: this computer's IP address)
-      --state FOLDER   Where to keep the class (default ./drydock-class)
+      --state FOLDER   Where to keep the class (default ./${CLASS_FOLDER})
       --cert FILE      TLS certificate (requires --key)
       --key FILE       TLS private key (requires --cert)
       --no-open        Don't open a browser
@@ -36,7 +37,7 @@ export const runClass = (args: readonly string[]) =>
       options: {
         host: { type: 'string', default: '0.0.0.0' },
         port: { type: 'string', default: '4180' },
-        state: { type: 'string', default: 'drydock-class' },
+        state: { type: 'string', default: CLASS_FOLDER },
         name: { type: 'string' },
         cert: { type: 'string' },
         key: { type: 'string' },

@@ -6,6 +6,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod/mini';
+import { hideFromGit } from '../../backend/class-folder';
 import { PRIVATE, replaceFile } from '../../host/node/write-file';
 import { ASSIGNMENT, STATUS } from '../../labs/class';
 import { lockFile, type Lock } from './lock';
@@ -78,6 +79,7 @@ export class ClassStore {
         `Another class server (${holder}) is using ${folder}. Stop it, or choose another folder with --state.`,
       );
     });
+    hideFromGit(folder);
     return new ClassStore(folder, lock);
   }
 

@@ -4,6 +4,7 @@
  */
 import * as fs from 'node:fs';
 import native, { dirname, join, sep, win32 } from 'node:path';
+import { isOfClass, isTeacherOnly } from '../../backend/snapshots/disk-folder';
 import { replaceFileSync } from '../../host/node/write-file';
 
 export const LIMIT = 'it contains more than 64 MiB or 5000 files';
@@ -66,10 +67,12 @@ function namesIn(folder: string): readonly string[] {
 /**
  * Reads the tree at a path, with folders before their contents. The key of the root is ''. Returns undefined
  * if the tree is too large. Unreadable entries are skipped, and so are those with a name in `skipped`.
+ * A saved run contains the tree, so a teacher's own files go to `onPrivate` instead.
  */
 export function readTree(
   top: string,
-  skipped: readonly string[] = [],
+  skipped: readonly string[],
+  onPrivate: (path: string) => void,
 ): Map<string, LocalFile> | undefined {
   const found = new Map<string, LocalFile>();
   const open = [''];
@@ -77,6 +80,10 @@ export function readTree(
   for (let path = open.pop(); path !== undefined; path = open.pop()) {
     const file = localFileAt(top + path);
     if (!file) continue;
+    if (isTeacherOnly(top + path) || (path === '' && isOfClass(top))) {
+      onPrivate(top + path);
+      continue;
+    }
     found.set(path, file);
     bytes += file.size;
     if (found.size > MAX_FILES || bytes > MAX_BYTES) return undefined;

@@ -57,6 +57,7 @@ export class MountedFolder {
   /** The next sync, which waits for the current one to finish. */
   private next: { done: Promise<boolean>; looksHere: boolean } | undefined;
   private isFollowed = false;
+  private readonly withheld = new Set<string>();
 
   constructor(
     private readonly host: SimulatedHost,
@@ -108,7 +109,10 @@ export class MountedFolder {
       if (tree) changed.push([node, tree]);
     }
     if (changed.length === 0 && !looksHere) return true;
-    const here = readTree(this.place, isCopy ? UNCOPIED : []);
+    const here = readTree(this.place, isCopy ? UNCOPIED : [], (path) => {
+      if (!this.withheld.has(path)) this.say(`left out ${path}: it is only for the teacher`);
+      this.withheld.add(path);
+    });
     if (!here && this.isFollowed && this.isWritable)
       this.say(`stopped syncing ${this.source} to the cluster: ${LIMIT}`);
     this.isFollowed = here !== undefined;

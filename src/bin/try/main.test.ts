@@ -2,8 +2,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
+import { parse } from 'yaml';
+import { replanned } from '../../model/try/advice';
 import { inlinePool, trickyStack } from '../../testing/stack-trials';
+import { planOf } from './input';
 import { runTry } from './main';
+import { parseOptions } from './options';
+import { reportJson } from './output';
 
 const folder = mkdtempSync(join(tmpdir(), 'drydock-try-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -102,6 +107,26 @@ it('explains a Compose file, and tests a converted copy without overwriting anyt
     'already exists',
   );
 }, 60_000);
+
+it("masks the stack's secrets in the JSON of --advise", async () => {
+  const text = `${WEB}    command: [nginx, --api-key, flagsecret1]
+    environment:
+      DB_PASSWORD: two words9
+      DB_URL: postgres://app:urlsecret3@db/app
+      MODE: fast
+`;
+  writeFileSync(join(folder, 'stack.yml'), text);
+  const plan = await planOf(parseOptions([folder]));
+  const edits = [{ path: ['services', 'web', 'deploy', 'replicas'], value: 2 }];
+  const report = { plan, findings: [], notes: [], total: 0, isComplete: true };
+  const after = { ...report, plan: replanned(plan, edits)! };
+  const json = reportJson(report, [], { changes: [], after, worse: [] });
+  expect(JSON.stringify(json)).not.toMatch(/flagsecret1|words9|urlsecret3/);
+  expect(parse(json.patch!.file).services.web).toMatchObject({
+    environment: { DB_PASSWORD: 'masked', DB_URL: 'postgres://app:masked@db/app', MODE: 'fast' },
+    deploy: { replicas: 2 },
+  });
+});
 
 it('fails on a warning only when asked to', async () => {
   const text = `${WEB.replace('80:80', '80:81')}    deploy: {placement: {constraints: [node.id == a, node.id != a]}}\n`;

@@ -1,5 +1,5 @@
 /** A stack's report as text for a terminal, and as JSON. */
-import { changedLines, warningGroups } from '../../model/stack';
+import { changedLines, quoteMasker, warningGroups } from '../../model/stack';
 import type { StackPlan } from '../../model/stack';
 import { todoOf } from '../../model/try';
 import type { Advice, Finding, Fix, Patch, Range, Report } from '../../model/try';
@@ -119,12 +119,13 @@ function findingJson(finding: Finding) {
 
 function adviceJson(plan: StackPlan, advice: Advice) {
   const { fix } = advice;
+  const mask = quoteMasker(plan);
   return {
     changes: fix?.changes.map(words.changeTitle) ?? [],
     notes: words.adviceLines(advice),
     ...(fix && {
-      diff: diffOf(plan, fix),
-      file: sourceOf(fix.plan),
+      diff: diffOf(plan, fix).map(mask),
+      file: mask(sourceOf(fix.plan)),
       after: findingJson(fix.after),
       worse: fix.worse.map(({ before, after }) => ({ before, ...findingJson(after) })),
       lab: fix.lab,
@@ -141,11 +142,12 @@ const warningsJson = (report: Report) =>
 
 function patchJson(plan: StackPlan, patch: Patch) {
   const { changes, after, worse } = patch;
+  const mask = quoteMasker(plan);
   return {
     changes: changes.map(words.changeTitle),
     notes: words.patchLines(patch),
-    diff: unifiedDiff(plan, after.plan),
-    file: sourceOf(after.plan),
+    diff: mask(unifiedDiff(plan, after.plan)),
+    file: mask(sourceOf(after.plan)),
     complete: after.isComplete,
     warnings: warningsJson(after),
     findings: after.findings.map(findingJson),

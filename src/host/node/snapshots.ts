@@ -1,4 +1,4 @@
-/** The `--repo` and `--image` options, and the files that publish their snapshots. */
+/** The `--repo`, `--image` and `--include` options, and the files that publish their snapshots. */
 import { createHash } from 'node:crypto';
 import { SNAPSHOT_INDEX, SNAPSHOTS, type SourceSnapshot } from '../sources/snapshots';
 
@@ -7,15 +7,18 @@ export type { SourceSnapshot };
 export const SNAPSHOT_OPTIONS = {
   repo: { type: 'string', multiple: true },
   image: { type: 'string', multiple: true },
+  include: { type: 'string', multiple: true },
 } as const;
 
 export const SNAPSHOT_USAGE = `Snapshots (repeatable):
   --repo [OWNER/NAME=]FOLDER   Let nodes clone this checkout's last commit
-  --image NAME[:TAG]=FOLDER    Build this image from FOLDER on its first pull`;
+  --image NAME[:TAG]=FOLDER    Build this image from FOLDER on its first pull
+  --include PATH               Add an ignored or secret file or folder as it is`;
 
 export interface SnapshotOptions {
   readonly repo?: readonly string[] | undefined;
   readonly image?: readonly string[] | undefined;
+  readonly include?: readonly string[] | undefined;
 }
 
 /** The files that publish snapshots on a site, by path. */

@@ -11,7 +11,7 @@ export const OPTIONS_FILE = 'options.txt';
 export const OWN_FILES = [SITE_LABS, SITE_SNAPSHOTS, '.gitmodules'];
 
 /**
- * The `--repo` and `--image` arguments in a folder's options file, with absolute paths. Throws for any other
+ * The `--repo`, `--image` and `--include` arguments in a folder's options file, with absolute paths. Throws for any other
  * line, and for a subfolder that no line uses.
  */
 export function snapshotArguments(folder: string): string[] {
@@ -20,10 +20,11 @@ export function snapshotArguments(folder: string): string[] {
   const lines = existsSync(file) ? decodeTextFile(readFileSync(file)).split('\n') : [];
   const options = lines.flatMap((line, i) => {
     if (/^\s*(#|$)/.test(line)) return [];
-    const [, flag, name, path] = /^(--repo|--image)\s+([^\s=]+)=(.+)$/.exec(line.trim()) ?? [];
+    const option = /^(?:(--repo|--image)\s+([^\s=]+=)|--include\s+)(.+)$/.exec(line.trim());
+    const [, flag = '--include', name = '', path] = option ?? [];
     if (path) return { flag, name, path: resolve(folder, path) };
     throw new Error(
-      `${file}:${i + 1}: expected --repo OWNER/NAME=FOLDER or --image NAME[:TAG]=FOLDER`,
+      `${file}:${i + 1}: expected --repo OWNER/NAME=FOLDER, --image NAME[:TAG]=FOLDER or --include PATH`,
     );
   });
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
@@ -31,5 +32,5 @@ export function snapshotArguments(folder: string): string[] {
     if (entry.isDirectory() && !options.some(({ path }) => (path + sep).startsWith(prefix)))
       throw new Error(`${file}: add a --repo or --image line for the folder ${entry.name}`);
   }
-  return options.map(({ flag, name, path }) => `${flag}=${name}=${path}`);
+  return options.map(({ flag, name, path }) => `${flag}=${name}${path}`);
 }

@@ -35,7 +35,9 @@ if (!folder || rest.length > 0) refuse(`expected one FOLDER\n\n${USAGE}`);
 const repeated = (flag: string, all: readonly string[] = []) =>
   all.map((value) => `${flag}=${value}`);
 
-const snapshots = [...repeated('--repo', values.repo), ...repeated('--image', values.image)];
+const snapshots = (['repo', 'image', 'include'] as const).flatMap((name) =>
+  repeated(`--${name}`, values[name]),
+);
 try {
   snapshots.unshift(...snapshotArguments(SITE_SNAPSHOTS));
 } catch (error) {
