@@ -19,6 +19,7 @@ import { packNotices } from './src/scripts/build/pack-notices.ts';
 import { inlineFromWorker } from './src/scripts/build/one-simulator.ts';
 import { packs } from './src/scripts/build/packs.ts';
 import { preloads } from './src/scripts/build/preloads.ts';
+import { releases } from './src/scripts/build/releases.ts';
 import { scormPlan } from './src/scripts/build/scorm-plan.ts';
 import { siteLabs } from './src/scripts/build/site-labs.ts';
 import { untranslatedCode } from './src/scripts/build/untranslated-code.ts';
@@ -78,7 +79,7 @@ const fetchFirst: Plugin = {
   },
 };
 
-/** Generates the files that aren't committed: guest libraries, demos and released simulator builds. */
+/** Generates the files that aren't committed: guest libraries and demos. */
 const generate: Plugin = { name: 'drydock-generate', config: generateSources };
 
 /** Records which sources were built, so that `npm start` can reuse any build. */
@@ -129,6 +130,7 @@ export default defineConfig({
     nameBuild,
     generate,
     packs,
+    releases,
     stampSources(),
   ],
   base: './',

@@ -7,6 +7,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { extname, join, relative } from 'node:path';
 import { json } from 'node:stream/consumers';
+import { releasedFile } from '../../src/host/node/releases';
 
 const FOLDER = '/lessons/drydock/';
 const REPORTS = '/violations';
@@ -32,7 +33,11 @@ export class Site {
   /** The violations of that policy, as reported by pages, frames and workers. */
   readonly violations: unknown[] = [];
 
+  /** Unlike a written site, `dist` lacks the files of earlier releases. */
+  private readonly isBuilt: boolean;
+
   constructor(folder = 'dist') {
+    this.isBuilt = folder === 'dist';
     for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
       if (!entry.isFile()) continue;
       const path = join(entry.parentPath, entry.name);
@@ -109,7 +114,7 @@ export class Site {
       return;
     }
     const file = path === '' ? 'index.html' : path;
-    const content = this.files.get(file);
+    const content = this.files.get(file) ?? (this.isBuilt ? releasedFile(file) : undefined);
     if (!content) {
       response.writeHead(404).end();
       return;

@@ -2,11 +2,11 @@
  * Installation tests: Drydock is installed from a tarball and from a git URL, and started in a fresh clone.
  * Each one serves the article, forms a swarm in the page, and opens the teacher's guide with the network off.
  */
-import { existsSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
-import { nameOfCommit } from '../../src/scripts/simulator-builds/name';
+import { nameOfCommit, nameOfFiles } from '../../src/scripts/simulator-builds/name';
 import { goldenPath } from '../../src/testing/compatibility/golden';
 import { BUDGETS } from '../../src/testing/sizes';
 import { figureIds, liveFigure } from '../helpers/article';
@@ -107,6 +107,7 @@ test('the last commit can be archived as a release', async () => {
   const clone = installed.clone();
   const keep = installed.start('npm ci --loglevel=error && npm run gen:release -- HEAD', clone);
   expect(await keep.ended, keep.output).toBe(0);
-  const archive = `src/scripts/simulator-builds/released/${nameOfCommit(clone, 'HEAD')}.zip`;
-  expect(existsSync(join(clone, archive))).toBe(true);
+  const name = nameOfCommit(clone, 'HEAD');
+  expect(nameOfFiles(clone)).toBe(name);
+  expect(statSync(join(clone, `releases/builds/${name}.zst`)).size).toBeLessThan(1_000_000);
 });

@@ -8,6 +8,8 @@ const SOURCES = [
   'src',
   'workers',
   'public',
+  'releases/builds.json',
+  'releases/labs.json',
   'site-labs',
   'index.html',
   'stage.html',
@@ -25,7 +27,7 @@ const SOURCES = [
 ];
 /** Files that the page doesn't use, or that the build itself generates. */
 const SKIPPED =
-  /^src\/backend$|\.test\.tsx?$|^src\/.*\/(testdata|node_modules)$|^public\/(packs|machines)$|^src\/guests\/.*texts\.json$|\/demos\/compiled\.json$/;
+  /^src\/backend$|\.test\.tsx?$|^src\/.*\/(testdata|node_modules)$|^public\/packs$|^src\/guests\/.*texts\.json$|\/demos\/compiled\.json$/;
 /** The file of a built site that records which sources were built. Every build writes it last (vite.config.ts). */
 const STAMP = '.vite/sources';
 

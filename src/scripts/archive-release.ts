@@ -5,23 +5,19 @@
  * See CONTRIBUTING.md#release.
  */
 import { execFileSync, execSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { build, type Rolldown } from 'vite';
-import { FIRST } from '../host/older/builds';
-import { NEWEST_LABS } from '../labs/released/releases';
+import { RELEASES } from '../host/node/releases';
+import { archiveBuild, buildsIn } from './simulator-builds/archive-build';
 import { draftLabs, releaseLabs } from './simulator-builds/archive-labs';
-import { PACKER, PACK_LIST, writeArchive } from './simulator-builds/archive';
+import { PACKER, PACK_LIST } from './simulator-builds/packing';
 import { nameOfCommit } from './simulator-builds/name';
 import { exitOnHelp } from '../testing/usage';
 import { workerEntry } from '../testing/worker-entry';
 
 const root = join(import.meta.dirname, '../..');
-const LIST = join(root, 'src/host/older/kept.json');
-const LABS = 'src/labs/released';
-/** The file that defines the protocol's version: its current path, and its path in earlier commits. */
-const MESSAGES_PATHS = ['src/host/protocol/messages.ts', 'src/host/messages.ts'];
 const USAGE = `Usage:  npm run gen:release -- COMMIT
         npm run gen:release -- --labs
 
@@ -48,16 +44,10 @@ function findCommit(wanted: string): string | undefined {
   }
 }
 
-/**
- * The version of the message protocol between page and cluster at a commit. Undefined for early commits that
- * have no version number; runs saved by those commits don't name a simulator build.
- */
-function messageVersion(commit: string): number | undefined {
-  if (commit.startsWith(FIRST)) return 1;
-  const file = git('ls-tree', '--name-only', commit, ...MESSAGES_PATHS);
-  const text = git('show', `${commit}:${file}`);
-  const found = /^export const MESSAGES = (\d+);/m.exec(text);
-  return found ? Number(found[1]) : undefined;
+/** The version of the message protocol between page and cluster. */
+function messageVersion(checkout: string): number {
+  const text = readFileSync(join(checkout, 'src/host/protocol/messages.ts'), 'utf8');
+  return Number(/^export const MESSAGES = (\d+);/m.exec(text)![1]);
 }
 
 /** Lists the worker scripts: the entry file first, then everything that it loads. */
@@ -95,54 +85,51 @@ async function packingFiles(commit: string, checkout: string): Promise<File[]> {
   const { scripts } = JSON.parse(git('show', `${commit}:package.json`)) as {
     readonly scripts: Readonly<Record<string, string | undefined>>;
   };
-  // In early commits, the script's name is `packs`.
-  const script = (scripts['gen:packs'] ?? scripts['packs'])?.split(' ').at(-1);
-  if (script === undefined) return [];
+  const script = scripts['gen:packs']!.split(' ').at(-1)!;
   const folder = posix.dirname(script);
   const inputs = git('ls-tree', '-r', '--name-only', commit, 'src')
     .split('\n')
     .filter((path) => path.startsWith(`${folder}/npm/`) || path.endsWith(`/packages/${PACK_LIST}`));
   return [
-    [`packing/${folder}/${PACKER}`, await bundle(checkout, script)],
-    ...inputs.map((path): File => [`packing/${path}`, readFileSync(join(checkout, path))]),
+    [`${folder}/${PACKER}`, await bundle(checkout, script)],
+    ...inputs.map((path): File => [path, readFileSync(join(checkout, path))]),
   ];
 }
 
 const versionIn = (checkout: string) =>
   (JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')) as { version: string }).version;
 
-function keepLabs(): number {
-  try {
-    const isWritten = draftLabs(root, versionIn(root), join(root, LABS));
-    console.log(isWritten ? `Commit ${LABS}.` : `${LABS} is up to date.`);
-    return 0;
-  } catch (error) {
-    console.error((error as Error).message);
-    return 1;
-  }
+async function addBuild(name: string, commit: string, checkout: string): Promise<void> {
+  const messages = messageVersion(checkout);
+  const there = { cwd: checkout, stdio: 'inherit' } as const;
+  execSync('npm ci --no-audit --no-fund --loglevel=error', there);
+  execSync('npm exec -- vite build --logLevel warn', there);
+  const assets = join(checkout, 'dist/assets');
+  const scripts = workerFiles(assets);
+  const builds = new Map(
+    scripts.map((file): File => [`machines/${file}`, readFileSync(join(assets, file))]),
+  );
+  const packing = new Map(await packingFiles(commit, checkout));
+  archiveBuild(RELEASES, name, { commit, entry: scripts[0], messages }, { builds, packing });
 }
 
-async function keep(commit: string, messages: number): Promise<string> {
-  const name = commit.startsWith(FIRST) ? FIRST : nameOfCommit(root, commit);
-  const checkout = mkdtempSync(join(tmpdir(), 'drydock-machines-'));
+/** Returns whether it changed anything. */
+async function archiveCommit(wanted: string): Promise<boolean> {
+  const commit = findCommit(wanted);
+  if (commit === undefined)
+    throw new Error(
+      `This repository has no commit ${wanted}, and no commit whose simulator build has that name.`,
+    );
+  const name = nameOfCommit(root, commit);
+  // Later archives depend on an archived build, so it is never replaced.
+  const isNew = Object.entries(buildsIn(RELEASES)).every(
+    ([archived, listed]) => archived !== name && listed.commit !== commit,
+  );
+  const checkout = mkdtempSync(join(tmpdir(), 'drydock-release-'));
   git('worktree', 'add', '--quiet', '--detach', checkout, commit);
   try {
-    const there = { cwd: checkout, stdio: 'inherit' } as const;
-    execSync('npm ci --no-audit --no-fund --loglevel=error', there);
-    execSync('npm exec -- vite build --logLevel warn', there);
-    const assets = join(checkout, 'dist/assets');
-    const scripts = workerFiles(assets);
-    const files = scripts.map((file): File => [
-      `machines/${file}`,
-      readFileSync(join(assets, file)),
-    ]);
-    writeArchive(name, new Map([...files, ...(await packingFiles(commit, checkout))]));
-    const list = JSON.parse(readFileSync(LIST, 'utf8')) as Record<string, unknown>;
-    list[name] = { commit, entry: scripts[0], messages };
-    writeFileSync(LIST, `${JSON.stringify(list, undefined, 2)}\n`);
-    if (versionIn(checkout) === NEWEST_LABS && releaseLabs(checkout, join(root, LABS)))
-      console.log(`Commit ${LABS}.`);
-    return name;
+    if (isNew) await addBuild(name, commit, checkout);
+    return releaseLabs(checkout, versionIn(checkout), RELEASES) || isNew;
   } finally {
     git('worktree', 'remove', '--force', checkout);
   }
@@ -151,26 +138,21 @@ async function keep(commit: string, messages: number): Promise<string> {
 async function main(): Promise<number> {
   exitOnHelp(USAGE);
   const [wanted, ...more] = process.argv.slice(2);
-  if (wanted === '--labs' && more.length === 0) return keepLabs();
-  if (wanted === undefined || wanted.startsWith('-') || more.length > 0) {
+  const isDraft = wanted === '--labs';
+  if (wanted === undefined || (wanted.startsWith('-') && !isDraft) || more.length > 0) {
     console.error(USAGE);
     return 2;
   }
-  const commit = findCommit(wanted);
-  const messages = commit === undefined ? undefined : messageVersion(commit);
-  if (commit === undefined || messages === undefined) {
-    console.error(
-      commit === undefined
-        ? `This repository has no commit ${wanted}, and no commit whose simulator build has that name.`
-        : `Runs saved by ${wanted} don't name a simulator build, so they open with the build of ${FIRST}.`,
-    );
+  try {
+    const isChanged = isDraft
+      ? draftLabs(root, versionIn(root), RELEASES)
+      : await archiveCommit(wanted);
+    console.log(isChanged ? 'Commit releases/.' : 'releases/ is up to date.');
+    return 0;
+  } catch (error) {
+    console.error((error as Error).message);
     return 1;
   }
-  const name = await keep(commit, messages);
-  console.log(
-    `Commit src/scripts/simulator-builds/released/${name}.zip and src/host/older/kept.json.`,
-  );
-  return 0;
 }
 
 process.exitCode = await main();

@@ -46,13 +46,14 @@ async function listen(at, headers) {
     root,
     // The configuration takes seconds to load, and only the build needs it.
     configFile: false,
-    plugins: [keepAssets, latePacks(site)],
+    plugins: [keepAssets, releases, latePacks(site)],
     preview: { host, port: at, strictPort: true, headers },
     logLevel: 'warn',
   });
   return httpServer.address().port;
 }
 
+const { releases } = await import('./build/releases.ts');
 try {
   process.env.DRYDOCK_PACKS_LATER = '1';
   buildPage(root);

@@ -1,23 +1,24 @@
 /** The built-in labs, for commands. A checkout has them as files, and the installed package has them bundled. */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { releasedLabs } from '../../host/node/releases';
 import type { LabFiles } from '../../labs/format/read-lab';
-import { archiveFile, labVersion, unpackArchive } from '../../labs/released/releases';
+import { labVersion, type LabArchive } from '../../labs/released/releases';
 import { builtInFolders, CONTENT, labFilesIn } from './content';
 
 let folders: ReadonlyMap<string, string> | undefined;
 
-function current(id: string): Promise<LabFiles> {
+async function current(id: string): Promise<LabFiles> {
+  if (!existsSync(CONTENT)) return (await import('../../labs/built-in/library')).builtInFiles(id);
   const folder = (folders ??= builtInFolders()).get(id);
-  return Promise.resolve(folder === undefined ? new Map() : labFilesIn(folder));
+  return folder === undefined ? new Map() : labFilesIn(folder);
 }
 
-const archive = (release: string) =>
-  readFile(join(CONTENT, '../released', archiveFile(release))).then(unpackArchive);
+export const readLabArchive = (release: string) =>
+  JSON.parse(String(releasedLabs(release))) as LabArchive;
+
+/** A damaged archive throws at once, so that its error isn't reported as a failed download. */
+const archive = (release: string) => Promise.resolve(readLabArchive(release));
 
 /** An unknown lab has no files. `digest` selects a released version. */
-export async function readBuiltIn(id: string, digest?: string): Promise<LabFiles> {
-  if (existsSync(CONTENT)) return labVersion({ current, archive }, id, digest);
-  return (await import('../../labs/released')).builtInVersion(id, digest);
-}
+export const readBuiltIn = (id: string, digest?: string): Promise<LabFiles> =>
+  labVersion({ current, archive }, id, digest);

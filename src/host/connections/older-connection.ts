@@ -3,10 +3,10 @@ import { FIRST, MissingBuild } from '../older/builds';
 import type { Connect } from '../protocol/connection';
 import { connectWorker } from './worker-connection';
 import { inBatches } from '../older/batches';
-import kept from '../older/kept.json';
+import archived from '../../../releases/builds.json' with { type: 'json' };
 import { inTodaysWords } from '../older/messages';
 
-interface Kept {
+interface ArchivedBuild {
   readonly commit: string;
   /** The script that every Web Worker of this simulator build loads. */
   readonly entry: string;
@@ -17,13 +17,13 @@ interface Kept {
   readonly messages: number;
 }
 
-const KEPT: ReadonlyMap<string, Kept> = new Map(Object.entries(kept));
+const BUILDS: ReadonlyMap<string, ArchivedBuild> = new Map(Object.entries(archived));
 
 /** The builds that were released before the page set the pace. */
 const NEVER_WAIT = [FIRST, '9da35908783a', '122a6610225a', '7f6ec572b2dc', '070b0008220a'];
 
 export function connectOlder(build: string): Connect {
-  const found = KEPT.get(build);
+  const found = BUILDS.get(build);
   if (!found) return () => Promise.reject(new MissingBuild(build));
   // The path is relative to the page. All releases share one folder, so that `../packs/` resolves to the
   // page's own package archives.

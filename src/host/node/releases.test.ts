@@ -47,7 +47,7 @@ const DAMAGE: Readonly<Record<string, (bytes: Buffer) => Buffer | undefined>> = 
 };
 
 test.each(Object.keys(DAMAGE))('an archive that is %s is named, and earlier ones work', (how) => {
-  const [first, second, third] = LAB_NAMES as [string, string, string];
+  const [, second, third] = LAB_NAMES as [string, string, string];
   for (const extension of ['zst', 'json']) {
     const folder = mkdtempSync(join(tmpdir(), 'drydock-damage-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -8,8 +8,6 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { createRequire } from 'node:module';
 
 const ROOT = new URL('../../../', import.meta.url).href;
-/** Released simulator builds need no transform, but tsx would rewrite their megabytes of code in every thread. */
-const RELEASED = `${ROOT}public/machines/`;
 /** `npm ci` empties this folder, so its files never come from another version of Sucrase. */
 const CACHE = new URL('node_modules/.cache/without-types/', ROOT);
 const OPTIONS = { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports: true };
@@ -31,8 +29,6 @@ export function resolve(specifier, context, next) {
 }
 
 export function load(url, context, next) {
-  if (url.startsWith(RELEASED))
-    return { format: 'module', source: readFileSync(new URL(url)), shortCircuit: true };
   if (!url.startsWith(ROOT) || !url.endsWith('.ts')) return next(url, context);
   return { format: 'module', source: withoutTypes(url), shortCircuit: true };
 }

@@ -1,5 +1,6 @@
 /** Worker thread bootstrap: defines the globals of a browser worker, then runs the worker's entry file. */
 import { parentPort, workerData } from 'node:worker_threads';
+import { loadFromArchives } from './build-modules';
 import { installWorkers } from './worker-threads';
 
 const port = parentPort!;
@@ -33,4 +34,6 @@ Object.defineProperty(globalThis, 'onmessage', {
   },
 });
 installWorkers();
-await import((workerData as { entry: string }).entry);
+const { entry } = workerData as { entry: string };
+await loadFromArchives(entry);
+await import(entry);

@@ -1,24 +1,24 @@
-/** The released labs in a bundle. Each release is a separate download. */
+/** The released labs in the page. Each release is a separate download. */
 import type { FileList } from '../variants/substitutions';
 import { LAB_FILE } from '../format/problems';
 import { builtInFiles } from '../built-in/library';
 import { translationIn } from '../format/po-files';
 import { filesDigest } from './digest';
-import { archiveFile, labVersion, RELEASED_LABS, unpackArchive, type LabArchive } from './releases';
+import { downloadLabs } from './download';
+import { LAB_RELEASES, labVersion, RELEASED_LABS, type LabArchive } from './releases';
 
 export { digestIn, NEWEST_LABS, RELEASED_LABS } from './releases';
 
-// As modules, the archives also load in the single-file page and in the installed package.
-const DATA_URLS = import.meta.glob<string>('./*.gz', { query: '?url&inline', import: 'default' });
-const unpacked = new Map<string, LabArchive>();
+const downloads = new Map<string, Promise<LabArchive>>();
 
-async function archive(release: string): Promise<LabArchive> {
-  const url = await DATA_URLS[`./${archiveFile(release)}`]!();
-  if (!unpacked.has(release)) {
-    const bytes = Uint8Array.from(atob(url.split(',')[1]!), (byte) => byte.charCodeAt(0));
-    unpacked.set(release, unpackArchive(bytes));
+function archive(release: string): Promise<LabArchive> {
+  if (!downloads.has(release)) {
+    const download = downloadLabs(LAB_RELEASES.find(({ name }) => name === release)!.path);
+    downloads.set(release, download as Promise<LabArchive>);
+    // A download that failed is tried again.
+    download.catch(() => downloads.delete(release));
   }
-  return unpacked.get(release)!;
+  return downloads.get(release)!;
 }
 
 export const builtInVersion = (id: string, digest?: string) =>

@@ -1,18 +1,19 @@
 /**
  * The built-in labs of each release, for the short links and courses that name them.
- * `npm run gen:release` writes an archive and lists it in `releases.json`. The list has each lab's hash,
+ * `npm run gen:release` writes an archive and lists it in `releases/labs.json`. The list has each lab's hash,
  * so only a changed lab needs an archive.
  */
-import { gunzipSync, strFromU8 } from 'fflate';
 import { english } from '../../i18n';
 import type { FileList } from '../variants/substitutions';
 import type { LabFiles } from '../format/read-lab';
 import { filesDigest } from './digest';
-import listed from './releases.json' with { type: 'json' };
+import listed from '../../../releases/labs.json' with { type: 'json' };
 
 export interface LabRelease {
   /** The package's version or, before 1.2.0, the start of the commit's hash. */
   readonly name: string;
+  /** The archive's path in a site. Its content never changes. */
+  readonly path: string;
   /** The version isn't released yet, so its labs may still be replaced. */
   readonly isDraft?: boolean;
   readonly labs: readonly {
@@ -45,11 +46,6 @@ export const NEWEST_LABS = LAB_RELEASES.at(-1)!.name;
 export const RELEASED_LABS = LAB_RELEASES.flatMap(({ name, labs }) =>
   labs.map((lab) => ({ ...lab, release: name })),
 );
-
-export const archiveFile = (release: string): string => `released-labs-${release}.gz`;
-
-export const unpackArchive = (bytes: Uint8Array) =>
-  JSON.parse(strFromU8(gunzipSync(bytes))) as LabArchive;
 
 /** The version of a lab that has this hash, or the current one if none has. */
 export async function labVersion(store: LabStore, id: string, digest?: string): Promise<LabFiles> {

@@ -11,11 +11,9 @@ import { pythonPackFile } from '../packs/paths.ts';
 
 const SCRIPT = 'sw.js';
 /**
- * Files that the service worker caches only on first request: older simulator builds and labs,
- * packages and pictures.
+ * Files that the service worker caches only on first request: packages and pictures.
  */
-const ON_DEMAND =
-  /^(\.vite|machines|packs|snapshots|manual\/pictures|article\/stills)\/|^assets\/released-labs-/;
+const ON_DEMAND = /^(\.vite|packs|snapshots|manual\/pictures|article\/stills)\//;
 /** The same goes for the fonts of scripts that only users' own text has. */
 const RARE_FONT = /-(cyrillic|greek|vietnamese)-.*\.woff2$/;
 /** Files that it caches once their language is shown (catalogs.ts). */

@@ -1,13 +1,14 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { RELEASES, listsOfRelease } from '../simulator-builds/archive';
+import { BUILD_NAMES } from '../../host/node/releases';
+import { listsOfRelease } from '../simulator-builds/packing';
 import { LIST, PACKS, heldPacks, packagesIn } from '../packs/paths';
 import { packNotices } from './pack-notices';
 
 const text = packNotices().join('\n');
 
 test('the list names every package of every pack that the site ships', () => {
-  const lists = [readFileSync(LIST, 'utf8'), ...RELEASES.flatMap(([name]) => listsOfRelease(name))];
+  const lists = [readFileSync(LIST, 'utf8'), ...BUILD_NAMES.flatMap(listsOfRelease)];
   const packages = lists.flatMap(packagesIn);
   const shipped = readdirSync(PACKS).filter((file) => !/^(cpython-|\.)/.test(file));
   expect(packages.map(({ pack }) => `${pack}.pack`)).toEqual(expect.arrayContaining(shipped));

@@ -5,7 +5,8 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { require as requireSource } from 'tsx/cjs/api';
 import type * as TarReader from '../../lib/go-compat/tar-reader.ts';
-import { RELEASES, listsOfRelease } from '../simulator-builds/archive.ts';
+import { BUILD_NAMES } from '../../host/node/releases.ts';
+import { listsOfRelease } from '../simulator-builds/packing.ts';
 import {
   LIST,
   PYTHON_LIST,
@@ -45,7 +46,7 @@ function cpythonNotice({ version, pack }: PackedPackage): string {
 export function packNotices(only?: readonly string[]): string[] {
   const lists = [
     ...[LIST, PYTHON_LIST].map((file) => readFileSync(file, 'utf8')),
-    ...RELEASES.flatMap(([name]) => listsOfRelease(name)),
+    ...BUILD_NAMES.flatMap(listsOfRelease),
   ];
   const all = lists.flatMap(packagesIn).filter(({ pack }) => only?.includes(pack) ?? true);
   const isPython = ({ name }: PackedPackage) => name === 'cpython';

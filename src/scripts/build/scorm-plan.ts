@@ -1,5 +1,6 @@
 /** Builds the two scripts of a SCORM package, and lists the site's files that a package is made from. */
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
+import releasedLabs from '../../../releases/labs.json' with { type: 'json' };
 import { PSEUDO } from '../../i18n/languages.ts';
 import { labAt } from '../../labs/built-in/lab-id.ts';
 import { PLAN_FILE, type PackagePlan } from '../../ui/class/scorm/plan.ts';
@@ -11,7 +12,7 @@ type Chunk = Rolldown.OutputChunk;
 
 const SCRIPTS = ['launch-page', 'framed-page'];
 const PART = /\/src\/guests\/parts\/(\w+)\.ts$/;
-const LAB = /\/src\/labs\/(content\/|released\/.*\.gz\b)/;
+const LAB = /\/src\/labs\/content\//;
 const TRANSLATION = /\/src\/labs\/content\/.+\.po\b/;
 const PSEUDO_FILES = `assets/lang.${PSEUDO}.`;
 /** Upload limits are small, so system fonts draw the letters that no shipped language has. */
@@ -72,7 +73,8 @@ function planOf(html: string, pageChunks: readonly Chunk[], workerChunks: readon
     parts: Object.fromEntries(parts),
     labs: pageChunks
       .filter((chunk) => LAB.test(sourceOf(chunk)) && !TRANSLATION.test(sourceOf(chunk)))
-      .map(({ fileName }) => fileName),
+      .map(({ fileName }) => fileName)
+      .concat(releasedLabs.map(({ path }) => path)),
     translations: pageChunks.flatMap((chunk) => {
       const source = sourceOf(chunk);
       return TRANSLATION.test(source) ? [[labAt(source)!.id, chunk.fileName] as const] : [];

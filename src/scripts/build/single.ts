@@ -118,7 +118,7 @@ async function buildWorker(path: string): Promise<string> {
 const leaveOlderBuilds: Plugin = {
   name: 'drydock-leave-older-builds',
   enforce: 'pre',
-  load: { filter: { id: /\/host\/older\/kept\.json$/ }, handler: () => '{}' },
+  load: { filter: { id: /\/releases\/builds\.json$/ }, handler: () => '{}' },
 };
 
 /**

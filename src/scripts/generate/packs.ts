@@ -6,12 +6,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { RELEASES, packsOfRelease } from '../simulator-builds/archive.ts';
+import { BUILD_NAMES } from '../../host/node/releases.ts';
+import { packsOfRelease } from '../simulator-builds/packing.ts';
 import { PACKS, currentPacks, isMissing, someOf, withoutDigest } from '../packs/paths.ts';
 
 /** A pack's name ends in its digest, so releases share identical packs. */
 export const allPacks = (): readonly string[] => [
-  ...new Set([...currentPacks(), ...RELEASES.flatMap(([name]) => packsOfRelease(name))]),
+  ...new Set([...currentPacks(), ...BUILD_NAMES.flatMap(packsOfRelease)]),
 ];
 
 /**

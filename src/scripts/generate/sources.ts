@@ -2,9 +2,8 @@
  * Generates the files that the simulator needs, except for those that require network access to build. It is
  * fast if they are already up to date.
  */
-import { existsSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { RELEASES, extract } from '../simulator-builds/archive.ts';
 import { writeDemos } from './demos.ts';
 import { writeGuestTexts } from './guest-texts.ts';
 
@@ -13,6 +12,6 @@ const PUBLIC = join(import.meta.dirname, '../../../public');
 export function generateSources(): void {
   writeGuestTexts();
   writeDemos();
-  for (const [name, { entry }] of RELEASES)
-    if (!existsSync(join(PUBLIC, 'machines', entry))) extract(name, 'machines/', PUBLIC);
+  // An updated checkout may still have expanded simulator builds, which Vite would copy into every site.
+  rmSync(join(PUBLIC, 'machines'), { recursive: true, force: true });
 }

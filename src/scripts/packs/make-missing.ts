@@ -1,7 +1,8 @@
 /** Makes as many of the packs in its arguments as the npm registry allows. generate/packs.ts runs this script. */
 import { readFileSync } from 'node:fs';
 import { replaceFileSync } from '../../host/node/write-file';
-import { RELEASES, lockOfRelease, packsOfRelease, repack } from '../simulator-builds/archive';
+import { BUILD_NAMES } from '../../host/node/releases';
+import { lockOfRelease, packsOfRelease, repack } from '../simulator-builds/packing';
 import { recipesOf } from './lock';
 import { LOCK, currentPacks, fileOf, heldPacks, isMissing, withoutDigest } from './paths';
 import { writePacks } from './write-packs';
@@ -25,7 +26,7 @@ for (const packs of [heldPacks(), currentPacks()])
   for (const pack of make(packs, () => readFileSync(LOCK, 'utf8')))
     console.error(`The pack ${pack} doesn't match the lock file. Run "npm run gen:packs".`);
 
-for (const [name] of RELEASES) {
+for (const name of BUILD_NAMES) {
   if (make(packsOfRelease(name), () => lockOfRelease(name)).length === 0) continue;
   // Packing has changed since this release. Its own script gives the right bytes, but needs all of its packages.
   try {

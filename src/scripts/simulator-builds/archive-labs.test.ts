@@ -1,22 +1,18 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { readLabArchive } from '../../bin/labs/built-in';
+import { Archives } from '../../host/node/archives';
+import { LABS_FILE } from '../../host/node/releases';
 import { replaceFileSync } from '../../host/node/write-file';
 import { filesDigest } from '../../labs/class';
-import {
-  archiveFile,
-  LAB_RELEASES,
-  unpackArchive,
-  type LabRelease,
-} from '../../labs/released/releases';
+import { LAB_RELEASES, type LabArchive, type LabRelease } from '../../labs/released/releases';
 import { draftLabs, releaseLabs } from './archive-labs';
-
-const read = (folder: string, name: string) =>
-  unpackArchive(readFileSync(join(folder, archiveFile(name))));
+import { writeArchive, writeJson } from './write-archive';
 
 test.each(LAB_RELEASES)('the archive of $name has the labs that are listed', ({ name, labs }) => {
-  const archive = read('src/labs/released', name);
+  const archive = readLabArchive(name);
   for (const { id, digest } of labs) expect(filesDigest(archive.labs[id]!.files), id).toBe(digest);
 });
 
@@ -25,26 +21,38 @@ test('changed labs are archived with their translations, and replaced until thei
   onTestFinished(() => rmSync(root, { recursive: true }));
   const write = (file: string, text: string) =>
     replaceFileSync(join(root, 'src/labs/content/1-containers/01-volumes', file), text);
-  const { files } = read('src/labs/released', LAB_RELEASES.at(-1)!.name).labs['04-volumes']!;
+  const read = () =>
+    (JSON.parse(String(new Archives(root, 'labs').file('next', LABS_FILE))) as LabArchive).labs;
+  const listed = () => JSON.parse(readFileSync(join(root, 'labs.json'), 'utf8')) as LabRelease[];
+  const last = LAB_RELEASES.findLast(({ isDraft }) => !isDraft)!;
+  const { files } = readLabArchive(last.name).labs['04-volumes']!;
+  const released = new Map([[LABS_FILE, Buffer.from(JSON.stringify(files))]]);
+  writeArchive(new Archives(root, 'labs'), last.name, undefined, released);
+  writeJson(join(root, 'labs.json'), [last]);
+
   for (const [file, text] of files) write(file, text);
   write('es.po', 'Spanish');
   expect(draftLabs(root, 'next', root)).toBe(false);
   write('site/index.html', 'New');
   expect(draftLabs(root, 'next', root)).toBe(true);
-  expect(read(root, 'next').labs).toEqual({
+  expect(read()).toEqual({
     '04-volumes': {
       files: [...files, ['site/index.html', 'New']],
       translations: [['es.po', 'Spanish']],
     },
   });
-  const listed = () =>
-    JSON.parse(readFileSync(join(root, 'releases.json'), 'utf8')) as LabRelease[];
+  const { path } = listed().at(-1)!;
   write('site/index.html', 'Newer');
-  expect(releaseLabs(root, root, listed())).toBe(false);
-  expect(draftLabs(root, 'next', root, listed())).toBe(true);
-  expect(releaseLabs(root, root, listed())).toBe(true);
+  expect(releaseLabs(root, 'next', root)).toBe(false);
+  expect(draftLabs(root, 'next', root)).toBe(true);
+  expect(listed().at(-1)!.path).not.toBe(path);
+  expect(releaseLabs(root, 'other', root)).toBe(false);
+  expect(releaseLabs(root, 'next', root)).toBe(true);
   write('site/index.html', 'Too late');
-  expect(() => draftLabs(root, 'next', root, listed())).toThrow('Raise the version');
-  expect(read(root, 'next').labs['04-volumes']!.files.at(-1)![1]).toBe('Newer');
-  expect(listed()).toMatchObject([...LAB_RELEASES, { name: 'next', labs: [{ id: '04-volumes' }] }]);
+  expect(() => draftLabs(root, 'next', root)).toThrow('Raise the version');
+  expect(read()['04-volumes']!.files.at(-1)![1]).toBe('Newer');
+  expect(listed()).toMatchObject([last, { name: 'next', labs: [{ id: '04-volumes' }] }]);
+  // Drafts leave nothing behind, and the texts of the release before aren't stored again.
+  expect(readdirSync(join(root, 'labs'))).toHaveLength(4);
+  expect(statSync(join(root, 'labs/next.zst')).size).toBeLessThan(200);
 });

@@ -1,20 +1,22 @@
 /** Archiving of a release's built-in labs, which labs/released reads. */
+import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync, strToU8 } from 'fflate';
 import { builtInFolders, labFilesIn } from '../../bin/labs/content';
-import { replaceFileSync } from '../../host/node/write-file';
+import { Archives } from '../../host/node/archives';
+import { LABS_FILE } from '../../host/node/releases';
 import { LANGUAGES } from '../../i18n';
 import { filesDigest } from '../../labs/class';
 import { LAB_FILE } from '../../labs/format/problems';
 import { parseLab } from '../../labs/format/read-lab';
-import {
-  archiveFile,
-  LAB_RELEASES,
-  type LabArchive,
-  type LabRelease,
-} from '../../labs/released/releases';
+import type { LabArchive, LabRelease } from '../../labs/released/releases';
 import { poFile } from '../../labs/format/po-files';
+import { writeArchive, writeJson } from './write-archive';
+
+const LIST = 'labs.json';
+
+const listedIn = (releases: string) =>
+  JSON.parse(readFileSync(join(releases, LIST), 'utf8')) as LabRelease[];
 
 const translationsAt = (pathOf: (language: string) => string) =>
   Object.keys(LANGUAGES)
@@ -41,34 +43,31 @@ const hasLabsOf = (checkout: string, { labs }: LabRelease) =>
 /**
  * Archives a checkout's labs as the draft of a version, unless the last release has them. Returns whether it did.
  */
-export function draftLabs(
-  checkout: string,
-  name: string,
-  target: string,
-  listed = LAB_RELEASES,
-): boolean {
+export function draftLabs(checkout: string, name: string, releases: string): boolean {
+  const listed = listedIn(releases);
   const last = listed.at(-1)!;
   if (hasLabsOf(checkout, last)) return false;
   const earlier = last.isDraft && last.name === name ? listed.slice(0, -1) : listed;
   if (earlier.some((release) => release.name === name))
     throw new Error(`The labs of ${name} are released. Raise the version in package.json first.`);
-  write(checkout, { name, isDraft: true }, target, earlier);
+  write(checkout, { name, isDraft: true }, releases, earlier);
   return true;
 }
 
-/** Makes the draft final, if it has the checkout's labs. Returns whether it did. */
-export function releaseLabs(checkout: string, target: string, listed = LAB_RELEASES): boolean {
+/** Makes a version's draft final, if it has the checkout's labs. Returns whether it did. */
+export function releaseLabs(checkout: string, name: string, releases: string): boolean {
+  const listed = listedIn(releases);
   const last = listed.at(-1)!;
   // A commit with other labs is archived only to replay a run.
-  if (!last.isDraft || !hasLabsOf(checkout, last)) return false;
-  write(checkout, { name: last.name }, target, listed.slice(0, -1));
+  if (!last.isDraft || last.name !== name || !hasLabsOf(checkout, last)) return false;
+  write(checkout, { name }, releases, listed.slice(0, -1));
   return true;
 }
 
 function write(
   checkout: string,
-  release: Omit<LabRelease, 'labs'>,
-  target: string,
+  release: Pick<LabRelease, 'name' | 'isDraft'>,
+  releases: string,
   earlier: readonly LabRelease[],
 ): void {
   const labs = labsIn(checkout);
@@ -78,8 +77,11 @@ function write(
       join(checkout, 'src/i18n/locales', language, 'catalog.po'),
     ),
   };
-  const bytes = gzipSync(strToU8(JSON.stringify(archive)), { level: 9, mtime: 0 });
-  const releases = [...earlier, { ...release, labs: labs.map(({ entry }) => entry) }];
-  replaceFileSync(join(target, archiveFile(release.name)), bytes);
-  replaceFileSync(join(target, 'releases.json'), `${JSON.stringify(releases, undefined, 2)}\n`);
+  const bytes = Buffer.from(JSON.stringify(archive));
+  const chain = new Archives(releases, 'labs');
+  writeArchive(chain, release.name, earlier.at(-1)?.name, new Map([[LABS_FILE, bytes]]));
+  // Browsers keep a path's content forever, so each draft needs a new path.
+  const path = `assets/released-labs-${release.name}-${hash('sha256', bytes).slice(0, 8)}.js`;
+  const entry = { ...release, path, labs: labs.map((lab) => lab.entry) };
+  writeJson(join(releases, LIST), [...earlier, entry]);
 }

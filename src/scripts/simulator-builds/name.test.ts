@@ -1,8 +1,12 @@
 import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { replaceFileSync } from '../../host/node/write-file';
 import { readModules } from '../module-graph.mjs';
-import { isPart } from './name';
+import { archiveBuild, buildsIn } from './archive-build';
+import { isPart, nameOfFiles } from './name';
 
 /** All modules that the worker entry file imports, statically or dynamically. */
 function loadedByWorkers(): string[] {
@@ -31,4 +35,18 @@ test('files outside the simulator build do not affect its name', () => {
     'src/scripts/generate/guest-texts.ts',
   ]);
   expect(isPart('src/base/.DS_Store')).toBe(false);
+});
+
+test("archiving a build doesn't rename it", () => {
+  const root = mkdtempSync(join(tmpdir(), 'drydock-name-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const releases = join(root, 'releases');
+  for (const file of ['package-lock.json', 'workers/cluster.ts', 'src/host/create.ts'])
+    replaceFileSync(join(root, file), '');
+  replaceFileSync(join(releases, 'builds.json'), '{}');
+  const name = nameOfFiles(root);
+  const listed = { commit: 'abc', entry: 'cluster.js', messages: 2 };
+  const builds = new Map([['machines/cluster.js', Buffer.from('code')]]);
+  archiveBuild(releases, name, listed, { builds, packing: new Map() });
+  expect(buildsIn(releases)).toEqual({ [nameOfFiles(root)]: listed });
 });

@@ -8,13 +8,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { LAYERS, SIMULATOR_GROUPS } from '../layers.ts';
 
-/** Folders of `src` that are not part of the simulator build. The last three exist only in earlier commits. */
-const OTHERS = [
-  ...LAYERS.flat().filter((group) => !SIMULATOR_GROUPS.includes(group)),
-  'experiments',
-  'headless',
-  'tidy',
-];
+/** Folders of `src` that are not part of the simulator build. */
+const OTHERS = LAYERS.flat().filter((group) => !SIMULATOR_GROUPS.includes(group));
 /** The worker scripts that are part of the simulator build; the other workers only support the page. */
 const WORKERS = ['cluster.ts', 'hash.ts'];
 const NAME_LENGTH = 12;
@@ -24,10 +19,7 @@ const BUILD_INPUTS = [
   'src/scripts/generate/guest-texts.ts',
   'src/labs/demos/read-demo.ts',
 ];
-/**
- * Generated files, which don't count toward a build's name. The exception is early commits, which have these
- * files checked in.
- */
+/** Generated files, which don't count toward a build's name. */
 const GENERATED = /^src\/(guests\/.*\/texts|sim\/loop\/demos\/compiled)\.json$/;
 
 /** Whether a file, given by its path from the project root, is part of the simulator build. */

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { build, preview, type Plugin, type PluginOption } from 'vite';
+import { serveReleases } from '../../host/node/serve-releases';
 import type { Report } from './page';
 
 export interface Site {
@@ -43,6 +44,7 @@ export async function serveLink(
   const receive: Plugin = {
     name: 'drydock-report',
     configurePreviewServer({ middlewares }) {
+      middlewares.use(serveReleases);
       middlewares.use('/report', (request, response) => {
         void json(request)
           .catch((error: unknown) => ({ error: String(error) }))

@@ -1,16 +1,11 @@
 /** Tests that released short links and course weeks keep their labs, whatever the built-in labs are today. */
-import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readCourse } from '../../bin/course/read-course';
+import { readLabArchive } from '../../bin/labs/built-in';
 import { builtInFolders, labFilesIn } from '../../bin/labs/content';
 import { filesDigest, openAssignment, partsOf, readAssignment } from '../../labs/class';
 import { builtInVersion, digestIn, RELEASED_LABS } from '../../labs/released';
-import {
-  archiveFile,
-  labVersion,
-  unpackArchive,
-  type LabStore,
-} from '../../labs/released/releases';
+import { labVersion, type LabStore } from '../../labs/released/releases';
 import { parseLab } from '../../labs/texts';
 import { openCourse } from '../../ui/class/course/address';
 import { assignmentOf } from '../../ui/class/course/assignments';
@@ -24,8 +19,7 @@ const LINK = readGolden('7b020bd7', 'class/week1/short.link.txt');
 const openWith = (store: LabStore, link = LINK) =>
   openAssignment(link, (id, digest) => labVersion(store, id, digest));
 const edited = () => Promise.resolve(new Map([['lab.md', 'Edited']]));
-const archive = (release: string) =>
-  Promise.resolve(unpackArchive(readFileSync(`src/labs/released/${archiveFile(release)}`)));
+const archive = (release: string) => Promise.resolve(readLabArchive(release));
 const offline = () => Promise.reject(new Error('offline'));
 
 test.each([

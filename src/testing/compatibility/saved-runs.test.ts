@@ -6,7 +6,7 @@ import { decodeUtf8, NO_BYTES, SECOND_US } from '../../lib/base';
 import { explainOn } from '../../bin/serve/why';
 import { createHost } from '../../host/create';
 import { installWorkers } from '../../host/node/worker-threads';
-import kept from '../../host/older/kept.json' with { type: 'json' };
+import builds from '../../../releases/builds.json' with { type: 'json' };
 import type { SimulatedHost } from '../../host/protocol/sim-host';
 import { readRun } from '../../ui/state/run/read-run';
 import type { SharedRun } from '../../ui/state/run/run-link';
@@ -151,7 +151,7 @@ const CHEAPEST: Readonly<Record<string, string>> = {
 const runsToReplay = (release: string) => (IS_GATE ? [CHEAPEST[release]!] : runsOf(release));
 
 test('every archived simulator build has a saved run', () => {
-  expect(Object.values(kept).map(({ commit }) => commit)).toEqual(
+  expect(Object.values(builds).map(({ commit }) => commit)).toEqual(
     Object.keys(CHEAPEST).map((release): unknown => expect.stringMatching(`^${release}`)),
   );
 });

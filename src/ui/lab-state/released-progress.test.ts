@@ -1,5 +1,4 @@
 /** Links and progress from every release, opened in today's labs (CONTRIBUTING.md#edit-a-released-lab). */
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EDITION, outlineOf } from '../../labs';
 import {
@@ -8,7 +7,8 @@ import {
   numberedSteps,
   stepToResume,
 } from '../../labs/progress/released-steps';
-import { archiveFile, LAB_RELEASES, unpackArchive } from '../../labs/released/releases';
+import { readLabArchive } from '../../bin/labs/built-in';
+import { LAB_RELEASES } from '../../labs/released/releases';
 import { parseLab } from '../../labs/texts';
 import { ownLab, ownLabIds } from '../../testing/own-labs';
 import { readSavedLab } from './saved-lab';
@@ -31,7 +31,7 @@ test('every released step number still opens its step', () => {
 test.each(LAB_RELEASES.filter(({ isDraft }) => !isDraft))(
   'links, records and runs of $name find their steps',
   ({ name }) => {
-    const { labs } = unpackArchive(readFileSync(`src/labs/released/${archiveFile(name)}`));
+    const { labs } = readLabArchive(name);
     for (const [id, archived] of Object.entries(labs)) {
       const files = new Map(archived.files);
       const old = parseLab(id, files.get('lab.md')!, files);

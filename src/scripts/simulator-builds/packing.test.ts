@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { RELEASES, packsOfRelease, repack } from './archive';
+import { BUILD_NAMES } from '../../host/node/releases';
+import { packsOfRelease, repack } from './packing';
 
-const WITH_PACKS = RELEASES.map(([name]) => name).filter((name) => packsOfRelease(name).length > 0);
+const WITH_PACKS = BUILD_NAMES.filter((name) => packsOfRelease(name).length > 0);
 
 test('the release of 332bc3f9 lists its packs', () => {
   expect(packsOfRelease('9da35908783a').filter((pack) => pack.startsWith('express-'))).not.toEqual(
