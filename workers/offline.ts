@@ -141,10 +141,28 @@ async function openNext(): Promise<void> {
   await (await caches.open(asked)).put(wanted, new Response(name));
 }
 
+/** A cached response. Storage that is full or broken has none, so the request goes to the server. */
+const cached = (request: RequestInfo, cacheName?: string) =>
+  caches.match(request, { ...ANY, ...(cacheName && { cacheName }) }).catch(() => undefined);
+
+const ownCached = (address: string) =>
+  ownCache()
+    .then((cache) => cache.match(address, ANY))
+    .catch(() => undefined);
+
+/** Caches a response for later, if there is room. The page gets the response in any case. */
+async function remember(request: RequestInfo, answer: Response): Promise<void> {
+  const copy = answer.clone();
+  await caches
+    .open(asked)
+    .then((cache) => cache.put(request, copy))
+    .catch(() => undefined);
+}
+
 async function firstPageKept(): Promise<Response | undefined> {
-  const next = await (await caches.open(asked)).match(wanted);
-  const newer = next && (await caches.match(place, { cacheName: await next.text() }));
-  return newer ?? (await ownCache()).match(place);
+  const next = await cached(wanted, asked);
+  const newer = next && (await cached(place, await next.text()));
+  return newer ?? ownCached(place);
 }
 
 /**
@@ -180,24 +198,22 @@ function isOurs(page: string): boolean {
 }
 
 async function kept(request: Request, path: string): Promise<Response> {
-  return (await (await ownCache()).match(place + path, ANY)) ?? fetch(request);
+  return (await ownCached(place + path)) ?? fetch(request);
 }
 
 /** The server's list of courses or snapshots. Without a network, the last one that it sent. */
 async function siteIndex(path: string): Promise<Response> {
-  const cache = await caches.open(asked);
   const address = place + path;
   const fresh = await fetch(address, { cache: 'no-cache' }).catch(() => Response.error());
-  if (!isWhatWasAsked(fresh)) return (await cache.match(address, ANY)) ?? fresh;
-  // A full disk must not hide the list.
-  await cache.put(address, fresh.clone()).catch(() => undefined);
+  if (!isWhatWasAsked(fresh)) return (await cached(address, asked)) ?? fresh;
+  await remember(address, fresh);
   return fresh;
 }
 
 async function keptOnceAsked(request: Request): Promise<Response> {
-  const known = await caches.match(request, ANY);
+  const known = await cached(request);
   if (known) return known;
   const answer = await fetch(request);
-  if (isWhatWasAsked(answer)) await (await caches.open(asked)).put(request, answer.clone());
+  if (isWhatWasAsked(answer)) await remember(request, answer);
   return answer;
 }
