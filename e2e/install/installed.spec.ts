@@ -64,6 +64,7 @@ async function verifiesGoldenLabs(): Promise<void> {
     '5835c5859': 2,
     ad7eff32e: 2,
     '4c6615744': 1,
+    '1cfe2aefe': 2,
   })) {
     installed.copy(goldenPath(release, 'own-lab'), release);
     const labs = installed.start(`${DRYDOCK} labs ${release}`);

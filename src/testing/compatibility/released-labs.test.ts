@@ -66,7 +66,7 @@ test('a week keeps its assignment, unless the link names a release', async () =>
   expect((await firstWeek(goldenPath('7b020bd7', 'course/mini'))).id).toBe('5a7a4b056e7125ab');
 });
 
-test.each(['490d5d50', '1.2.0'])('a link can name the release %s', async (release) => {
+test.each(['490d5d50', '1.2.0', '1.5.0'])('a link can name the release %s', async (release) => {
   const { labs } = await firstWeek('src/labs/courses/orchestration', { release });
   expect(filesDigest(labs[0]!.files)).toBe(digestIn(release, '01-environment'));
 });

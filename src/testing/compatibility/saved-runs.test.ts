@@ -147,6 +147,7 @@ const CHEAPEST: Readonly<Record<string, string>> = {
   '5835c5859': '02-lesson-clone',
   ad7eff32e: '02-article-take-over',
   '4c6615744': '01-break-it-lost-write',
+  '1cfe2aefe': '04-lab-branch',
 };
 const runsToReplay = (release: string) => (IS_GATE ? [CHEAPEST[release]!] : runsOf(release));
 

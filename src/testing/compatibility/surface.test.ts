@@ -27,6 +27,7 @@ import sixth from './testdata/5835c5859.json' with { type: 'json' };
 import fourth from './testdata/7b020bd7.json' with { type: 'json' };
 import seventh from './testdata/ad7eff32e.json' with { type: 'json' };
 import eighth from './testdata/4c6615744.json' with { type: 'json' };
+import ninth from './testdata/1cfe2aefe.json' with { type: 'json' };
 
 interface Offered {
   /**
@@ -107,6 +108,20 @@ it('the chaos commands of 752ef0b that name a task or a manager', () => {
     expect(swarm.clone().chaos(line!)).toMatchObject({ exitCode: 0 });
 });
 
+it('the chaos commands of 1cfe2aefe, which take short names', { tags: ['slow'] }, () => {
+  const swarm = new InlineCluster({ seed: 1, nodes: 3, managers: 1 });
+  swarm.writeFile(
+    'node1',
+    '/root/shop.yml',
+    'services: {web: {image: nginx, deploy: {replicas: 3}}}',
+  );
+  swarm.exec('node1', 'docker stack deploy --detach=false -c shop.yml shop');
+  for (const line of ninth.chaos) {
+    const { exitCode, text } = swarm.chaos(line);
+    expect.soft(exitCode, `${line}: ${text}`).toBe(0);
+  }
+});
+
 it('every chaos command of 7d17cb3f, and the later traffic options', () => {
   // Racks and zones need more than 25 nodes.
   const cluster = new InlineCluster({ seed: 1, nodes: 26, hub: 'real' });
@@ -119,7 +134,7 @@ it('every chaos command of 7d17cb3f, and the later traffic options', () => {
   }
 });
 
-it.each([...fourth.checks, ...sixth.checks, ...seventh.checks])(
+it.each([...fourth.checks, ...sixth.checks, ...seventh.checks, ...ninth.checks])(
   'the check sentence %s',
   (sentence) => {
     const text = `---\nformat: 2\nnodes: 3\n---\n## One\n~~~check\n${sentence}\n~~~\n`;
@@ -146,6 +161,8 @@ it.each([
   'ad7eff32e/own-lab/rush.md',
   'ad7eff32e/lesson/converted.md',
   '4c6615744/own-lab/notes.md',
+  '1cfe2aefe/own-lab/pantry.md',
+  '1cfe2aefe/own-lab/synced.md',
 ])('%s has no syntax error', (file) => {
   const { problems } = readLab('x', readGolden(file));
   expect(problems.filter(({ isError }) => isError)).toEqual([]);
@@ -163,13 +180,18 @@ it('the URL options of 7b020bd7', () => {
 
 it('every puzzle and warning', () => {
   expect(PUZZLES.map(({ name }) => name)).toEqual(expect.arrayContaining(fifth.puzzles));
-  expect(WARNING_KINDS).toEqual(expect.arrayContaining([...fifth.warnings, ...seventh.warnings]));
+  expect(WARNING_KINDS).toEqual(
+    expect.arrayContaining([...fifth.warnings, ...seventh.warnings, ...ninth.warnings]),
+  );
 });
 
-it.each(['Election experiment', 'Gossip experiments'])('a practice task shows the %s', (view) => {
-  const text = `---\nformat: 2\npath: practice\n---\n## One\n~~~show\nview: ${view}\n~~~\n`;
-  expect(parseLab('x', text)).toMatchObject({ path: 'practice', steps: [{ show: { view } }] });
-});
+it.each(['Election experiment', 'Gossip experiments', ...ninth.views])(
+  'a practice task shows the %s',
+  (view) => {
+    const text = `---\nformat: 2\npath: practice\n---\n## One\n~~~show\nview: ${view}\n~~~\n`;
+    expect(parseLab('x', text)).toMatchObject({ path: 'practice', steps: [{ show: { view } }] });
+  },
+);
 
 it.each([
   ['Gossip', 'node:node1', 'node1 lists node4 as suspect'],
@@ -190,6 +212,7 @@ it('every ready-made failure', () => {
       ...third.demonstrations,
       ...fifth.demonstrations,
       ...seventh.demonstrations,
+      ...ninth.demonstrations,
     ]),
   );
 });
