@@ -44,6 +44,7 @@ const MOCKING = [
   'src/ui/app/drop/lab-drop.test.ts',
   'src/ui/app/resume.dom.test.tsx',
   'src/ui/app/welcome/living-swarm.test.ts',
+  'src/ui/class/gradebook/open-run.test.ts',
   'src/ui/demos/gallery/gallery.dom.test.tsx',
   'src/ui/guide/adviser/Trouble.test.ts',
   'src/ui/guide/break-it/BreakIt.dom.test.tsx',

@@ -205,9 +205,9 @@ function unpackLink(packed: string): string {
 export const writeAssignment = (assignment: Assignment): string => JSON.stringify(assignment);
 
 /** The URL fragment of an assignment's link; undefined if the link would be too long for browsers. */
-export function assignmentHash(assignment: Assignment): string | undefined {
+export function assignmentHash(assignment: Assignment, max = LINK_MAX_LENGTH): string | undefined {
   const hash = ASSIGNMENT_HASH + packText(writeAssignment(assignment));
-  return hash.length > LINK_MAX_LENGTH ? undefined : hash;
+  return hash.length > max ? undefined : hash;
 }
 
 /** Joins words into a name that every file system accepts. */

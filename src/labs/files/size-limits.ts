@@ -8,9 +8,11 @@ import { english } from '../../lib/base';
 export const JSON_MAX_BYTES = 256_000_000;
 const JSON_MAX_MB = JSON_MAX_BYTES / 1e6;
 
-/** Chromium does not navigate to a URL over 2 MiB. */
-export const LINK_MAX_LENGTH = 2_000_000;
+/** The limit for new links. Firefox refuses a URL over 1 MiB. */
+export const LINK_MAX_LENGTH = 1_000_000;
+/** Earlier releases made links and courses up to this size, and Chromium opens them. */
+export const OLD_LINK_MAX_LENGTH = 2_000_000;
 
 export const RUN_TOO_LARGE = english`This run is too large: a saved run can be up to ${JSON_MAX_MB} MB, or about 190 MB of dropped files and images. Every drop counts, even if you delete the files later.`;
 
-export const LINK_TOO_LONG = english`This run is too large for a link, which can have up to 2 million characters.`;
+export const LINK_TOO_LONG = english`This run is too large for a link, which can have up to 1 million characters.`;

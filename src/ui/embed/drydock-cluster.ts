@@ -18,7 +18,7 @@ interface Waiting {
 }
 
 /** A copy, to keep this script small. The type keeps the two equal. */
-const LINK_MAX_LENGTH: typeof limits.LINK_MAX_LENGTH = 2_000_000;
+const OLD_LINK_MAX_LENGTH: typeof limits.OLD_LINK_MAX_LENGTH = 2_000_000;
 
 /** Attributes that are passed in the iframe's URL. The element handles the others. */
 const ASKED = [
@@ -313,7 +313,7 @@ class Cluster extends HTMLElement implements ClusterElement {
     const run = kept?.link ?? this.getAttribute('run');
     if (kept) query.set('begun', String(kept.begun));
     if (run !== null) address.hash = await hashOf(run);
-    if (address.hash.length > LINK_MAX_LENGTH)
+    if (address.hash.length > OLD_LINK_MAX_LENGTH)
       throw new Error(
         'the run is too large to embed: its link can have up to 2 million characters',
       );

@@ -2,16 +2,21 @@ import { randomBytes } from 'node:crypto';
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { DEFAULT_SCENARIO, type SavedRun } from '../../sim/loop';
-import { linkOf } from '../guide/lab-editor/lab-files';
+import { assignmentAt } from '../../bin/class/command';
+import { assignmentHash, readAssignment } from '../../labs/class';
+import { readGolden } from '../../testing/compatibility/golden';
+import { filesOfLink, linkOf } from '../guide/lab-editor/lab-files';
 import {
   packText,
   unpackText,
   JSON_MAX_BYTES,
   LINK_TOO_LONG,
+  OLD_LINK_MAX_LENGTH,
   RUN_TOO_LARGE,
 } from '../../labs/files';
 import { readRun, readRunFile } from '../state/run/read-run';
-import { addressOf, linkTo } from '../state/run/run-link';
+import { RUN_JOBS } from '../state/run/run-jobs';
+import { addressOf, linkTo, runFrom } from '../state/run/run-link';
 import { writeRun } from '../state/run/write-run';
 
 function runWith(data: Uint8Array, path = '/root/größe'): SavedRun {
@@ -35,14 +40,29 @@ test('writers and readers name the limit', { tags: ['slow'] }, async () => {
   expect(readRun(`#run=${bomb.toString('base64url')}`)).toBe(RUN_TOO_LARGE);
 });
 
-test('no link is made that a browser would not open, but its file opens', () => {
-  const noise = randomBytes(1_600_000);
+/** Its link is too long for Firefox, but not for Chromium. */
+const noise = randomBytes(790_000);
+
+test('no link to a run is made that Firefox would not open, but an earlier one opens', () => {
   const shared = { run: writeRun(runWith(noise)), lines: [] };
   expect(() => linkTo('http://x/', shared)).toThrow(LINK_TOO_LONG);
-  expect(readRun(addressOf('http://x/', shared))).toHaveProperty('run.length', shared.run.length);
-  expect(() => linkOf(new Map([['lab.md', noise.toString('base64')]]))).toThrow(
-    'too large for a link',
-  );
+  expect(RUN_JOBS.link(runWith(noise), { page: 'http://x/', lines: [], lab: null })).toBe('');
+  const earlier = addressOf('http://x/', shared);
+  expect(earlier.length).toBeGreaterThan(2 ** 20);
+  expect(readRun(earlier)).toHaveProperty('run.length', shared.run.length);
+  expect(runFrom(new URL(earlier).hash)).toHaveProperty('run.length', shared.run.length);
+});
+
+test('the same holds for a lab and an assignment', async () => {
+  const notes = ['notes.txt', noise.toString('base64')] as [string, string];
+  expect(() => linkOf(new Map([notes]))).toThrow('up to 1 million characters');
+  expect(filesOfLink(`#lab=${packText(JSON.stringify([notes]))}`).has('notes.txt')).toBe(true);
+
+  const small = readAssignment(readGolden('1cfe2aefe', 'class/student.json'));
+  const labs = small.labs.map((lab) => ({ ...lab, files: [...lab.files, notes] }));
+  expect(assignmentHash({ ...small, labs })).toBeUndefined();
+  const earlier = assignmentHash({ ...small, labs }, OLD_LINK_MAX_LENGTH)!;
+  expect((await assignmentAt(`http://x/${earlier}`)).title).toBe(small.title);
 });
 
 test('a run that lost a file in storage is not written', () => {

@@ -4,6 +4,7 @@ import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { inContext, t } from '../../../i18n';
 import { assignmentHash, studentCopy, type Assignment } from '../../../labs/class';
+import { OLD_LINK_MAX_LENGTH } from '../../../labs/files';
 import type { Course } from '../../../labs/format/course';
 import { word, type Wording } from '../../../lib/base';
 import type { CourseWork } from './assignments';
@@ -53,7 +54,7 @@ export function Syllabus({
 }
 
 function openAssignment(assignment: Assignment): void {
-  const hash = assignmentHash(studentCopy(assignment));
+  const hash = assignmentHash(studentCopy(assignment), OLD_LINK_MAX_LENGTH);
   if (!hash) throw new Error(t`it is too large for a link. Ask your teacher for its file`);
   location.assign(location.pathname + hash);
 }

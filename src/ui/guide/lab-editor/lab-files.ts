@@ -6,11 +6,11 @@ import { packText, unpackText, JSON_MAX_BYTES, LINK_MAX_LENGTH } from '../../../
 const KEY = '#lab=';
 
 /** Throws if browsers would not open the link. */
-export function linkOf(files: LabFiles): string {
+export function linkOf(files: LabFiles, max = LINK_MAX_LENGTH): string {
   const hash = KEY + packText(JSON.stringify([...files]));
-  if (hash.length > LINK_MAX_LENGTH)
+  if (hash.length > max)
     throw new Error(
-      english`the lab is too large for a link (up to 2 million characters): serve it, and open it with ?lab=`,
+      english`the lab is too large for a link (up to 1 million characters): serve it, and open it with ?lab=`,
     );
   return hash;
 }

@@ -1,6 +1,7 @@
 /** The adviser's explanation of a verdict. */
 import { RELEASES, releaseOf, type Release } from '../../../api/versions';
 import { t } from '../../../i18n';
+import { OLD_LINK_MAX_LENGTH } from '../../../labs/files';
 import { verdictLabel, verdictText, type Verdict } from '../../../labs/verdicts';
 import { CodeText } from '../../kit/CodeText';
 import { foreignId, isAssigned, useLab } from '../../lab-state/lab-store';
@@ -13,7 +14,7 @@ function openOn(release: Release): void {
   const address = new URL(location.href);
   address.searchParams.set('engine', release);
   // A lesson that came with a saved run isn't in the URL.
-  if (foreignId() !== lab.id) address.hash = linkOf(new Map(files));
+  if (foreignId() !== lab.id) address.hash = linkOf(new Map(files), OLD_LINK_MAX_LENGTH);
   location.assign(address);
 }
 

@@ -1,0 +1,30 @@
+import { randomBytes } from 'node:crypto';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { partsIn, readAssignment, readSubmission } from '../../../labs/class';
+import { readGolden } from '../../../testing/compatibility/golden';
+import { download } from '../../kit/download';
+import { readRun } from '../../state/run/read-run';
+import { keptSubmission } from './book-db';
+import { openStudentRun } from './open-run';
+
+vi.mock('./book-db', () => ({ keptSubmission: vi.fn() }));
+vi.mock('../../kit/download', () => ({ download: vi.fn() }));
+vi.mock('../teacher/teach-store', () => ({ pageAddress: () => 'http://site.test/' }));
+
+test('a run whose link Firefox would refuse comes as a file, which opens', async () => {
+  const assignment = readAssignment(readGolden('1cfe2aefe', 'class/teacher.json'));
+  const submission = readSubmission(readGolden('1cfe2aefe', 'class/submissions/a.json'));
+  vi.mocked(keptSubmission).mockResolvedValue({ submission } as never);
+  const open = vi.fn();
+  vi.stubGlobal('window', { open });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const openRun = () => openStudentRun(assignment, '', { part: 0, step: 0 } as never);
+  await openRun();
+  expect(open).toHaveBeenCalledOnce();
+
+  const lines = [[1, randomBytes(790_000).toString('base64')]];
+  Object.assign(partsIn(submission)[0]!, { lines });
+  await expect(openRun()).rejects.toThrow('so it was downloaded');
+  expect(open).toHaveBeenCalledOnce();
+  expect(readRun(vi.mocked(download).mock.calls[0]![1] as string)).toHaveProperty('lines', lines);
+});
