@@ -4,6 +4,7 @@
  */
 import { inEnglish } from '../../i18n';
 import { currentMode, host } from '../state/cluster';
+import { additionsIn } from '../state/run/private-additions';
 import { wholeRun } from '../state/seek';
 import { formatClock } from '../state/virtual-time';
 import { faultText, type SeenFault } from '../state/fault-store';
@@ -31,6 +32,9 @@ async function linkToRun(): Promise<string> {
   try {
     const run = await Promise.race([wholeRun(), late]);
     if (!run) return 'the cluster did not respond';
+    // Reports go to a public tracker.
+    if (additionsIn(run.run).length > 0)
+      return 'left out, because it contains private files or values that were added after a drop';
     const { addressOf } = await import('../state/run/run-link');
     const { masked } = await import('../state/run/mask-run');
     const link = addressOf(location.href, await masked(run));

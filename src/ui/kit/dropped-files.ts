@@ -1,7 +1,7 @@
 /** The files of a dropped folder, and the limits on their number and size. */
 import { t } from '../../i18n';
 import { inBatches } from './in-slices';
-import type { Choice } from '../../labs/folders';
+import type { Choice, ChoiceOptions } from '../../labs/folders';
 
 const FILES_MAX = 2000;
 export const BYTES_MAX = 32 << 20;
@@ -13,12 +13,15 @@ export interface Found {
   readonly file: File;
 }
 
-export interface Gathered extends Pick<Choice, 'generated' | 'ignored'> {
+export interface Gathered extends Omit<Choice, 'files'> {
   readonly files: readonly Found[];
 }
 
 export const bytesOf = async (blob: Blob): Promise<Uint8Array> =>
   new Uint8Array(await blob.arrayBuffer());
+
+const smallBytesOf = async (file: File | undefined) =>
+  file && file.size <= BYTES_MAX ? bytesOf(file) : undefined;
 
 const fileOf = (entry: FileSystemEntry) =>
   new Promise<File>((done, failed) => (entry as FileSystemFileEntry).file(done, failed));
@@ -31,12 +34,15 @@ const tooMany = (folder: string) =>
   );
 
 /** Throws if the files are more than a node should get. Counting needs only the listings, so it comes first. */
-async function gather(top: readonly FileSystemEntry[], isTracked: boolean): Promise<Gathered> {
+async function gather(
+  top: readonly FileSystemEntry[],
+  options: Omit<ChoiceOptions, 'filesMax'>,
+): Promise<Gathered> {
   const { bulkiestFolder, chooseFiles, readAsync, TooManyFiles } =
     await import('../../labs/folders');
   const known = new Map<string, FileSystemEntry>();
   const list = async (path: string) => {
-    const max = isTracked ? LISTED_MAX.tracked : LISTED_MAX.any;
+    const max = options.isTracked ? LISTED_MAX.tracked : LISTED_MAX.any;
     const entries = path === '' ? top : await childrenOf(known.get(path)!, max);
     if (entries.length > max) throw tooMany(path);
     for (const entry of entries)
@@ -47,10 +53,9 @@ async function gather(top: readonly FileSystemEntry[], isTracked: boolean): Prom
     // Only a file in `.git` is read without a listing of its folder.
     const [, git, inside] = /^((?:.*\/)?\.git)\/(.*)$/.exec(path) ?? [];
     const entry = git ? await entryIn(known.get(git), inside!) : known.get(path);
-    const file = entry?.isFile ? await fileOf(entry) : undefined;
-    return file && file.size <= BYTES_MAX ? bytesOf(file) : undefined;
+    return smallBytesOf(entry?.isFile ? await fileOf(entry) : undefined);
   };
-  const choice = await readAsync(chooseFiles({ filesMax: FILES_MAX, isTracked }), {
+  const choice = await readAsync(chooseFiles({ filesMax: FILES_MAX, ...options }), {
     list,
     read,
   }).catch((error: unknown) => {
@@ -71,13 +76,30 @@ async function gather(top: readonly FileSystemEntry[], isTracked: boolean): Prom
   );
 }
 
-/** A project's files, without those that git ignores. They may still have secrets. */
-export const gatherProject = (entries: readonly FileSystemEntry[]): Promise<Gathered> =>
-  gather(entries, false);
+/** A project's files, without the ignored ones that `include` doesn't name. They may still have secrets. */
+export const gatherProject = (
+  entries: readonly FileSystemEntry[],
+  include: readonly string[] = [],
+): Promise<Gathered> => gather(entries, { include });
+
+/** `gatherProject` for files that the browser has listed already, as a file chooser does. */
+export async function gatherListed(
+  listed: readonly Found[],
+  include: readonly string[] = [],
+): Promise<Gathered> {
+  const { chooseFiles, folderOfFiles, readAsync } = await import('../../labs/folders');
+  const byPath = new Map(listed.map((found) => [found.path, found]));
+  const folder = folderOfFiles(byPath.keys(), () => undefined);
+  const choice = await readAsync(chooseFiles({ filesMax: Infinity, include }), {
+    list: (path) => Promise.resolve(folder.list(path)),
+    read: (path) => smallBytesOf(byPath.get(path)?.file),
+  });
+  return { ...choice, files: choice.files.map((path) => byPath.get(path)!) };
+}
 
 /** All of the dropped files but generated ones. */
 export const gatherFiles = (entries: readonly FileSystemEntry[]): Promise<Gathered> =>
-  gather(entries, true);
+  gather(entries, { isTracked: true });
 
 function entryIn(folder: FileSystemEntry | undefined, path: string) {
   return new Promise<FileSystemEntry | undefined>((done) => {

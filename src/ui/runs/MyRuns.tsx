@@ -26,16 +26,13 @@ import { openRuns, openTabRun } from '../state/run/tab-run';
 export function MyRuns() {
   const [runs, setList] = useState<readonly KeptRun[]>();
   const [problem, setProblem] = useState('');
-  const perform = useCallback((work?: Promise<void>) => {
+  const perform = useCallback((work?: Promise<string | void>) => {
     Promise.resolve(work)
-      .then(listRuns)
-      .then(
-        (list) => {
-          setList(list);
-          setProblem('');
-        },
-        (error: Error) => setProblem(explain(error)),
-      );
+      .then(async (warning) => {
+        setList(await listRuns());
+        setProblem(warning ?? '');
+      })
+      .catch((error: Error) => setProblem(explain(error)));
   }, []);
   useEffect(() => {
     perform();
@@ -93,8 +90,8 @@ interface RowProps {
   /** It is listed below another branch of the same run. */
   readonly isBranch: boolean;
   readonly isOpen: boolean;
-  /** Waits for the work, then shows the new list or the error. */
-  readonly perform: (work: Promise<void>) => void;
+  /** Waits for the work, then shows the new list, and its warning or error. */
+  readonly perform: (work: Promise<string | void>) => void;
 }
 
 function Row({ run, isBranch, isOpen, perform }: RowProps) {

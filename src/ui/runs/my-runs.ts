@@ -6,6 +6,7 @@ import { savedLabId, untieRun } from '../lab-state/lab-runs';
 import { labToShare, type SavedLab } from '../lab-state/saved-lab';
 import { download } from '../kit/download';
 import { maskInputs } from '../state/run/mask-run';
+import { additionsText } from '../state/run/private-additions';
 import { fileOfRun, runOfFile } from '../state/run/large-runs';
 import { checkRun } from '../state/run/write-run';
 import { isQuotaError } from './connection';
@@ -46,7 +47,8 @@ export function labOf({ view }: KeptRun): string | undefined {
 }
 
 /** Downloads the file that Share would save. Rejects with the reason if Import could not open it. */
-export async function exportRun(id: string): Promise<void> {
+/** Resolves to a warning about the file's private contents, or to ''. */
+export async function exportRun(id: string): Promise<string> {
   const whole = await (await openRunStore()).read(id);
   if (!whole) throw new Error(t`This run was deleted in another tab.`);
   const { kept, piece } = whole;
@@ -57,7 +59,10 @@ export async function exportRun(id: string): Promise<void> {
   const page = new URL(location.href);
   // Whoever opens the link keeps their own language.
   if (page.searchParams.has('lang')) page.searchParams.delete('lang');
-  download(`${fileName(nameOf(kept))}.txt`, await fileOfRun(run, { ...shared, page: page.href }));
+  const file = `${fileName(nameOf(kept))}.txt`;
+  download(file, await fileOfRun(run, { ...shared, page: page.href }));
+  const warning = additionsText(run);
+  return warning && `${t`Downloaded ${file}.`} ${warning}`;
 }
 
 /** A run of an earlier release may hold its lab's whole folder. */

@@ -18,10 +18,12 @@ import { copyText } from '../kit/clipboard';
 import { download } from '../kit/download';
 import { MAX_CAPTION, type SharedMoment } from '../state/run/moment';
 import { maskInputs } from '../state/run/mask-run';
+import { additionsIn } from '../state/run/private-additions';
 import type { Wrapping } from '../state/run/run-jobs';
 import { fileOfRun, linkOfRun } from '../state/run/large-runs';
 import { IncludedFiles } from './IncludedFiles';
 import { MaskChoice } from './MaskChoice';
+import { PrivateAdditions } from './PrivateAdditions';
 import './share.css';
 
 /** The lowest message limit among common chat apps. Browsers accept far longer URLs. */
@@ -34,7 +36,8 @@ async function takeSnapshot() {
   await syncState();
   const moment = presentMoment();
   // A moment on the stage may still be playing, and its link needs all of it.
-  return { ...(await inputsSoFar(usePage.getState().stageOpen ? moment.to : 0)), moment };
+  const inputs = await inputsSoFar(usePage.getState().stageOpen ? moment.to : 0);
+  return { ...inputs, moment, additions: additionsIn(inputs.run) };
 }
 
 type Snapshot = Awaited<ReturnType<typeof takeSnapshot>>;
@@ -121,6 +124,7 @@ export function Share() {
           <> {t`The link also opens this lab at your step, with your checks and answers.`}</>
         )}
       </p>
+      {snapshot && <PrivateAdditions names={snapshot.additions} />}
       {snapshot && <IncludedFiles files={snapshot.files} />}
       {contents && <MaskChoice isMasked={isMasked} onChange={setMasked} contents={contents} />}
       {refusal === '' ? <LinkField address={address} /> : <p role="alert">{translated(refusal)}</p>}

@@ -1,6 +1,7 @@
 /** The page's side of seeking: replays, and what the page knows of the time after the one that it shows. */
 import { create } from 'zustand';
 import { onCurrentBuild } from '../../host';
+import { isAdditionsRecord } from './run/private-additions';
 import { writeRun } from './run/write-run';
 import { host, simulated } from './cluster';
 import { restoreStory, rewindCluster, useCluster, type ClusterState } from './cluster-store';
@@ -228,7 +229,9 @@ export async function inputsSoFar(atLeast = 0) {
   const marks = (run.marks ?? []).filter(([at]) => at <= until);
   const ids = new Set(inputs.map(({ id }) => id));
   const written = inputs.flatMap(({ action }) =>
-    action.kind === 'input' && action.input.kind === 'write-file'
+    action.kind === 'input' &&
+    action.input.kind === 'write-file' &&
+    !isAdditionsRecord(action.input.path)
       ? `${action.node}:${action.input.path}`
       : [],
   );

@@ -1,19 +1,69 @@
 /** The choices in a drop's notice: adding the files that were held back, and replacing changed files. */
-import { formatList, form, plural, t } from '../../../i18n';
-import type { Asking, Loaded } from './drop-store';
+import { useState } from 'react';
+import { formatList, formatNumber, form, localized, plural, t } from '../../../i18n';
+import { groupBy } from '../../../model';
+import { useDrop, type Asking, type Held, type Loaded } from './drop-store';
 
-export function Withheld({ lines, addReal }: NonNullable<Loaded['withheld']>) {
+/** A longer list starts closed, unless the project needs it. */
+const OPEN_MAX = { needed: Infinity, replaced: 12, private: 4, ignored: 4 };
+
+const TITLES = localized(() => ({
+  needed: t`Needed by the project, but ignored by git`,
+  replaced: t`Replaced by stand-ins`,
+  private: t`Left out: private keys and archives`,
+  ignored: t`Left out: ignored by git`,
+}));
+
+function Group({ reason, items }: { readonly reason: Held['reason']; readonly items: Held[] }) {
+  const chosen = useDrop((s) => s.chosen);
+  const [isOpen, setOpen] = useState(
+    items.length <= OPEN_MAX[reason] || items.some((item) => chosen.includes(item)),
+  );
+  const choose = (item: Held, isChosen: boolean) =>
+    useDrop.setState({
+      chosen: isChosen ? [...chosen, item] : chosen.filter((each) => each !== item),
+    });
   return (
-    <section className="drop-choice">
-      <div className="drop-names" tabIndex={0}>
-        {lines.map((line) => (
-          <p key={line}>{line}</p>
+    <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        {TITLES[reason]} ({formatNumber(items.length)})
+      </summary>
+      <div className="drop-items" translate="no">
+        {(isOpen ? items : []).map((item) => (
+          <label key={`${item.path} ${item.variable}`}>
+            <input
+              type="checkbox"
+              checked={chosen.includes(item)}
+              onChange={({ target }) => choose(item, target.checked)}
+            />
+            <bdi>
+              {item.variable ?? item.path}
+              {item.variable && <small> {item.path}</small>}
+            </bdi>
+          </label>
         ))}
       </div>
-      <button type="button" className="drop-try" onClick={addReal}>
-        {t`Add the real files`}
+    </details>
+  );
+}
+
+export function Withheld({ items, add }: NonNullable<Loaded['withheld']>) {
+  const chosen = useDrop((s) => s.chosen);
+  const count = formatNumber(chosen.length);
+  return (
+    <section className="drop-choice" aria-label={t`Private files and values`}>
+      {[...groupBy(items, ({ reason }) => reason)].map(([reason, group]) => (
+        <Group key={reason} reason={reason} items={group} />
+      ))}
+      <button
+        type="button"
+        className="drop-try"
+        disabled={chosen.length === 0}
+        onClick={() => add(chosen)}
+      >
+        {t`Add selected (${count})`}
       </button>
-      <small>{t`Anyone who gets this run could then read them.`}</small>
+      <small>{t`Anyone who gets this run can read what you add. Passwords in source code and Compose files aren’t replaced.`}</small>
     </section>
   );
 }

@@ -75,9 +75,10 @@ export function DropTarget() {
     >
       {drop.kind === 'loading' && <p>{t`Loading ${drop.name}…`}</p>}
       {drop.kind === 'loaded' && (
-        <div>
+        <div className="drop-result">
           <p>{drop.text}</p>
           {drop.withheld && <Withheld {...drop.withheld} />}
+          {drop.problem && <p role="alert">{drop.problem}</p>}
           {drop.openLesson && (
             <button type="button" className="drop-try" onClick={drop.openLesson}>
               {t`Open the Markdown files as a lesson`}

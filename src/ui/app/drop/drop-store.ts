@@ -5,11 +5,22 @@ import { currentModel } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
 import { useEditor } from '../../terminal/editor/editor-store';
 
+/** A file, folder or value that a drop left out or replaced. A folder's path ends with a slash. */
+export interface Held {
+  readonly reason: 'needed' | 'replaced' | 'private' | 'ignored';
+  readonly path: string;
+  readonly variable?: string;
+}
+
 export interface Loaded {
   readonly kind: 'loaded';
   readonly text: string;
-  /** What was left out or got stand-ins. */
-  readonly withheld?: { readonly lines: readonly string[]; readonly addReal: () => void };
+  readonly withheld?: {
+    readonly items: readonly Held[];
+    readonly add: (chosen: readonly Held[]) => void;
+  };
+  /** Why the latest addition failed. */
+  readonly problem?: string;
   readonly tryStack?: () => void;
   readonly breakStore?: () => void;
   readonly openLesson?: () => void;
@@ -35,7 +46,13 @@ export type Drop =
   | { readonly kind: 'failed'; readonly text: string }
   | { readonly kind: 'refused'; readonly name: string; readonly text: string };
 
-export const useDrop = create<{ readonly drop: Drop }>(() => ({ drop: { kind: 'none' } }));
+interface DropState {
+  readonly drop: Drop;
+  /** The checked items of the notice. They outlast it while it is hidden. */
+  readonly chosen: readonly Held[];
+}
+
+export const useDrop = create<DropState>(() => ({ drop: { kind: 'none' }, chosen: [] }));
 
 export const setDrop = (drop: Drop): void => useDrop.setState({ drop });
 

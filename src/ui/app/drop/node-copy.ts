@@ -6,6 +6,7 @@ import { concatBytes, decodeUtf8, Fingerprint } from '../../../lib/base';
 import { inBatches, inSlices } from '../../kit/in-slices';
 import { ownKey } from '../../kit/own-storage';
 import { host } from '../../state/cluster';
+import { merged } from './held-back';
 
 /** A node answers with at most this much of a file. */
 const READ_MAX = 4 << 20;
@@ -74,12 +75,17 @@ export async function yamlFilesIn(node: string, folder: string): Promise<FolderF
 export interface Incoming extends FolderFile {
   /** The user's own bytes, if `data` has stand-ins. */
   readonly real?: Uint8Array | undefined;
+  /** The version that this drop brought before the user restored values in it. */
+  readonly before?: Uint8Array | undefined;
 }
 
 export interface Planned extends Incoming {
   readonly mode: number;
-  /** `real`: the node has the file with its secrets. `changed`: it has a version that no drop brought. */
-  readonly onNode: 'none' | 'same' | 'real' | 'older' | 'changed';
+  /**
+   * `real`: the node has the file with its secrets. `changed`: it has a version that no drop brought. `merged`: it
+   * has such a version, and `data` keeps its changes.
+   */
+  readonly onNode: 'none' | 'same' | 'real' | 'older' | 'changed' | 'merged';
 }
 
 /** Browsers don't expose file modes, so a file that starts with `#!` is made executable. */
@@ -95,20 +101,22 @@ export async function planCopy(
   const exists = (await entryAt(node, folder)) !== undefined;
   const dropped = new Set(droppedBefore());
   return inBatches(files, async (file): Promise<Planned> => {
-    const { path, data, real } = file;
+    const { path, data, real, before } = file;
     const found = exists ? await entryAt(node, path) : undefined;
     if (found?.children) throw new Error(t`${path} is a folder on ${node}`);
     const present = found?.data && fingerprintOf({ path, data: found.data });
     const is = (bytes?: Uint8Array) => bytes && present === fingerprintOf({ path, data: bytes });
     const differing = () => (present && dropped.has(present) ? 'older' : 'changed');
     const onNode = !found ? 'none' : is(data) ? 'same' : is(real) ? 'real' : differing();
-    return { ...file, mode: modeOf(data, found?.mode), onNode };
+    const mode = modeOf(data, found?.mode);
+    const both = onNode === 'changed' && before && found?.data && merged(before, data, found.data);
+    return both ? { ...file, mode, data: both, onNode: 'merged' } : { ...file, mode, onNode };
   });
 }
 
 /** Resolves to the errors of the files that the node doesn't have afterward. */
 export async function copyFiles(node: string, files: readonly Planned[]): Promise<Error[]> {
-  await inSlices(noteDropped(files));
+  await inSlices(noteDropped(files.filter(({ onNode }) => onNode !== 'merged')));
   const needed = files.filter(({ onNode }) => onNode !== 'same' && onNode !== 'real');
   const errors = await inBatches(needed, ({ path, data, mode }) =>
     host()

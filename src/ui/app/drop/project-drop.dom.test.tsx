@@ -1,12 +1,16 @@
 /** Drops of projects and loose files, on a simulated node. */
-import { act, render } from '@testing-library/react';
+import { act, render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { click, expectText } from '../../../testing/dom';
+import { button, click, expectText, valueOf } from '../../../testing/dom';
 import { entriesOf } from '../../../testing/dropped-entries';
 import { decodeUtf8, SECOND_US } from '../../../lib/base';
+import { reportOf } from '../../errors/report';
+import { Share } from '../../sharing/Share';
 import { host, simulated, startSession } from '../../state/cluster';
 import { syncState } from '../../state/cluster-waits';
-import { inputsSoFar } from '../../state/seek';
+import { setShare } from '../../state/page-store';
+import { additionsText } from '../../state/run/private-additions';
+import { inputsSoFar, seekTo } from '../../state/seek';
 import { setDrop } from './drop-store';
 import { DropTarget } from './DropTarget';
 import { takeDrop } from './take-drop';
@@ -50,34 +54,115 @@ afterAll(() => host().stop());
 
 const stack = (service: string, rest = '') => `services:\n  app: {${service}}\n${rest}`;
 
-test('a project with a .env starts, and one click adds the real files', async () => {
+const boxes = (checked: boolean) =>
+  screen.queryAllByRole('checkbox', { checked }).map((box) => box.parentElement!.textContent);
+
+async function add(...names: string[]): Promise<void> {
+  for (const name of names) await click(name, 'checkbox');
+  await click(/^Add selected/);
+}
+
+async function sharedAdditions(): Promise<string | undefined> {
+  const { unmount } = render(<Share />);
+  await waitFor(async () => expect(await valueOf('Link to this run')).toContain('#run='));
+  const names = screen.queryByRole('note')?.querySelector('pre')?.textContent;
+  unmount();
+  return names;
+}
+
+test('a project with a .env starts, and gets only the private data that the user adds', async () => {
   const files = {
     'env/.gitignore': '.env\nnotes.txt',
-    'env/.env': 'DB_PASSWORD=hunter2',
+    'env/.env': 'DB_PASSWORD=hunter2\nAPI_KEY=hunter5\n',
     'env/compose.yaml': stack('image: alpine, command: "echo ${DB_PASSWORD:?}"'),
     'env/id_rsa': 'hunter3',
     'env/notes.txt': 'hunter4',
   };
   await drop(files, '3 files in /root/env');
-  for (const name of ['secrets in .env.', 'keys are left out: id_rsa.', 'left out: notes.txt.'])
-    await expectText(name);
+  expect(boxes(false)).toEqual(['DB_PASSWORD .env', 'API_KEY .env', 'id_rsa', 'notes.txt']);
+  expect((await button('Add selected (0)')).disabled).toBe(true);
   expect(await run('cd env; docker compose run app')).toBe('drydock-stand-in-db-password\n');
-  expect(await writtenInRun()).not.toContain('hunter');
-  expect((await inputsSoFar()).files).toContain('node1:/root/env/.env');
+  expect((await writtenInRun()) + document.body.textContent).not.toContain('hunter');
+  expect(await sharedAdditions()).toBeUndefined();
+  expect(await reportOf([])).toContain('#run=');
 
-  await click('Add the real files');
-  await expectText('added 3 real files');
+  await add('DB_PASSWORD .env', 'id_rsa');
+  await expectText('added or updated 2 files');
+  expect(boxes(false)).toEqual(['API_KEY .env', 'notes.txt']);
+  expect((await writtenInRun()).match(/hunter\d/g)?.sort()).toEqual(['hunter2', 'hunter3']);
+  expect(await sharedAdditions()).toBe('/root/env/.env: DB_PASSWORD\n/root/env/id_rsa');
+  expect((await inputsSoFar()).files.join()).not.toContain('drydock-added');
+  expect(await reportOf([])).toMatch(/Run: left out, because it contains private files/);
+
+  await add('API_KEY .env');
+  await expectText('added or updated 1 file');
   await drop(files, '3 files in /root/env');
-  expect(await run('cd env; cat .env id_rsa notes.txt')).toBe('DB_PASSWORD=hunter2hunter3hunter4');
+  expect(await run('cd env; cat .env id_rsa')).toBe(`${files['env/.env']}hunter3`);
 });
 
-test('a project that copies an ignored dist/ starts', async () => {
-  const Dockerfile = 'FROM alpine\nCOPY dist /www\nCMD cat /www/a';
-  await drop(
-    { 'web/.gitignore': 'dist/', 'web/Dockerfile': Dockerfile, 'web/dist/a': 'built' },
-    '3 files',
-  );
+test('one click adds the ignored files that a project needs, but no unchecked one', async () => {
+  const files = {
+    'web/.gitignore': 'dist/\naws/\nlogs/',
+    'web/Dockerfile': 'FROM alpine\nCOPY dist /www\nCMD cat /www/a',
+    'web/compose.yaml': stack('build: ., volumes: ["./aws:/root/.aws:ro"]'),
+    'web/aws/credentials': 'opensesame',
+    'web/dist/a': 'built',
+    'web/logs/a': '',
+  };
+  await drop(files, '3 files');
+  expect([boxes(true), boxes(false)]).toEqual([['aws/', 'dist/'], ['logs/']]);
+  await click('aws/', 'checkbox');
+  // Share hides the notice while it is open.
+  for (const isOpen of [true, false]) act(() => setShare(isOpen));
+  await add();
+  await expectText('added or updated 1 file');
+  expect(boxes(true)).toEqual([]);
   expect(await run('docker run $(docker build -q web)')).toBe('built');
+  expect(await writtenInRun()).not.toContain('opensesame');
+});
+
+test('a run names its additions after a reload, but not on a branch before them', async () => {
+  await drop({ id_ed25519: 'key' }, 'no files were copied');
+  const { now } = await simulated().clock();
+  await type('');
+  await add('id_ed25519');
+  await expectText('added or updated 1 file');
+  await type('rm id_ed25519 /run/.drydock-added');
+  const saved = await host().saveRun();
+  await seekTo(now);
+  await run('true');
+  expect((await sharedAdditions()) ?? '').not.toContain('id_ed25519');
+  await host().loadRun(saved);
+  expect(await sharedAdditions()).toContain('/root/id_ed25519');
+  expect(additionsText(saved)).toMatch(/^It contains private files.*\/root\/id_ed25519/);
+});
+
+test('adding keeps the edits that were made on the node since the drop', async () => {
+  const env = 'A_TOKEN=first-1\r\nPORT=80\r\nB_TOKEN=second-2\r\n';
+  await drop({ 'edit/.env': env, 'edit/app.py': 'theirs' }, '2 files');
+  await run(
+    'cd edit; printf mine > app.py; sed -i "s/=80/=81/; s/B_TOKEN=[a-z-]*/B_TOKEN=b/" .env',
+  );
+  await add('A_TOKEN .env');
+  await expectText('added or updated 1 file');
+  const edited = 'A_TOKEN=first-1\r\nPORT=81\r\nB_TOKEN=b\r\nmine';
+  expect(await run('cd edit; cat .env app.py')).toBe(edited);
+
+  await add('B_TOKEN .env');
+  await click('Keep the changes, and copy the rest');
+  await expectText('added or updated 0 files');
+  expect(boxes(false)).toEqual(['B_TOKEN .env']);
+  expect(await run('cd edit; cat .env app.py')).toBe(edited);
+  expect(await sharedAdditions()).not.toContain('B_TOKEN');
+  await drop({ 'edit/.env': env }, 'This file was changed on node1: .env');
+});
+
+test('an addition that fails keeps the list', async () => {
+  await drop({ 'clash/.gitignore': 'a', 'clash/a': '' }, '1 file');
+  await run('mkdir clash/a');
+  await add('a');
+  await expectText('Nothing was added: /root/clash/a is a folder on node1.');
+  expect(boxes(true)).toEqual(['a']);
 });
 
 test('a project with a Compose secret starts, also if the secret is dropped later', async () => {

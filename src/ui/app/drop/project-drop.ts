@@ -1,25 +1,25 @@
 /**
  * Copies dropped files to the active terminal's node, by the rule for folders (`labs/folders`). What that rule
- * holds back never enters the run, until the user adds the real files.
+ * holds back never enters the run, until the user adds it.
  */
 import { form, formatList, formatNumber, plural, t, translated } from '../../../i18n';
 import { jsonRequest } from '../../../api';
 import { removeSecrets, StandIns, type FolderFile } from '../../../labs/folders';
-import { decodeUtf8 } from '../../../lib/base';
+import { decodeUtf8, equalBytes } from '../../../lib/base';
 import { dirOf } from '../../../lib/go-compat';
 import {
   bytesOf,
   BYTES_MAX,
   childrenOf,
-  gatherFiles,
+  gatherListed,
   gatherProject,
-  type Found,
   type Gathered,
 } from '../../kit/dropped-files';
 import { inBatches, inSlices } from '../../kit/in-slices';
-import { withheldText } from '../../kit/withheld';
 import { host } from '../../state/cluster';
-import { frontNode, setDrop, useDrop } from './drop-store';
+import { additionsRecord } from '../../state/run/private-additions';
+import { frontNode, setDrop, useDrop, type Held, type Loaded } from './drop-store';
+import { heldBackIn, isPartOf } from './held-back';
 import { checkRunning } from '../../terminal/editor/machine-files';
 import { copyFiles, planCopy, yamlFilesIn, type Planned } from './node-copy';
 import { showOffers } from './project-offers';
@@ -39,6 +39,19 @@ interface Target {
   readonly folder: string;
   /** Set if the files join a folder, rather than being one. */
   readonly isLoose: boolean;
+  /** Lists the files, with the ignored ones that the user adds. */
+  readonly gather: (include: readonly string[]) => Promise<Gathered>;
+}
+
+/** The state of a drop after its files, or an addition, arrived. */
+interface Taken {
+  /** What the user has added so far. */
+  readonly added: readonly Held[];
+  readonly held: readonly Held[];
+  /** The latest version of each file that the drop brought, by its path in the folder. */
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  /** The files before any addition. */
+  readonly publicFiles: readonly FolderFile[];
 }
 
 /** A terminal's working directory, if it is below the home folder. Real nodes don't report it. */
@@ -62,7 +75,7 @@ export async function dropProject(
     : undefined;
   const folder = isLoose ? (here ?? NO_NAME) : `${HOME}/${name}`;
   const top = isLoose ? entries : await childrenOf(entries[0]!);
-  await take({ name, node, folder, isLoose }, await gatherProject(top), () => gatherFiles(top));
+  await take({ name, node, folder, isLoose, gather: (include) => gatherProject(top, include) });
 }
 
 /** Takes a single file, such as a package to install. */
@@ -73,94 +86,129 @@ export async function dropFile(file: File, terminal: string): Promise<void> {
   const { name } = file;
   const folder =
     (await terminalFolder(node, terminal)) ?? (OF_A_PROJECT.test(name) ? NO_NAME : HOME);
-  const gathered = { files: [{ path: name, file }], generated: [], ignored: [] };
-  await take({ name, node, folder, isLoose: true }, gathered, async () => gathered);
+  const gather = (include: readonly string[]) => gatherListed([{ path: name, file }], include);
+  await take({ name, node, folder, isLoose: true, gather });
 }
 
-const readAll = (folder: string, files: readonly Found[]) =>
-  inBatches(files, async ({ path, file }) => ({
-    path: `${folder}/${path}`,
+/**
+ * Reads the files, and applies the rule to all but `added`. Loose files join a project on the node, whose Compose
+ * files say which of them are secrets, so the rule gets paths from the node's root.
+ */
+async function protect({ node, folder, isLoose, gather }: Target, added: readonly Held[]) {
+  const gathered = await gather(added.flatMap(({ path, variable }) => (variable ? [] : path)));
+  const fromRoot = (path: string) => `${folder}/${path}`.slice(1);
+  const real = await inBatches(gathered.files, async ({ path, file }) => ({
+    path: fromRoot(path),
     data: await bytesOf(file),
   }));
-
-/** Loose files join a project on the node, whose Compose files say which of them are secrets. */
-async function protect({ node, folder, isLoose }: Target, real: readonly FolderFile[]) {
   const own = new Map(real.map(({ path, data }) => [path, data]));
-  const beside: FolderFile[] = [];
+  const onNode: FolderFile[] = [];
   for (let at = folder; isLoose && at !== '/'; at = dirOf(at))
-    beside.push(...(await yamlFilesIn(node, at)).filter(({ path }) => !own.has(path)));
-  const all = [...real, ...beside].map(({ path, data }) => ({ path: path.slice(1), data }));
-  const safe = await inSlices(removeSecrets(all, { standIns }));
-  const absolute = (paths: string[]) =>
-    paths.map((path) => `/${path}`).filter((path) => own.has(path));
-  const changed = new Set(absolute(safe.changed));
-  const files = safe.files
-    .map(({ path, data }) => ({ path: `/${path}`, data }))
-    .filter(({ path }) => own.has(path))
-    .map((file) => ({ ...file, real: changed.has(file.path) ? own.get(file.path) : undefined }));
-  return { files, keys: absolute(safe.keys), archives: absolute(safe.archives) };
+    for (const { path, data } of await yamlFilesIn(node, at))
+      if (!own.has(path.slice(1))) onNode.push({ path: path.slice(1), data });
+  const safe = await inSlices(
+    removeSecrets([...real, ...onNode], {
+      standIns,
+      added: gathered.added.map(fromRoot),
+      beside: gathered.beside.map(({ path, data }) => ({ path: fromRoot(path), data })),
+      restore: added.flatMap(({ path, variable }) =>
+        variable ? { path: fromRoot(path), variables: [variable] } : [],
+      ),
+    }),
+  );
+  const inside = <T extends { path: string }>(all: readonly T[]) =>
+    all.flatMap((each) =>
+      own.has(each.path) ? { ...each, path: each.path.slice(folder.length) } : [],
+    );
+  const pathsInside = (paths: readonly string[]) =>
+    inside(paths.map((path) => ({ path }))).map(({ path }) => path);
+  const changed = new Set(safe.changed);
+  const files = inside(
+    safe.files.map((file) => ({
+      ...file,
+      real: changed.has(file.path) ? own.get(file.path) : undefined,
+    })),
+  );
+  const held = heldBackIn({
+    ...gathered,
+    replaced: inside(safe.replaced),
+    keys: pathsInside(safe.keys),
+    archives: pathsInside(safe.archives),
+  });
+  return { ...gathered, files, held };
 }
 
-/** `gatherAll` gives the ignored files too. */
-async function take(target: Target, gathered: Gathered, gatherAll: () => Promise<Gathered>) {
+const nameIn =
+  (folder: string) =>
+  ({ path, variable }: Held) =>
+    variable ? `${folder}/${path}: ${variable}` : `${folder}/${path}`;
+
+/** Copies the drop's files. After `earlier`, it copies only what `chosen` adds to them. */
+async function take(target: Target, earlier?: Taken, chosen: readonly Held[] = []) {
   const { node, folder } = target;
   checkRunning(node);
-  const real = await readAll(folder, gathered.files);
-  const { files, keys, archives } = await protect(target, real);
-  const copied = await copy(target, await planCopy(node, folder, files));
-  if (!copied) return;
-  const changed = copied.flatMap((file) => (file.real && file.onNode !== 'real' ? file.path : []));
-  const inside = (path: string) => path.slice(folder.length + 1);
-  const held = new Set([...changed, ...keys, ...archives]);
-  const secrets = real.filter(({ path }) => held.has(path));
-  const { ignored, generated } = gathered;
-  const lines = withheldText({
-    changed: changed.map(inside),
-    keys: keys.map(inside),
-    archives: archives.map(inside),
-    ignored,
+  const added = earlier?.added ?? [];
+  const { files, held, generated, teacherOnly } = await protect(target, [...added, ...chosen]);
+  const incoming = files.flatMap((file) => {
+    const before = earlier?.files.get(file.path);
+    const isNew = !before || !equalBytes(before, file.data);
+    return isNew ? { ...file, before, path: `${folder}/${file.path}` } : [];
   });
-  const addReal = () =>
-    void addRealFiles(target, secrets, gathered, gatherAll).catch((error: Error) =>
-      setDrop({ kind: 'refused', name: target.name, text: error.message }),
-    );
-  const text = copiedText(target, copied, generated);
-  setDrop({ kind: 'loaded', text, ...(lines.length > 0 && { withheld: { lines, addReal } }) });
-  const found = files.map(({ path, data }) => ({ path: inside(path), data }));
-  const isProject = !target.isLoose || files.length > 1 || OF_A_PROJECT.test(target.name);
-  void showOffers(node, folder, found, isProject);
+  const planned = await planCopy(node, folder, incoming);
+  const copied = await copy(target, planned, chosen);
+  if (!copied) return;
+
+  const inside = ({ path }: FolderFile) => path.slice(folder.length + 1);
+  const arrived = new Set(copied.map(inside));
+  const kept = new Set(planned.map(inside).filter((path) => earlier && !arrived.has(path)));
+  const withSecrets = new Set(copied.filter(({ onNode }) => onNode === 'real').map(inside));
+  const taken: Taken = {
+    added: [...added, ...chosen.filter(({ path }) => !kept.has(path))],
+    held: [
+      ...held.filter(({ path }) => !kept.has(path) && !withSecrets.has(path)),
+      ...(earlier?.held.filter(({ path }) => kept.has(path)) ?? []),
+    ],
+    files: new Map([
+      ...(earlier?.files ?? []),
+      ...files.filter(({ path }) => !kept.has(path)).map(({ path, data }) => [path, data] as const),
+    ]),
+    publicFiles: earlier?.publicFiles ?? files.map(({ path, data }) => ({ path, data })),
+  };
+  const lines = [earlier ? addedText(target, copied) : copiedText(target, copied, generated)];
+  const names = formatList(teacherOnly);
+  if (names !== '')
+    lines.push(t`A class’s data and a teacher’s copies are never copied: ${names}.`);
+  // Only a drop's first notice checks anything, so a second click on its button adds nothing unseen.
+  useDrop.setState({ chosen: earlier ? [] : held.filter(({ reason }) => reason === 'needed') });
+  announce(target, taken, lines.join('\n'));
 }
 
-async function addRealFiles(
-  target: Target,
-  secrets: readonly FolderFile[],
-  taken: Gathered,
-  gatherAll: () => Promise<Gathered>,
-) {
-  const { name, node, folder } = target;
-  setDrop({ kind: 'loading', name });
-  checkRunning(node);
-  let note = '';
-  const all = await (taken.ignored.length === 0 ? Promise.resolve(taken) : gatherAll()).catch(
-    (error: Error) => {
-      note = t`What git ignores is still left out of the folder, because ${error.message}.`;
-      return taken;
-    },
-  );
-  const known = new Set(taken.files.map(({ path }) => path));
-  const ignored = await readAll(
-    folder,
-    all.files.filter(({ path }) => !known.has(path)),
-  );
-  const copied = await copy(target, await planCopy(node, folder, [...secrets, ...ignored]));
-  if (!copied) return;
-  const count = formatNumber(copied.length);
-  const text = plural(
-    copied.length,
-    form`${node}: added ${count} real file to ${folder}`,
-    form`${node}: added ${count} real files to ${folder}`,
-  );
-  setDrop({ kind: 'loaded', text: `${text}\n${note}`.trim() });
+function announce(target: Target, taken: Taken, text: string): void {
+  const { name, node, folder, isLoose } = target;
+  const add = (chosen: readonly Held[]) => {
+    const notice = useDrop.getState().drop as Loaded;
+    setDrop({ kind: 'loading', name });
+    take(target, taken, chosen).catch((error: Error) => {
+      const reason = translated(error.message);
+      setDrop({ ...notice, problem: t`Nothing was added: ${reason}.` });
+    });
+  };
+  const { held: items, added, publicFiles } = taken;
+  setDrop({ kind: 'loaded', text, ...(items.length > 0 && { withheld: { items, add } }) });
+  const isProject = !isLoose || taken.files.size > 1 || OF_A_PROJECT.test(name);
+  const withAdded = [...taken.files].map(([path, data]) => ({ path, data }));
+  if (added.length > 0) withAdded.unshift(additionsRecord(added.map(nameIn(folder))));
+  void showOffers(node, folder, publicFiles, isProject, withAdded);
+}
+
+/** Comes before the files, so that no part of the run has them without their record. */
+async function recordAdditions({ node, folder }: Target, chosen: readonly Held[]): Promise<void> {
+  if (chosen.length === 0 || !host().can.rewind) return;
+  const { path, data } = additionsRecord(chosen.map(nameIn(folder)));
+  // The run has the record even if the node can't store it.
+  await host()
+    .writeFile(node, `/run/${path}`, data, 0o600)
+    .catch(() => undefined);
 }
 
 /** Resolves to undefined if the user closes the question, or drops something else. */
@@ -175,7 +223,8 @@ function askToReplace(node: string, paths: readonly string[]): Promise<boolean |
 }
 
 /** Resolves to the files that the node now has, or to undefined if the notice says why it has not. */
-async function copy({ name, node, folder }: Target, planned: readonly Planned[]) {
+async function copy(target: Target, planned: readonly Planned[], chosen: readonly Held[]) {
+  const { name, node, folder } = target;
   const changed = planned.filter(({ onNode }) => onNode === 'changed');
   const paths = changed.map(({ path }) => path.slice(folder.length + 1)).sort();
   const replaces = changed.length === 0 || (await askToReplace(node, paths));
@@ -183,12 +232,24 @@ async function copy({ name, node, folder }: Target, planned: readonly Planned[])
   setDrop({ kind: 'loading', name });
   checkRunning(node);
   const files = planned.filter(({ onNode }) => replaces || onNode !== 'changed');
+  const isCopied = ({ path }: Held) =>
+    files.some((file) => isPartOf(file.path, `${folder}/${path}`));
+  await recordAdditions(target, chosen.filter(isCopied));
   const errors = await copyFiles(node, files);
   if (errors.length === 0) return files;
   const [count, total] = [files.length - errors.length, files.length].map((n) => formatNumber(n));
   const reason = translated(errors[0]!.message);
   setDrop({ kind: 'failed', text: t`${node} got only ${count} of ${total} files. ${reason}` });
   return undefined;
+}
+
+function addedText({ node, folder }: Target, files: readonly Planned[]) {
+  const count = formatNumber(files.length);
+  return plural(
+    files.length,
+    form`${node}: added or updated ${count} file in ${folder}`,
+    form`${node}: added or updated ${count} files in ${folder}`,
+  );
 }
 
 function copiedText(

@@ -36,12 +36,16 @@ async function breakStore(name: string, found: readonly FolderFile[]): Promise<v
   await startFolderSearch({ name, files, typed: latestSettings(name) });
 }
 
-/** Adds to the current notice, unless it is closed or replaced in the meantime. Paths start at `folder`. */
+/**
+ * Adds to the current notice, unless it is closed or replaced in the meantime. Paths start at `folder`.
+ * `withAdded` are the files with what the user added, and its record. Only a store's run has room for that record.
+ */
 export async function showOffers(
   node: string,
   folder: string,
   files: readonly FolderFile[],
   isProject: boolean,
+  withAdded = files,
 ) {
   let notice = useDrop.getState().drop as Loaded;
   const add = (more: Partial<Loaded>) => {
@@ -51,11 +55,11 @@ export async function showOffers(
   if (services.length > 0) add({ services });
   if (
     isProject &&
-    files.some(({ path }) => /^[Dd]ockerfile$/.test(path)) &&
+    withAdded.some(({ path }) => /^[Dd]ockerfile$/.test(path)) &&
     allowsHelp('diagnosis')
   )
-    add({ breakStore: () => void breakStore(baseOf(folder), files) });
-  if (files.some(({ path }) => COMPOSE.test(path))) {
+    add({ breakStore: () => void breakStore(baseOf(folder), withAdded) });
+  if (withAdded.some(({ path }) => COMPOSE.test(path))) {
     (await import('../../views/compose/chosen')).showProject(node, folder);
     setView('compose');
   }

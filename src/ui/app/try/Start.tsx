@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { t } from '../../../i18n';
 import { errorText, questionText, type StackInput, type StackQuestion } from '../../../model/stack';
+import { gatherListed } from '../../kit/dropped-files';
 import { namesIn } from './Assumptions';
 import { Converted } from './Converted';
 import {
@@ -35,8 +36,10 @@ volumes:
   orders:
 `;
 
-const openChosen = (files: File[]) =>
-  openFiles(files.map((file) => ({ path: file.webkitRelativePath || file.name, file })));
+const openChosen = async (files: File[]) =>
+  openFiles(
+    await gatherListed(files.map((file) => ({ path: file.webkitRelativePath || file.name, file }))),
+  );
 
 export function Start() {
   const { input, reading, drafts } = useTry();
@@ -107,7 +110,7 @@ function OtherStacks() {
       {t`Stack files in this folder`}
       <select
         value={input?.main}
-        onChange={({ target }) => void openFiles(folder.files, target.value).catch(showTrouble)}
+        onChange={({ target }) => void openFiles(folder, target.value).catch(showTrouble)}
       >
         {folder.stacks.map((path) => (
           <option key={path} value={path} translate="no">

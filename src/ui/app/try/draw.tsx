@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { t, translated } from '../../../i18n';
 import { Boundary } from '../../errors/Boundary';
-import { gatherProject } from '../../kit/dropped-files';
+import { gatherListed, gatherProject } from '../../kit/dropped-files';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import { Results } from './Results';
 import { ShareStack } from './ShareStack';
@@ -47,9 +47,9 @@ async function takeDrop(event: DragEvent): Promise<void> {
   event.preventDefault();
   const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   if (!entries.some(({ isDirectory }) => isDirectory))
-    return openFiles([...files].map((file) => ({ path: file.name, file })));
+    return openFiles(await gatherListed([...files].map((file) => ({ path: file.name, file }))));
   const gathered = await gatherProject(entries).catch(() => undefined);
-  if (gathered) await openFiles(gathered.files);
+  if (gathered) await openFiles(gathered);
   else
     showTrouble(
       t`That folder is too large to drop, or can’t be read. Use “Choose a folder” instead.`,

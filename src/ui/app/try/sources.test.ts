@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
+import { gatherListed } from '../../kit/dropped-files';
 import { inputFrom, withStandIns } from './sources';
 
-test('the files beside a stack arrive without their secrets', async () => {
+test('the files beside a stack arrive without their secrets, unless git ignores them', async () => {
   const texts = {
-    'a/stack.yml': 'services: {a: {image: nginx, env_file: vars, volumes: ["./tls.conf:/a.conf"]}}',
+    'a/stack.yml':
+      'services: {a: {image: nginx, env_file: vars, volumes: ["./tls.conf:/a.conf", "./own.conf:/b.conf"]}}',
+    'a/.gitignore': 'vars\nown.conf',
+    'a/own.conf': 'hunter3',
     'a/vars': 'URL=db://me:hunter2@db',
     'a/tls.conf': '-----BEGIN PRIVATE KEY-----',
   };
@@ -11,10 +15,16 @@ test('the files beside a stack arrive without their secrets', async () => {
     path,
     file: new File([text], path),
   }));
-  const { input, withheld } = withStandIns(await inputFrom(files, 'a/stack.yml'));
+  const folder = await gatherListed(files);
+  const { input, withheld } = withStandIns(
+    await inputFrom(folder.files, 'a/stack.yml'),
+    folder.needed,
+  );
   expect(input.files).toEqual({
     'a/stack.yml': texts['a/stack.yml'],
     'a/vars': 'URL=db://me:drydock-stand-in-url@db',
   });
-  expect(withheld).toMatch(/secrets in a\/vars.*keys are left out: a\/tls.conf/);
+  expect(withheld).toMatch(
+    /left out: a\/own.conf.*values in a\/vars \(URL\).*keys are left out: a\/tls.conf/,
+  );
 });

@@ -1,11 +1,10 @@
 /** The ways in which a stack reaches the page: dropped or chosen files, and a URL. */
-import { t } from '../../../i18n';
+import { formatList, t } from '../../../i18n';
 import { decodeStackFile, gatherFiles, STACK_LIMITS, type StackInput } from '../../../model/stack';
 import { withoutSecrets } from '../../../labs/folders';
 import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { fetchFile, rawAddress } from '../../guide/lab-editor/fetch-file';
 import type { Found } from '../../kit/dropped-files';
-import { withheldText } from '../../kit/withheld';
 import { storeStack } from './stack-link';
 
 /** Enough to tell that a file is too large, even in UTF-16. */
@@ -30,18 +29,37 @@ export async function stackFilesIn(files: readonly Found[]): Promise<string[]> {
     .map(({ path }) => path);
 }
 
-/** Applies the rule for folders to the files beside a stack. `withheld` names what it changed. */
-export function withStandIns(input: StackInput): { input: StackInput; withheld: string } {
+const about = (paths: readonly string[], say: (names: string) => string) =>
+  paths.length > 0 ? [say(formatList(paths.toSorted()))] : [];
+
+/**
+ * Applies the rule for folders to the files beside a stack. `withheld` names what it changed, and `needed`: the
+ * ignored files that the folder's stacks name.
+ */
+export function withStandIns(
+  input: StackInput,
+  needed: readonly string[] = [],
+): { input: StackInput; withheld: string } {
   const { main, files } = input;
   const safe = withoutSecrets(
     Object.entries(files).map(([path, text]) => ({ path, data: encodeUtf8(text) })),
   );
   const texts = Object.fromEntries(safe.files.map(({ path, data }) => [path, decodeUtf8(data)]));
   // The user edits and downloads the stack file itself, which is masked when it is shared.
-  const others = (paths: string[]) => paths.filter((path) => path !== main);
+  const replaced = safe.replaced
+    .filter(({ path }) => path !== main)
+    .map(({ path, variables }) =>
+      variables.length > 0 ? `${path} (${variables.join(', ')})` : path,
+    );
+  const keys = safe.keys.filter((path) => path !== main);
+  const withheld = [
+    ...about(needed, (names) => t`What git ignores is left out: ${names}.`),
+    ...about(replaced, (names) => t`Stand-ins replace values in ${names}.`),
+    ...about(keys, (names) => t`Private keys are left out: ${names}.`),
+  ];
   return {
     input: { ...input, files: { ...texts, [main]: files[main] ?? '' } },
-    withheld: withheldText({ changed: others(safe.changed), keys: others(safe.keys) }).join(' '),
+    withheld: withheld.join(' '),
   };
 }
 

@@ -20,7 +20,7 @@ import {
   type Replay,
   type Report,
 } from '../../../model/try';
-import type { Found } from '../../kit/dropped-files';
+import type { Gathered } from '../../kit/dropped-files';
 import { inputFrom, stackFilesIn, textOf, withStandIns } from './sources';
 import { storedStack, storeStack } from './stack-link';
 import { NO_EDITS, storedEdits, storeEdits, type Edits } from './stored-edits';
@@ -30,6 +30,8 @@ const MAX_WORKERS = 8;
 const MEMORY_SHARE = 1 / 4;
 /** In GiB, for browsers that don't report it. */
 const ASSUMED_MEMORY = 4;
+
+type StackFolder = Pick<Gathered, 'files' | 'needed'>;
 
 interface TryState extends Edits {
   readonly input: StackInput | undefined;
@@ -42,9 +44,7 @@ interface TryState extends Edits {
   readonly advising: string | undefined;
   readonly advice: Readonly<Record<string, Advice>>;
   /** The dropped files, and the paths of the stack files among them. */
-  readonly folder:
-    | { readonly files: readonly Found[]; readonly stacks: readonly string[] }
-    | undefined;
+  readonly folder: (StackFolder & { readonly stacks: readonly string[] }) | undefined;
   /** Names the files that got stand-ins or were left out. */
   readonly withheld: string;
   readonly trouble: string;
@@ -145,7 +145,7 @@ export function keepDraft(original: string, draft: string): void {
 export const openText = (text: string): void =>
   openStack({ main: 'stack.yml', files: { 'stack.yml': text } });
 
-export async function openFiles(files: readonly Found[], chosen?: string): Promise<void> {
+export async function openFiles({ files, needed }: StackFolder, chosen?: string): Promise<void> {
   const stacks = await stackFilesIn(files);
   const single = files.length === 1 ? files[0] : undefined;
   const missing =
@@ -158,8 +158,8 @@ export async function openFiles(files: readonly Found[], chosen?: string): Promi
     return showTrouble(t`None of these files is a stack file with a "services" section.`);
   // Another file of the same folder is for the same swarm.
   const engine = chosen === undefined ? undefined : useTry.getState().input?.engine;
-  const { input, withheld } = withStandIns(await inputFrom(files, main));
-  openStack({ ...input, engine }, { files, stacks }, withheld);
+  const { input, withheld } = withStandIns(await inputFrom(files, main), needed);
+  openStack({ ...input, engine }, { files, needed, stacks }, withheld);
 }
 
 function missingFiles(): string[] {

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { partsIn, readAssignment, readSubmission } from '../../../labs/class';
+import { packText } from '../../../labs/files';
 import { readGolden } from '../../../testing/compatibility/golden';
 import { download } from '../../kit/download';
 import { readRun } from '../../state/run/read-run';
@@ -23,8 +24,10 @@ test('a run whose link Firefox would refuse comes as a file, which opens', async
   expect(open).toHaveBeenCalledOnce();
 
   const lines = [[1, randomBytes(790_000).toString('base64')]];
-  Object.assign(partsIn(submission)[0]!, { lines });
+  const work = packText(JSON.stringify([{ ...partsIn(submission)[0], lines }]));
+  vi.mocked(keptSubmission).mockResolvedValue({ submission: { ...submission, work } } as never);
   await expect(openRun()).rejects.toThrow('so it was downloaded');
   expect(open).toHaveBeenCalledOnce();
-  expect(readRun(vi.mocked(download).mock.calls[0]![1] as string)).toHaveProperty('lines', lines);
+  const opened = readRun(vi.mocked(download).mock.calls[0]![1] as string);
+  expect(opened).toHaveProperty('run', expect.stringContaining('"inputs"'));
 });

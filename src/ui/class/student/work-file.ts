@@ -9,6 +9,7 @@ import {
   plainName,
   readSubmission,
   runsIn,
+  runsIn,
   SUBMISSION_MAX_BYTES,
   variantOf,
   withShared,
@@ -23,6 +24,7 @@ import { labToShare } from '../../lab-state/saved-lab';
 import { newKeptRun } from '../../runs/autosave';
 import { newId } from '../../runs/kept-run';
 import { openRunStore } from '../../runs/open-store';
+import { additionsText } from '../../state/run/private-additions';
 import { wholeRun } from '../../state/seek';
 import { isOpenPart, noteRevision, takeAssignment, useDesk } from './desk-store';
 import { openWork } from './follow-work';
@@ -59,7 +61,11 @@ export async function writeWork(own: OwnAssignment, aside?: string) {
     const [first, ...others] = runs.filter((run) => run !== undefined);
     submitted.push(first ? { ...first, ...(others.length > 0 && { others }) } : null);
   }
-  return { text: writeSubmission(assignment, name, submitted, new Date(), startedAs), lost };
+  return {
+    text: writeSubmission(assignment, name, submitted, new Date(), startedAs),
+    lost,
+    submitted,
+  };
 }
 
 /**
@@ -69,7 +75,7 @@ export async function writeWork(own: OwnAssignment, aside?: string) {
 export async function handIn(aside?: string, send?: () => Promise<boolean>): Promise<string> {
   await finishCommands();
   const { assignment, ...own } = useDesk.getState();
-  const { text, lost } = await writeWork({ ...own, assignment: assignment! }, aside);
+  const { text, lost, submitted } = await writeWork({ ...own, assignment: assignment! }, aside);
   const file = fileName([own.name, assignment!.title], 'json');
   download(file, text, 'application/json');
   const warnings = lost.map(
@@ -78,7 +84,8 @@ export async function handIn(aside?: string, send?: () => Promise<boolean>): Pro
   const result = (await send?.())
     ? t`Your teacher’s computer has your work. Your own copy was downloaded as ${file}.`
     : t`Downloaded ${file}. Send this file to your teacher.`;
-  return [result, ...warnings].join(' ');
+  const runs = submitted.flatMap((part) => runsIn(part)).map(({ run }) => run);
+  return [result, ...warnings, additionsText(...runs)].join(' ').trim();
 }
 
 /** Resolves to a message for the student. Errors are meant for the student too. */

@@ -7,6 +7,7 @@ import { copyText } from '../../kit/clipboard';
 import { download } from '../../kit/download';
 import { typedLines } from '../../state/command-store';
 import { maskRun } from '../../state/run/mask-run';
+import { additionsText } from '../../state/run/private-additions';
 import { addressOf, type SharedRun } from '../../state/run/run-link';
 
 /** The link plays the second before `at`, so that the story says what led to it. */
@@ -29,8 +30,8 @@ export async function shareRunAt(
 ): Promise<string> {
   const link = linkAt(await maskRun(run), at, isOfFolder ? [] : [...typedLines()]);
   const isCopied = link.length <= LINK_MAX_LENGTH && (await copyText(link));
-  if (!isCopied) return saveAsFile(link);
-  return isOfFolder
+  const copied = isOfFolder
     ? t`Copied a link. It contains the folder's files, and your variables and arguments.`
     : t`Copied a link. It contains everything you typed in this run.`;
+  return `${isCopied ? copied : saveAsFile(link)} ${additionsText(run)}`.trim();
 }

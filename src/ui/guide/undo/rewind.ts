@@ -12,6 +12,7 @@ import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { knowLines } from '../../state/command-store';
 import { replaceBranch } from '../../state/branches';
+import { isAdditionsRecord } from '../../state/run/private-additions';
 import type { StepStart } from '../../lab-state/saved-lab';
 
 type Run = RunPart['run'];
@@ -86,7 +87,10 @@ export async function rewindBefore(id: number, commands: readonly CommandFacts[]
 export async function filesSavedAfter(id: number): Promise<string[]> {
   const { inputs } = await currentRun();
   return inputs.flatMap(({ id: own, action }) =>
-    own > id && action.kind === 'input' && action.input.kind === 'write-file'
+    own > id &&
+    action.kind === 'input' &&
+    action.input.kind === 'write-file' &&
+    !isAdditionsRecord(action.input.path)
       ? action.input.path
       : [],
   );

@@ -181,6 +181,8 @@ function extensionsFor(path: string, handlers: EditorHandlers): Extension[] {
     indentUnit.of(path.endsWith('.py') ? '    ' : '  '),
     keymap.of([save, ...defaultKeymap, ...historyKeymap, indentWithTab]),
     EditorView.contentAttributes.of(() => ({ 'aria-label': t`Text of ${path}` })),
+    // The page copies a dropped file to the node. The editor would also insert its text, with its secrets.
+    EditorView.domEventHandlers({ drop: ({ dataTransfer }) => !!dataTransfer?.files.length }),
     EditorView.updateListener.of((update) => {
       if (update.docChanged) handlers.changed(update.state.doc.toString());
       else if (update.selectionSet) handlers.moved?.();

@@ -2,7 +2,7 @@
 import { EditorView } from '@codemirror/view';
 import { cleanup, render, waitFor } from '@testing-library/react';
 import { strFromU8, unzipSync } from 'fflate';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { click, downloaded, expectText } from '../../../testing/dom';
 import { StandIns } from '../../../labs/folders';
 import { simulated, startSession } from '../../state/cluster';
@@ -129,4 +129,19 @@ test('a folder is downloaded whole, and its files with stand-ins are named', asy
   expect([files['shop/large']!.length, strFromU8(files['shop/up']!)]).toEqual([5_000_000, '..']);
   await expectText(/stand-ins instead of your secrets.*: shop\/\.env\./);
   expect(await downloadFrom({ node: 'node1', path: '/gone' })).toMatch(/node1 has no \/gone/);
+});
+
+test('a file that is dropped on the editor goes to the page once, and not into the text', async () => {
+  await run('printf mine > target.txt');
+  await open('target.txt', 'mine');
+  const heard = vi.fn();
+  addEventListener('drop', heard);
+  const read = vi.spyOn(FileReader.prototype, 'readAsText');
+  const dataTransfer = { files: [new File(['API_KEY=hunter2'], '.env')], getData: () => '' };
+  const event = new Event('drop', { bubbles: true, cancelable: true });
+  view().contentDOM.dispatchEvent(Object.assign(event, { dataTransfer }));
+  removeEventListener('drop', heard);
+  expect(heard).toHaveBeenCalledOnce();
+  expect(read).not.toHaveBeenCalled();
+  await expectShown('mine');
 });

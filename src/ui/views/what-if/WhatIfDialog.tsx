@@ -105,15 +105,19 @@ interface HeaderProps extends Omit<Props, 'firstText'> {
 
 function Header({ source, text, ask, onEdit, close }: HeaderProps) {
   const [link, setLink] = useState('');
+  const [warning, setWarning] = useState('');
   const share = async () => {
     const address = await source.link!(text).catch((error: Error) => error.message);
     setLink(address);
-    if (address.startsWith('http')) await copyText(address);
+    if (!address.startsWith('http')) return;
+    await copyText(address);
+    setWarning((await source.linkWarning?.()) ?? '');
   };
   return (
     <header>
       <h1>{source.experiment ? labText(source.experiment.ask) : (ask ?? t`What if`)}</h1>{' '}
       {link !== '' && <input readOnly aria-label={t`Link to this what-if`} value={link} />}
+      {warning !== '' && <p role="alert">{warning}</p>}
       <button
         type="button"
         disabled={!source.link}

@@ -9,6 +9,7 @@ import { linkTo } from '../../state/run/run-link';
 import { simulated } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { masked } from '../../state/run/mask-run';
+import { additionsText } from '../../state/run/private-additions';
 import { wholeRun } from '../../state/seek';
 
 export interface Source {
@@ -18,6 +19,8 @@ export interface Source {
   readonly experiment?: Experiment;
   /** A link to this what-if. Rejects if the run is too large for one. A teacher's demo has none. */
   readonly link?: (text: string) => Promise<string>;
+  /** A warning about the link's private contents, or ''. */
+  readonly linkWarning?: () => Promise<string>;
   close(): void;
 }
 
@@ -45,6 +48,7 @@ export function pageSource(): Source {
         lab: null,
       });
     },
+    linkWarning: async () => additionsText((await host.saveRest(0, 0)).run),
     close: () => void (wasPaused || host.resume()),
   };
 }
