@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { startSwarm } from '../../src/bin/testing';
 
 test('invalid options and commands are rejected with a message', async () => {
@@ -75,6 +75,8 @@ test("a test uses its project's images and files", async () => {
   const files = {
     'app/Dockerfile': 'FROM nginx:alpine\nCOPY page /usr/share/nginx/html/index.html\n',
     'app/page': 'mine\n',
+    'app/.gitignore': 'page',
+    'app/.env': 'TOKEN=hunter2',
     'site/index.html': '',
     'out/result': '',
     'node_modules/large/index.js': '',
@@ -86,14 +88,20 @@ test("a test uses its project's images and files", async () => {
     writeFileSync(at(path), text);
   }
   const images = { 'shop/web:1': at('app') };
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
   const swarm = await startSwarm({
     nodes: 2,
     managers: 1,
     speed: 0,
     images,
+    include: [at('app/page')],
     writable: [at('out')],
   });
   onTestFinished(() => swarm.stop());
+  expect(warn.mock.calls.join()).toMatch(
+    /^Replaced TOKEN in .* use include: \["\S+app\/\.env"\]\.$/,
+  );
   const output = async (command: string, options = {}) => {
     const { stdout, stderr, exitCode } = await swarm.exec(command, options);
     return exitCode === 0 ? stdout : stderr;

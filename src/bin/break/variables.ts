@@ -42,10 +42,10 @@ export function filesOfVariables(env: readonly string[]): FolderFile[] {
 
 /** `files` are the contents of `filesOfVariables`, once they have their stand-ins. */
 export function variablesFrom(env: readonly string[], files: readonly (Uint8Array | undefined)[]) {
-  const texts = files.values().map((data) => /='(.*)'\n$/s.exec(decodeUtf8(data!))![1]!);
+  const texts = files.map((data) => /='(.*)'\n$/s.exec(decodeUtf8(data!))![1]!);
   return env.map((variable) =>
     mapParts(variable, (_name, text) => {
-      const safe = texts.next().value!;
+      const safe = texts.shift()!;
       return safe === quotable(text) ? text : safe;
     }),
   );
