@@ -5,7 +5,7 @@ import { replaceFileSync, TEMPORARY_FILE } from '../host/node/write-file';
 
 export const CLASS_FOLDER = 'drydock-class';
 /** Everything that the command writes into its folder. */
-const ENTRIES = ['class.json', '.class.json.lock', 'work'];
+const ENTRIES = ['class.json', '.class.json.lock', 'gradebook.jsonl', 'work'];
 const IGNORE_FILE = '.gitignore';
 const CLUTTER = [IGNORE_FILE, '.DS_Store', 'Thumbs.db', 'desktop.ini'];
 
