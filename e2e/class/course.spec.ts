@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
+import { confirmWith } from '../helpers/confirm';
 import { readAssignment, writeAssignment } from '../../src/labs/class';
 import { NEWEST_LABS } from '../../src/labs/released/releases';
 import { SMALL_EXAM } from '../../src/testing/class/small-exam';
@@ -201,7 +202,7 @@ test('an exam is handed out without its key, and keeps the first answer', async 
   await shot(page, 'exam-answered');
   await button(page, 'Back').click();
   await chooseHelp(page, 'Reset the step');
-  await button(page, 'Reset to here').click();
+  await confirmWith(page, 'Reset to here');
   await expect(page.locator('.class-exam-note')).toBeHidden();
   await button(page, 'Skip this step').click();
   await expect(page.getByLabel('Into the image')).toBeChecked();

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
+import { confirmWith } from '../helpers/confirm';
 import { canvasSheet, moodleWorksheet, moodleZip } from '../../src/testing/class/lms-files';
 import { accessible } from '../helpers/accessible';
 import {
@@ -38,7 +39,6 @@ test('grading resumes, and ends in corrected grades, sheets and feedback', async
     'Dee Stuck': golden('submissions/stuck.json'),
     'Fay Cut': ana.slice(0, 300),
   });
-  page.on('dialog', (dialog) => void dialog.accept());
 
   await openPage(page, './?teach');
   // Workers that never answer keep the first visit from finishing.
@@ -85,6 +85,7 @@ test('grading resumes, and ends in corrected grades, sheets and feedback', async
   const saved = await savedBy(page, 'Save gradebook');
   await selectAssignment(page, title);
   await click('Remove assignment');
+  await confirmWith(page, 'Delete the grades');
   await expect(page.getByText('or a saved gradebook')).toBeVisible();
   await addFiles(page, { 'gradebook.jsonl': saved });
   await expectGrades(page, ['Aaron Copy|8|8', 'Ana Núñez|8|8', 'Dee Stuck|2|2', 'Fay Cut|6|6']);

@@ -4,6 +4,7 @@ import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Browser, type Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
+import { confirmWith } from '../helpers/confirm';
 import { FILES_PATH, readAssignment } from '../../src/labs/class';
 import { canvasSheet, moodleWorksheet, moodleZip } from '../../src/testing/class/lms-files';
 import { accessible } from '../helpers/accessible';
@@ -283,7 +284,6 @@ test('two students share a computer', async ({ page: teacher, browser, server })
   await makeAssignment(teacher, 'Week 1');
   await button(teacher, 'Start in this class').click();
   const page = await newStudent(browser, address);
-  page.on('dialog', (dialog) => void dialog.accept());
   const hint = page.getByText('Your teacher: Only for Ann');
   await joinClass(page, ANN, code);
   await work(page, 'Start Week 1', 'one');
@@ -293,6 +293,7 @@ test('two students share a computer', async ({ page: teacher, browser, server })
   await expect(hint).toBeVisible();
   await button(page, 'Assignment').click();
   await button(page, 'Leave the class').click();
+  await confirmWith(page, 'Leave');
   await expect(hint).toHaveCount(0);
   await joinClass(page, BEN, code);
   await button(page, 'Yes, another student').click();
@@ -300,6 +301,7 @@ test('two students share a computer', async ({ page: teacher, browser, server })
   await expect(button(page, 'Start Week 1')).toBeVisible();
   await expect(hint).toHaveCount(0);
   await button(page, 'Leave the class').click();
+  await confirmWith(page, 'Leave');
   await joinClass(page, ANN, code);
   await button(page, 'Yes, another student').click();
   await expect(page.getByText('ask your teacher to give your seat back')).toBeVisible();

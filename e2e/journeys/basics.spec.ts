@@ -1,5 +1,6 @@
 /** Journeys through the first prompt and the workspace. This file sorts first, so that a broken page fails early. */
 import { expect, type Page } from '@playwright/test';
+import { confirmWith } from '../helpers/confirm';
 import { BUDGETS } from '../../src/testing/sizes';
 import { serveSlowly } from '../../src/testing/slow-site';
 import { accessible } from '../helpers/accessible';
@@ -179,6 +180,7 @@ test('a host has a terminal, an editor and a web tab', async ({ page }) => {
     await expect(page.locator('.cm-lintRange-error')).toHaveText('images: nginx');
     await expect(page.locator('.editor-mistake')).toContainText('The key is image.');
     await page.getByRole('button', { name: 'Close without saving' }).click();
+    await confirmWith(page, 'Discard changes');
     await page.locator('.terminal-screen').first().click();
   });
 

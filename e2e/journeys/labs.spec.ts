@@ -1,5 +1,6 @@
 /** Journeys through labs: the catalog, the guide, the adviser and Markdown lessons. */
 import { expect, type Page } from '@playwright/test';
+import { confirmation, confirmWith } from '../helpers/confirm';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { arriveAt, expectCalmSteps, expectFewControls } from '../helpers/calm';
@@ -33,13 +34,15 @@ const LAB = [
 
 const notice = (page: Page) => page.getByRole('note', { name: 'Problem with this step' });
 
-async function recover(page: Page, action: string, ...texts: string[]): Promise<void> {
-  for (const text of texts) await expect(notice(page)).toContainText(text);
+async function recover(page: Page, action: string, text: string, answer?: () => Promise<void>) {
+  await expect(notice(page)).toContainText(text);
   await expect(button(page, action)).toBeInViewport();
-  await button(page, action).click();
+  await button(page, action).click({ clickCount: answer ? 2 : 1 });
+  await answer?.();
   await expect(notice(page)).toBeHidden();
   await expect(button(page, 'More help')).toBeEnabled();
   await expect(notice(page).or(page.locator('.step-status'))).toBeHidden();
+  await expect(page.locator('.step-note')).toContainText('Your old run is kept in My runs.');
 }
 
 const LESSON = `# Worksheet 3
@@ -98,13 +101,20 @@ test('the guide names each slip, withholds the verdict, and undoes or repairs it
   await expect(button(page, 'Next step')).toBeVisible();
   await run('docker exec web rm /note; echo four', '\nfour\n');
   await button(page, 'Next step').click();
-  await recover(page, 'Repair', 'web has the note', 'Repeats the earlier steps');
+  await expect(notice(page)).toContainText('Repeats the earlier steps');
+  await recover(page, 'Repair', 'web has the note', async () => {
+    await expect(confirmation(page)).toContainText('won’t have your own files');
+    await accessible(page);
+    await confirmWith(page, 'Use new nodes');
+  });
   await expect(page.locator('.guide-progress [data-state="done"]')).toHaveCount(3);
 
   await run('docker rm -f web', '\nweb\n');
   await run('docker volume create later', '\nlater\n');
-  await button(page, 'Undo that command').click();
-  await recover(page, 'Undo anyway', 'forced Docker to remove', 'docker volume create later');
+  await recover(page, 'Undo that command', 'forced Docker to remove', async () => {
+    await expect(confirmation(page)).toContainText('docker volume create later');
+    await confirmWith(page, 'Undo anyway');
+  });
   await run('docker exec web ls -1 /note', '\n/note\n');
 });
 
@@ -261,7 +271,7 @@ test('a lab is found in the catalog, and notices another setting', async ({ page
       .setInputFiles('src/ui/guide/progress/testdata/progress-v1.json');
     await expectFewWords('Continue');
     await catalog.getByRole('button', { name: 'Reset progress' }).click();
-    await catalog.getByRole('button', { name: 'Reset', exact: true }).click();
+    await confirmWith(page, 'Reset');
     await catalog.getByRole('tab', { name: 'New to Docker' }).click();
     await page.setViewportSize(viewport);
   });

@@ -1,5 +1,6 @@
 /** Browser tests for the lab catalog: entry points, search and progress. */
 import { expect, test, type Page } from '@playwright/test';
+import { confirmWith } from '../helpers/confirm';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { chooseFromMenu, chooseStep } from '../helpers/menu';
@@ -59,7 +60,7 @@ test('the catalog remembers progress, on a phone too', async ({ page }) => {
   await expect(page.locator('.bar-lab')).toHaveText(ownLab(id).title);
   await chooseFromMenu(page, 'All labs');
   await catalog.getByRole('button', { name: 'Reset progress' }).click();
-  await catalog.getByRole('button', { name: 'Reset', exact: true }).click();
+  await confirmWith(page, 'Reset');
   await expect(back).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(catalog).toHaveCount(0);

@@ -1,6 +1,7 @@
 /** Browser tests of a run that differs from the lab's: what the guide says, and how it is undone. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
+import { confirmWith } from '../helpers/confirm';
 import { chooseHelp, chooseStep } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, front, openPage, prompt, shows, type } from '../helpers/terminal';
@@ -56,6 +57,7 @@ test('a rewind undoes a command that was typed while the lab loaded', async ({ p
   await shows(page, 'Downloaded newer image');
   await button(page, 'Hint').click();
   await chooseHelp(page, 'Reset the step');
+  await confirmWith(page, 'Reset to here');
   await expect(page.locator('.xterm-rows')).toHaveText('[node1] ~ #');
 });
 

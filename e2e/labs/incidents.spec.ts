@@ -1,5 +1,6 @@
 /** Browser tests of incidents and on-call mode. */
 import { expect, test } from '@playwright/test';
+import { confirmWith } from '../helpers/confirm';
 import { mockBackend } from '../helpers/mock-backend';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, openPage } from '../helpers/terminal';
@@ -55,6 +56,7 @@ test('real nodes are cleared only with consent, and the setup stays folded', asy
   await expect(request).toBeHidden();
   expect(heard).toEqual([]);
   await page.getByRole('button', { name: 'Clear the nodes' }).click();
+  await confirmWith(page, 'Delete everything');
   await expect(request).toContainText('breaks something');
   await expect(request.getByText('docker secret rm')).toBeHidden();
   expect(heard).toEqual(['reset']);

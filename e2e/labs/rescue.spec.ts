@@ -1,5 +1,6 @@
 /** Browser tests for the guide's help: "Do it for me", Reset, unwritten files, held input and shared labs. */
 import { expect, test, type Page } from '@playwright/test';
+import { confirmation, confirmWith } from '../helpers/confirm';
 import { accessible } from '../helpers/accessible';
 import { chooseFromMenu, chooseHelp, openTool } from '../helpers/menu';
 import { mockBackend } from '../helpers/mock-backend';
@@ -62,6 +63,8 @@ test('input waits for the setup, and Run offers to write a missing file', async 
   // The Reset button works after a reload, and the learner's own version of the file passes the check.
   await page.reload();
   await chooseHelp(page, 'Reset the step');
+  await expect(confirmation(page)).toContainText(/My runs.*note\.txt/s);
+  await confirmWith(page, 'Reset to here');
   await expect(passed(page)).toHaveCount(0);
   await type(page, 'node1', 'echo mine > note.txt; ls; cat setups', 'note.txt  setups\nlab\n[');
   await button(page, 'Run on node1').click();

@@ -3,6 +3,7 @@
  * ends it, and follows the students' progress.
  */
 import { expect, test } from '@playwright/test';
+import { confirmWith } from '../helpers/confirm';
 import { ownLab } from '../../src/testing/own-labs';
 import { openPage, type } from '../helpers/terminal';
 import { joinLink } from './address';
@@ -31,7 +32,7 @@ test('a teacher and a member', async ({ browser, page }) => {
   await page.getByRole('status').getByRole('button', { name: 'Save my files' }).click();
   expect((await saved).suggestedFilename()).toBe('drydock-files.zip');
   await list.getByRole('button', { name: 'End cluster 1', exact: true }).click();
-  await list.getByRole('button', { name: 'End cluster 1: confirm' }).click();
+  await confirmWith(teacher, 'End');
   await expect(page.getByText('Your teacher deleted this cluster')).toBeVisible();
   await list.getByRole('button', { name: 'Withdraw' }).click();
   await expect(list.getByRole('button', { name: 'Announce' })).toBeVisible();
@@ -59,10 +60,10 @@ test('students have names, and their links can be revoked', async ({ browser, pa
   await expect(panel.getByRole('link', { name: 'View Ada’s cluster' })).toBeVisible();
   await panel.getByRole('button', { name: 'Limits for everyone in 7b' }).click();
   await panel.getByRole('button', { name: 'New link for everyone in 7b' }).click();
-  await panel.getByRole('button', { name: 'New link for everyone in 7b: confirm' }).click();
+  await confirmWith(page, 'New link');
   await expect(ada.getByText('This link is no longer valid')).toBeVisible();
   await panel.getByRole('button', { name: 'Remove everyone in 7b' }).click();
-  await panel.getByRole('button', { name: 'Remove everyone in 7b: confirm' }).click();
+  await confirmWith(page, 'Remove and delete work');
   await expect(panel.getByText('Ada')).toHaveCount(0);
   await other.close();
 });

@@ -1,5 +1,6 @@
 /** Test helper that plays a lab on real engines, with the guide's "Do it for me" button. */
 import { expect, type Page } from '@playwright/test';
+import { confirmWith } from '../helpers/confirm';
 import { ownLab } from '../../src/testing/own-labs';
 import { chooseHelp } from '../helpers/menu';
 
@@ -33,6 +34,7 @@ export async function play(page: Page, id: string): Promise<void> {
 export async function clearNodes(page: Page): Promise<void> {
   const reloaded = page.waitForEvent('load', { timeout: STEP_MS });
   await page.getByRole('button', { name: 'Clear the nodes' }).click();
+  await confirmWith(page, 'Delete everything');
   await reloaded;
 }
 

@@ -1,5 +1,6 @@
 /** Autosave tests: the page resumes its run no matter how the tab was closed. */
 import { expect, test, type Page } from '@playwright/test';
+import { confirmation, confirmWith } from '../helpers/confirm';
 import { accessible } from '../helpers/accessible';
 import { skipPreloading } from '../helpers/preloading';
 import { front, openPage, prompt, shows, type } from '../helpers/terminal';
@@ -62,8 +63,8 @@ test('a reload, a second tab and a new tab each resume the right run', async ({
   await runs.getByRole('button', { name: 'Export Monday' }).click();
   const saved = await (await file).path();
   await runs.getByRole('button', { name: 'Delete Monday' }).click();
-  await expect(runs.getByRole('alert')).toContainText('Permanently delete “Monday”?');
-  await runs.getByRole('button', { name: 'Delete run' }).click();
+  await expect(confirmation(later)).toContainText('Delete “Monday”?');
+  await confirmWith(later, 'Delete run');
   await expect(runs.getByRole('listitem')).toHaveCount(1);
   await runs.locator('input[type="file"]').setInputFiles(saved);
   await expect(runs.getByRole('listitem')).toHaveCount(2);

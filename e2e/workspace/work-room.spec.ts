@@ -1,5 +1,6 @@
 /** Browser tests of the room for the user's work: programs, files, web pages, the divider and narrow windows. */
 import { expect, test, type Page } from '@playwright/test';
+import { confirmWith } from '../helpers/confirm';
 import { skipPreloading } from '../helpers/preloading';
 import { run } from '../helpers/scenes';
 import { setScreen } from '../helpers/screen';
@@ -116,6 +117,7 @@ test('a file that outgrows its place moves above the terminal', async ({ page })
   const editor = await boxOf(page, '.editor');
   expect((await boxOf(page, '[data-picture]')).x).toBeGreaterThanOrEqual(editor.width);
   await page.getByRole('button', { name: 'Close without saving' }).click();
+  await confirmWith(page, 'Discard changes');
   await expectRows(page, 12);
   await type(page, 'node1', 'edit long');
   await expect(page.locator('.cm-content')).toBeFocused();

@@ -5,6 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
+import { confirmWith } from '../../helpers/confirm';
 import { diskSpaceAt, shareDisk } from '../../../src/backend/cluster/disk-share';
 import { readRecords } from '../../../src/backend/cluster/handover';
 import { NO_ROOM } from '../../../src/backend/server/sessions';
@@ -130,7 +131,7 @@ test('two students share a browser, each resumes a broken cluster, and a third n
   await expect(teacher.getByText(/no disk space for new clusters/)).toBeVisible();
   await teacher.getByText('Powered off and kept (2)').click();
   await teacher.getByRole('button', { name: 'Delete cluster 2' }).click();
-  await teacher.getByRole('button', { name: 'Delete cluster 2: confirm' }).click();
+  await confirmWith(teacher, 'Delete');
   await expect(teacher.getByText('Powered off and kept (1)')).toBeVisible();
   await expect(teacher.getByText(/no disk space for new clusters/)).toBeHidden();
   await page.reload();

@@ -38,7 +38,7 @@ const Help = lazyPart(() => import('./help/Help').then((m) => m.Help));
 const Classroom = lazyPart(() => import('../class/real-mode/Classroom').then((m) => m.Classroom));
 const Desk = lazyPart(() => import('../class/student/Desk').then((m) => m.Desk));
 const Catalog = lazyPart(() => import('../catalog/Catalog').then((m) => m.Catalog));
-const MyRuns = lazyPart(() => import('../runs/MyRuns').then((m) => m.MyRuns));
+const MyRuns = lazyPart(() => import('./RunList').then((m) => m.RunList));
 const Share = lazyPart(() => import('../sharing/Share').then((m) => m.Share));
 const RunBuild = lazyPart(() => import('../sharing/RunBuild').then((m) => m.RunBuild));
 const Sizes = lazyPart(() => import('../views/large/Sizes').then((m) => m.SizesDialog));

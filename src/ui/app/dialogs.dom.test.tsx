@@ -3,6 +3,7 @@ import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { beforeAll, beforeEach, expect, test } from 'vitest';
 import {
+  answer,
   button,
   click,
   dialog,
@@ -20,8 +21,7 @@ import {
 import { parseRun } from '../../host';
 import { readGolden } from '../../testing/compatibility/golden';
 import { Catalog } from '../catalog/Catalog';
-import { readRecords } from '../lab-state/lab-records';
-import { MyRuns } from '../runs/MyRuns';
+import { forgetLabs, noteLab, readRecords } from '../lab-state/lab-records';
 import { startSession } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
@@ -32,6 +32,7 @@ import { SizesDialog } from '../views/large/Sizes';
 import { Starting } from '../views/large/Starting';
 import { TopBar } from './bar/TopBar';
 import { Help } from './help/Help';
+import { RunList } from './RunList';
 import { Palette } from './search/Palette';
 import { Header } from './welcome/Header';
 
@@ -43,7 +44,7 @@ function Page() {
       <TopBar phone={false} />
       {page.paletteOpen && <Palette />}
       {page.helpOpen && <Help />}
-      {page.runsOpen && <MyRuns />}
+      {page.runsOpen && <RunList />}
       {page.catalogOpen && <Catalog />}
       {page.sizesOpen && <SizesDialog />}
     </>
@@ -147,9 +148,18 @@ test('the catalog imports, exports and resets progress', async () => {
   const { labs } = JSON.parse(String(await downloaded('Export progress'))) as { labs: object };
   await click('Reset progress');
   expect(Object.keys(readRecords())).toEqual(Object.keys(labs));
-  await click('Reset');
+  await answer('Reset');
   await expectText(/Start here.*Your progress was reset/s);
   expect(readRecords()).toEqual({});
+});
+
+test('the catalog follows the progress that another tab makes', async () => {
+  await openFromMenu('All labs');
+  await expectText('Start here');
+  noteLab('01-first-container', { step: 2, steps: 5 });
+  dispatchEvent(new StorageEvent('storage', { key: 'drydock.labs' }));
+  await expectText(/Continue where you left off.*Step 3 of 5/s);
+  forgetLabs();
 });
 
 test('a run is imported, renamed, exported and deleted', async () => {
@@ -168,8 +178,7 @@ test('a run is imported, renamed, exported and deleted', async () => {
   await enter('Name of first', 'Recovery');
   expect(runIn(String(await downloaded('Export Recovery'))).inputs).toEqual(runIn(link).inputs);
   await click('Delete Recovery');
-  await expectAlert('Permanently delete “Recovery”?');
-  await click('Delete run');
+  expect(await answer('Delete run')).toContain('Delete “Recovery”?');
   await expectText('No saved runs yet.');
 });
 

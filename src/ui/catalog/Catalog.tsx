@@ -7,7 +7,8 @@ import { labText } from '../../labs';
 import { LAB_INDEX, labCard, PRACTICE_TASKS } from '../../labs/built-in/catalog-index';
 import { taskUrl } from '../guide/practice/links';
 import { Dialog } from '../kit/controls/Dialog';
-import { readRecords, type LabRecords } from '../lab-state/lab-records';
+import type { LabRecords } from '../lab-state/lab-records';
+import { useLabRecords } from '../lab-state/use-lab-records';
 import { useIsNarrow, useIsPhone } from '../kit/use-is-phone';
 import { SiteHeader } from '../runs/SiteHeader';
 import { setCatalog } from '../state/page-store';
@@ -33,7 +34,7 @@ const lessonLink = (query: string): string | undefined =>
   /^https?:\/\/\S+$/i.test(query.trim()) ? addressOf(query.trim()) : undefined;
 
 export function Catalog() {
-  const [records, setRecords] = useState(readRecords);
+  const [records, refresh] = useLabRecords();
   const [query, setQuery] = useState('');
   const [path, setPath] = useState(() => firstPath(records));
   const field = useRef<HTMLInputElement>(null);
@@ -66,7 +67,7 @@ export function Catalog() {
             <Paths records={records} selected={path} onSelect={setPath} />
           </>
         )}
-        <ProgressFooter records={records} onChange={() => setRecords(readRecords())} />
+        <ProgressFooter records={records} onChange={refresh} />
       </div>
     </Dialog>
   );

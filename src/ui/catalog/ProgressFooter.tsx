@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { t } from '../../i18n';
 import { forgetLabs, type LabRecords } from '../lab-state/lab-records';
 import { offerStoredStep } from '../guide/steps/lab-steps';
+import { confirmLoss } from '../kit/controls/confirm-loss';
 import { EvictionWarning } from '../kit/EvictionWarning';
 import { requestPersistence } from '../kit/persistence';
 import { setCatalog, setDesk } from '../state/page-store';
@@ -28,7 +29,13 @@ export function ProgressFooter({ records, onChange }: Props) {
       setResult({ text, role: 'alert' });
     }
   };
-  const reset = () => {
+  const reset = async () => {
+    const isConfirmed = await confirmLoss({
+      question: t`Reset your progress?`,
+      loss: t`This deletes your progress in all labs and puzzles, your written answers and your practice schedule. Your saved runs are kept.`,
+      action: t`Reset`,
+    });
+    if (!isConfirmed) return;
     forgetLabs();
     setResult({ text: t`Your progress was reset.`, role: 'status' });
     onChange();
@@ -53,7 +60,11 @@ export function ProgressFooter({ records, onChange }: Props) {
           }}
         />
       </label>
-      {hasProgress && <Reset onConfirm={reset} />}
+      {hasProgress && (
+        <button type="button" onClick={() => void reset()}>
+          <RotateCcw size={14} aria-hidden /> {t`Reset progress`}
+        </button>
+      )}
       <button type="button" onClick={openAssignments}>
         <ClipboardList size={14} aria-hidden /> {t`My assignments`}
       </button>
@@ -66,22 +77,4 @@ export function ProgressFooter({ records, onChange }: Props) {
 function openAssignments(): void {
   setCatalog(false);
   setDesk('open');
-}
-
-function Reset({ onConfirm }: { readonly onConfirm: () => void }) {
-  const [isAsking, setAsking] = useState(false);
-  return (
-    <>
-      <button type="button" aria-expanded={isAsking} onClick={() => setAsking(!isAsking)}>
-        <RotateCcw size={14} aria-hidden /> {t`Reset progress`}
-      </button>
-      {isAsking && (
-        <div role="alert">
-          {t`Reset your progress in all labs? Your saved runs are kept.`}
-          <button type="button" onClick={onConfirm}>{t`Reset`}</button>
-          <button type="button" onClick={() => setAsking(false)}>{t`Cancel`}</button>
-        </div>
-      )}
-    </>
-  );
 }

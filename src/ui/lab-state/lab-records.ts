@@ -32,6 +32,8 @@ export interface LabRecord {
   readonly touched: number;
   /** The run with the learner's latest work in the lab, if any (lab-runs.ts). */
   readonly run?: TabRun | undefined;
+  /** It was imported at its first step. Without a run, nothing else shows that it was begun. */
+  readonly isBegun?: true;
   /** The edition of the labs that `step` refers to. Records of the first edition have none. */
   readonly edition?: number;
 }

@@ -18,12 +18,14 @@ import {
   listRuns,
   openRun,
   renameRun,
+  type AssignmentWith,
 } from './my-runs';
 import { RunDrawing } from './RunDrawing';
 import './runs.css';
-import { openRuns, openTabRun } from '../state/run/tab-run';
+import { openRuns } from '../state/run/open-runs';
+import { startNewRun } from '../state/run/tab-run';
 
-export function MyRuns() {
+export function MyRuns({ assignmentWith }: { readonly assignmentWith: AssignmentWith }) {
   const [runs, setList] = useState<readonly KeptRun[]>();
   const [problem, setProblem] = useState('');
   const perform = useCallback((work?: Promise<string | void>) => {
@@ -37,6 +39,8 @@ export function MyRuns() {
   useEffect(() => {
     perform();
   }, [perform]);
+  const [held, setHeld] = useState<readonly string[]>([]);
+  useEffect(() => void (runs && openRuns().then(setHeld)), [runs]);
   const bytes = runs?.reduce((sum, { size }) => sum + size, 0) ?? 0;
   return (
     <Dialog title={t`My runs`} className="bar-panel runs" onClose={() => setRuns(false)}>
@@ -49,7 +53,7 @@ export function MyRuns() {
       </p>
       {bytes > 0 && <EvictionWarning what={t`your runs`} />}
       <div className="runs-actions">
-        <button type="button" onClick={() => openTabRun('fresh')}>
+        <button type="button" onClick={startNewRun}>
           <Plus size={14} aria-hidden /> {t`Start a new run`}
         </button>
         <label>
@@ -66,15 +70,29 @@ export function MyRuns() {
           />
         </label>
       </div>
-      {problem !== '' && <p role="alert">{translated(problem)}</p>}
+      {problem !== '' && (
+        <p key={problem} role="alert" ref={reveal}>
+          {translated(problem)}
+        </p>
+      )}
       <ul>
         {grouped(runs ?? []).map((row) => (
-          <Row key={row.run.id} {...row} isOpen={row.run.id === currentRun()} perform={perform} />
+          <Row
+            key={row.run.id}
+            {...row}
+            isOpen={row.run.id === currentRun()}
+            isHeld={held.includes(row.run.id)}
+            perform={perform}
+            remove={() => perform(deleteRun(row.run, assignmentWith))}
+          />
         ))}
       </ul>
     </Dialog>
   );
 }
+
+/** A refusal is shown above the list, which may be scrolled far down. */
+const reveal = (message: HTMLElement | null) => void message?.scrollIntoView({ block: 'nearest' });
 
 /** Each group is listed at the place of its most recent run, and starts with the run that the others left. */
 function grouped(runs: readonly KeptRun[]) {
@@ -92,24 +110,25 @@ interface RowProps {
   readonly isOpen: boolean;
   /** Waits for the work, then shows the new list, and its warning or error. */
   readonly perform: (work: Promise<string | void>) => void;
+  /** A tab has it open. */
+  readonly isHeld: boolean;
+  readonly remove: () => void;
 }
 
-function Row({ run, isBranch, isOpen, perform }: RowProps) {
-  const [doing, setDoing] = useState<'nothing' | 'rename' | 'delete'>('nothing');
-  const [isHeld, setHeld] = useState(false);
-  useEffect(() => void openRuns().then((ids) => setHeld(ids.includes(run.id))), [run]);
+function Row({ run, isBranch, isOpen, isHeld, remove, perform }: RowProps) {
+  const [isRenaming, setRenaming] = useState(false);
   const name = nameOf(run);
   const done = (work: Promise<void>) => {
-    setDoing('nothing');
+    setRenaming(false);
     perform(work);
   };
   return (
     <li aria-current={isOpen} data-branch={isBranch}>
       <RunDrawing picture={run.picture} />
-      {doing === 'rename' ? (
+      {isRenaming ? (
         <RenameForm
           name={name}
-          cancel={() => setDoing('nothing')}
+          cancel={() => setRenaming(false)}
           rename={(text) => done(renameRun(run.id, text))}
         />
       ) : (
@@ -136,23 +155,10 @@ function Row({ run, isBranch, isOpen, perform }: RowProps) {
         {summaryOf(run)}
       </small>
       <div className="runs-tools">
-        <Tool label={t`Rename ${name}`} icon={Pencil} run={() => setDoing('rename')} />
+        <Tool label={t`Rename ${name}`} icon={Pencil} run={() => setRenaming(true)} />
         <Tool label={t`Export ${name}`} icon={Download} run={() => perform(exportRun(run.id))} />
-        {!isOpen && !isHeld && (
-          <Tool label={t`Delete ${name}`} icon={Trash2} run={() => setDoing('delete')} />
-        )}
+        {!isOpen && !isHeld && <Tool label={t`Delete ${name}`} icon={Trash2} run={remove} />}
       </div>
-      {doing === 'delete' && (
-        <p role="alert">
-          {t`Permanently delete “${name}”?`}
-          <button
-            type="button"
-            className="runs-sure"
-            onClick={() => done(deleteRun(run.id))}
-          >{t`Delete run`}</button>
-          <button type="button" onClick={() => setDoing('nothing')}>{t`Cancel`}</button>
-        </p>
-      )}
     </li>
   );
 }

@@ -1,15 +1,16 @@
 /** Notices about the current run: resumed, paused for inactivity, or not being saved. */
 import { X } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { localized, t } from '../../i18n';
 import { startOver } from '../guide/setup/open-lab';
 import { DRAFT, isAssigned, useLab } from '../lab-state/lab-store';
+import { linesTyped, useCommands } from '../state/command-store';
 import { usePage } from '../state/page-store';
 import { useSeek } from '../state/seek';
 import { keepRunning, useIdle } from './idle';
 import { dismissRefusal, dismissResumed, useRuns } from '../state/run/runs-state';
 import './runs.css';
-import { openTabRun } from '../state/run/tab-run';
+import { hasLeftRun, startNewRun } from '../state/run/tab-run';
 
 const REFUSALS = localized(
   () =>
@@ -28,6 +29,8 @@ export function RunLine() {
   const isIdle = useIdle((s) => s.isIdle);
   const underway = useSeek((s) => s.underway);
   const { refusal, refusalRead, wentOn, isCopy } = useRuns();
+  const [isAfterRun, setAfterRun] = useState(hasLeftRun);
+  const isUnused = useCommands(() => linesTyped() === 0);
   if (isIdle) {
     return (
       <Line>
@@ -43,6 +46,13 @@ export function RunLine() {
       </Line>
     );
   }
+  if (isAfterRun && isUnused && !isOnStage) {
+    return (
+      <Line close={() => setAfterRun(false)}>
+        <p>{t`Your old run is kept in My runs.`}</p>
+      </Line>
+    );
+  }
   if (!wentOn || isOnStage) return null;
   return (
     <Line close={() => dismissResumed()}>
@@ -53,9 +63,7 @@ export function RunLine() {
       {isInLab && !isInAssignment && (
         <button type="button" onClick={startOver}>{t`Start over`}</button>
       )}
-      {!isInLab && (
-        <button type="button" onClick={() => openTabRun('fresh')}>{t`Start a new run`}</button>
-      )}
+      {!isInLab && <button type="button" onClick={startNewRun}>{t`Start a new run`}</button>}
     </Line>
   );
 }

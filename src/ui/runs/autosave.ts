@@ -39,7 +39,8 @@ import {
   useRuns,
 } from '../state/run/runs-state';
 import { NotOurs, ThrownAway, type RunStore, type WholeRun } from './run-store';
-import { holdRun, leaveView, setTabRun } from '../state/run/tab-run';
+import { holdRun } from '../state/run/open-runs';
+import { leaveView, setTabRun } from '../state/run/tab-run';
 import { dropUnwritten, leaveUnwritten } from './unwritten';
 import { currentView, followView } from './view';
 

@@ -4,6 +4,7 @@ import { labText } from '../../labs';
 import { labCard } from '../../labs/built-in/catalog-index';
 import { savedLabId, untieRun } from '../lab-state/lab-runs';
 import { labToShare, type SavedLab } from '../lab-state/saved-lab';
+import { confirmLoss } from '../kit/controls/confirm-loss';
 import { download } from '../kit/download';
 import { maskInputs } from '../state/run/mask-run';
 import { additionsText } from '../state/run/private-additions';
@@ -14,7 +15,8 @@ import { nameOf } from './go-on';
 import { openRunStore } from './open-store';
 import { newId, type KeptRun } from './kept-run';
 import { requestPersistence } from '../kit/persistence';
-import { openRuns, openTabRun } from '../state/run/tab-run';
+import { openRuns } from '../state/run/open-runs';
+import { openTabRun } from '../state/run/tab-run';
 import { labIn } from './view';
 
 export async function listRuns(): Promise<KeptRun[]> {
@@ -29,7 +31,23 @@ export async function renameRun(id: string, name: string): Promise<void> {
   await (await openRunStore()).rename(id, name.trim());
 }
 
-export async function deleteRun(id: string): Promise<void> {
+/** Resolves to the title of the assignment that needs this run, if one does. */
+export type AssignmentWith = (run: string) => Promise<string | undefined>;
+
+/** Asks first. Rejects with the reason if the run must stay. */
+export async function deleteRun(run: KeptRun, assignmentWith: AssignmentWith): Promise<void> {
+  const { id } = run;
+  const title = await assignmentWith(id);
+  if (title !== undefined)
+    throw new Error(
+      t`This run can’t be deleted, because it holds your work on “${title}”, and Hand in needs it. Once you have handed in, open that assignment and click Remove from this browser.`,
+    );
+  const isConfirmed = await confirmLoss({
+    question: t`Delete “${nameOf(run)}”?`,
+    loss: t`This deletes the run’s commands, files and answers from this browser, and can’t be undone.`,
+    action: t`Delete run`,
+  });
+  if (!isConfirmed) return;
   if ((await openRuns()).includes(id))
     throw new Error(t`This run is open in another tab. Close that tab, then try again.`);
   await (await openRunStore()).delete(id);

@@ -4,6 +4,7 @@
  */
 import { jsonRequest, type LookAnswer, type SwarmInfo } from '../../api';
 import { t } from '../../i18n';
+import { confirmLoss } from '../kit/controls/confirm-loss';
 import { fillValues, tokensIn, tokensOf } from '../../labs';
 import { host } from './cluster';
 import { currentModel } from './cluster-store';
@@ -69,6 +70,12 @@ export async function addNode(): Promise<void> {
 }
 
 export async function removeNode(node: string): Promise<void> {
+  const loss = {
+    question: t`Delete ${node}?`,
+    loss: t`This deletes its containers, images, volumes and files, and can’t be undone.`,
+    action: t`Delete node`,
+  };
+  if (!host().can.rewind && !(await confirmLoss(loss))) return;
   select(undefined);
   await host().removeNode(node);
 }

@@ -1,8 +1,8 @@
 /** The choices in a drop's notice: adding the files that were held back, and replacing changed files. */
 import { useState } from 'react';
-import { formatList, formatNumber, form, localized, plural, t } from '../../../i18n';
+import { formatNumber, localized, t } from '../../../i18n';
 import { groupBy } from '../../../model';
-import { useDrop, type Asking, type Held, type Loaded } from './drop-store';
+import { useDrop, type Held, type Loaded } from './drop-store';
 
 /** A longer list starts closed, unless the project needs it. */
 const OPEN_MAX = { needed: Infinity, replaced: 12, private: 4, ignored: 4 };
@@ -65,26 +65,5 @@ export function Withheld({ items, add }: NonNullable<Loaded['withheld']>) {
       </button>
       <small>{t`Anyone who gets this run can read what you add. Passwords in source code and Compose files aren’t replaced.`}</small>
     </section>
-  );
-}
-
-export function ReplaceQuestion({ node, paths, answer }: Asking) {
-  const names = formatList(paths);
-  return (
-    <div>
-      <p className="drop-names" tabIndex={0}>
-        {plural(
-          paths.length,
-          form`This file was changed on ${node}: ${names}`,
-          form`These files were changed on ${node}: ${names}`,
-        )}
-      </p>
-      <button type="button" className="drop-try" onClick={() => answer(false)}>
-        {t`Keep the changes, and copy the rest`}
-      </button>
-      <button type="button" className="drop-try" onClick={() => answer(true)}>
-        {t`Replace with the dropped files`}
-      </button>
-    </div>
   );
 }

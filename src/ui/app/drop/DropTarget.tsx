@@ -6,7 +6,7 @@ import { t, translated } from '../../../i18n';
 import { usePage } from '../../state/page-store';
 import { frontTerminal } from '../../terminal/terminal-session';
 import './archive.css';
-import { ReplaceQuestion, Withheld } from './DropChoices';
+import { Withheld } from './DropChoices';
 import { frontNode, setDrop, useDrop } from './drop-store';
 
 const ProjectReport = lazy(async () => ({
@@ -99,7 +99,6 @@ export function DropTarget() {
           <Suspense>{drop.services && <ProjectReport services={drop.services} />}</Suspense>
         </div>
       )}
-      {drop.kind === 'asking' && <ReplaceQuestion {...drop} />}
       {drop.kind === 'failed' && <p>{drop.text}</p>}
       {drop.kind === 'refused' && (
         <p>

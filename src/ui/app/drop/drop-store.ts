@@ -27,21 +27,12 @@ export interface Loaded {
   readonly services?: readonly ServiceReport[];
 }
 
-/** The drop would replace files that were changed on the node. */
-export interface Asking {
-  readonly kind: 'asking';
-  readonly node: string;
-  readonly paths: readonly string[];
-  readonly answer: (replaces: boolean) => void;
-}
-
 export type Drop =
   | { readonly kind: 'none' }
   /** A file is being dragged over the page. */
   | { readonly kind: 'over' }
   | { readonly kind: 'loading'; readonly name: string }
   | Loaded
-  | Asking
   /** Only some of the files arrived. */
   | { readonly kind: 'failed'; readonly text: string }
   | { readonly kind: 'refused'; readonly name: string; readonly text: string };

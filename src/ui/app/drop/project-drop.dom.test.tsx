@@ -1,7 +1,7 @@
 /** Drops of projects and loose files, on a simulated node. */
 import { act, render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { button, click, expectText, valueOf } from '../../../testing/dom';
+import { answer, button, click, expectText, valueOf } from '../../../testing/dom';
 import { entriesOf } from '../../../testing/dropped-entries';
 import { decodeUtf8, SECOND_US } from '../../../lib/base';
 import { reportOf } from '../../errors/report';
@@ -149,7 +149,7 @@ test('adding keeps the edits that were made on the node since the drop', async (
   expect(await run('cd edit; cat .env app.py')).toBe(edited);
 
   await add('B_TOKEN .env');
-  await click('Keep the changes, and copy the rest');
+  await answer('Keep the changes, and copy the rest');
   await expectText('added or updated 0 files');
   expect(boxes(false)).toEqual(['B_TOKEN .env']);
   expect(await run('cd edit; cat .env app.py')).toBe(edited);
@@ -196,15 +196,15 @@ test('a drop asks before it replaces a file that was changed here', async () => 
   await drop(version('1'), '2 files');
   await drop(version('2'), '2 files');
   await run('printf mine > again/a');
-  await drop(version('3'), 'This file was changed on node1: a');
-  await click('Close');
+  await drop(version('3'), 'on node1?You would lose your changes to these files:aCancel');
+  await answer('Cancel');
   expect(await run('cat again/*')).toBe('mine2');
-  await drop(version('3'), 'changed on node1');
+  await drop(version('3'), 'changes on node1');
   await click('Keep the changes, and copy the rest');
   await expectText('1 file in /root/again');
   expect(await run('cat again/*')).toBe('mine3');
-  await drop(version('4'), 'changed on node1');
-  await click('Replace with the dropped files');
+  await drop(version('4'), 'changes on node1');
+  await answer('Replace with the dropped files');
   await expectText('2 files in /root/again');
   expect(await run('cat again/*')).toBe('44');
 });

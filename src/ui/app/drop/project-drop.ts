@@ -15,6 +15,7 @@ import {
   gatherProject,
   type Gathered,
 } from '../../kit/dropped-files';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { inBatches, inSlices } from '../../kit/in-slices';
 import { host } from '../../state/cluster';
 import { additionsRecord } from '../../state/run/private-additions';
@@ -211,15 +212,19 @@ async function recordAdditions({ node, folder }: Target, chosen: readonly Held[]
     .catch(() => undefined);
 }
 
-/** Resolves to undefined if the user closes the question, or drops something else. */
-function askToReplace(node: string, paths: readonly string[]): Promise<boolean | undefined> {
-  return new Promise((answer) => {
-    setDrop({ kind: 'asking', node, paths, answer });
-    const stop = useDrop.subscribe(() => {
-      stop();
-      answer(undefined);
-    });
+/** Resolves to undefined if the user cancels the drop. */
+async function askToReplace(node: string, paths: readonly string[]): Promise<boolean | undefined> {
+  let keeps = false;
+  const replaces = await confirmLoss({
+    question: t`Replace your changes on ${node}?`,
+    loss: t`You would lose your changes to these files:`,
+    items: paths,
+    action: t`Replace with the dropped files`,
+    instead: { label: t`Keep the changes, and copy the rest`, run: () => (keeps = true) },
   });
+  if (replaces || keeps) return replaces;
+  setDrop({ kind: 'none' });
+  return undefined;
 }
 
 /** Resolves to the files that the node now has, or to undefined if the notice says why it has not. */

@@ -6,7 +6,7 @@ import { puzzleNamed } from '../../../sim/experiments/puzzles/catalog';
 import { Boundary } from '../../errors/Boundary';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import { PageTitle, renderPage } from '../../kit/render';
-import { readRecords } from '../../lab-state/lab-records';
+import { useLabRecords } from '../../lab-state/use-lab-records';
 import { unknownText } from '../../guide/puzzles/links';
 import { PuzzleList } from '../../guide/puzzles/PuzzleList';
 import { showTheme, usePage } from '../../state/page-store';
@@ -22,6 +22,11 @@ export function draw(place: HTMLElement): void {
       <Page />
     </Boundary>
   ));
+}
+
+function Puzzles() {
+  const [records] = useLabRecords();
+  return <PuzzleList records={records} />;
 }
 
 /** Moves between puzzles without a page load, which would end full screen. */
@@ -51,7 +56,7 @@ function Page() {
           {t`Break a cluster that lacks one rule, and then watch that rule stop you.`}{' '}
           <ManualLink to="puzzles">{t`Assign, embed or present them`}</ManualLink>
         </p>
-        <PuzzleList records={readRecords()} />
+        <Puzzles />
       </main>
     </div>
   );

@@ -36,7 +36,7 @@ import { DEMOS } from '../../../host';
 import { openLab } from '../../guide/setup/open-lab';
 import { searchLabs } from '../../catalog/search';
 import { mainPages, type SitePage } from '../../catalog/site-pages';
-import { openTabRun } from '../../state/run/tab-run';
+import { startNewRun } from '../../state/run/tab-run';
 import { startDemo } from '../../demos/list/start';
 import { setPart, type BeyondPart } from '../../views/navigation/beyond-store';
 import { MORE_VIEWS, viewList } from '../../views/navigation/table';
@@ -316,7 +316,7 @@ function pageActions(): Action[] {
       applies: canResetNodes,
       run: offerReset,
     },
-    { label: t`Start a new run`, applies: isSimulated, run: () => openTabRun('fresh') },
+    { label: t`Start a new run`, applies: isSimulated, run: startNewRun },
   ];
 }
 

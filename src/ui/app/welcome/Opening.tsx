@@ -7,7 +7,7 @@ import { takeCourseUrl, useOwnCourses } from '../../catalog/courses';
 import { Boundary } from '../../errors/Boundary';
 import { lazyPart } from '../../errors/lazy-part';
 import { placementUrl } from '../../guide/practice/links';
-import { readRecords } from '../../lab-state/lab-records';
+import { useLabRecords } from '../../lab-state/use-lab-records';
 import { Why } from '../../guide/why/Why';
 import { COMPONENTS } from '../../views/components';
 import { LazyMenu } from '../../views/menu/LazyMenu';
@@ -106,7 +106,7 @@ function Article() {
 
 /** The due tasks for a learner who returns, and the placement round for a new one. */
 function Practice() {
-  const [records] = useState(readRecords);
+  const [records] = useLabRecords();
   if (Object.keys(records).length > 0)
     return (
       <Boundary name={t`The first page`} isHidden>

@@ -1,7 +1,7 @@
 /** The Grade tab in a live class, whose server has copies of the students' work. */
 import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import { beforeAll, expect, test } from 'vitest';
-import { click, expectText, FakeSocket, fetched } from '../../../testing/dom';
+import { answer, click, expectText, FakeSocket, fetched } from '../../../testing/dom';
 import { COPIES_PATH, EXAM_SETTINGS, writeSubmission, type Assignment } from '../../../labs/class';
 import { pagesOf } from '../../../labs/gradebook';
 import { SMALL_EXAM } from '../../../testing/class/small-exam';

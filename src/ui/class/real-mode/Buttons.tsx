@@ -2,30 +2,26 @@
 import { useState } from 'react';
 import { t } from '../../../i18n';
 import { copyText } from '../../kit/clipboard';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 
-interface SureProps {
+interface LossProps {
   readonly text: string;
   /** The accessible name: the text plus its target. */
   readonly label: string;
+  readonly loss: string;
   readonly act: () => unknown;
 }
 
-/** A button for irreversible actions. It acts on the second click. */
-export function Sure({ text, label, act }: SureProps) {
-  const [sure, setSure] = useState(false);
-  const click = () => {
-    if (sure) act();
-    setSure(!sure);
+/** A button for an irreversible action. */
+export function LossButton({ text, label, loss, act }: LossProps) {
+  const ask = async () => {
+    // translators: The label is an action, such as "End Ann’s cluster".
+    const question = t`${label}?`;
+    if (await confirmLoss({ question, loss, action: text })) act();
   };
   return (
-    <button
-      type="button"
-      aria-label={sure ? t`${label}: confirm` : label}
-      data-sure={sure}
-      onBlur={() => setSure(false)}
-      onClick={click}
-    >
-      {sure ? t`Confirm` : text}
+    <button type="button" aria-label={label} onClick={() => void ask()}>
+      {text}
     </button>
   );
 }

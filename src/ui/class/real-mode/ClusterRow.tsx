@@ -1,7 +1,7 @@
 /** One cluster in the teacher's panel, with its View and End buttons. */
 import { form, inContext, plural, t } from '../../../i18n';
 import type { ClassCluster } from '../../../host';
-import { Sure } from './Buttons';
+import { LossButton } from './Buttons';
 import { minutes } from './lists';
 
 interface Props {
@@ -30,9 +30,10 @@ export function ClusterRow({ cluster, done }: Props) {
           'verb',
         )`View`}</a>
       )}
-      <Sure
+      <LossButton
         text={inContext('verb')`End`}
         label={endLabel}
+        loss={t`This deletes the cluster’s nodes, with all their containers, volumes and files.`}
         act={() => deleteCluster(id).then(done)}
       />
     </li>

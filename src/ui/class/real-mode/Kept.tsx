@@ -1,7 +1,7 @@
 /** The powered-off clusters in the teacher's panel. Deleting one frees its disk space. */
 import { formatNumber, t } from '../../../i18n';
 import type { KeptCluster } from '../../../host';
-import { Sure } from './Buttons';
+import { LossButton } from './Buttons';
 import { deleteCluster, nameOf } from './ClusterRow';
 import { localTime } from './lists';
 
@@ -24,9 +24,10 @@ export function Kept({ clusters, done }: Props) {
             <li key={id}>
               <strong translate="no">{nameOf(cluster)}</strong>
               <small>{[t`last used ${localTime(usedAt)}`, ...size].join(' · ')}</small>
-              <Sure
+              <LossButton
                 text={t`Delete`}
                 label={name === '' ? t`Delete cluster ${number}` : t`Delete ${name}’s cluster`}
+                loss={t`This deletes the cluster’s nodes, with all their containers, volumes and files.`}
                 act={() => deleteCluster(id).then(done)}
               />
             </li>

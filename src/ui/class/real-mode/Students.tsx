@@ -2,7 +2,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { form, inContext, plural, t, translated } from '../../../i18n';
 import type { ClassRoster, ListedStudent } from '../../../host';
-import { CopyLink, Sure } from './Buttons';
+import { CopyLink, LossButton } from './Buttons';
 import { askRoster, linkOf, tableOf, termsInWords, type Order } from './lists';
 import { TermsForm } from './TermsForm';
 
@@ -69,9 +69,10 @@ function OpenLink({ token, give }: { readonly token: string } & Pick<Desk, 'give
         ) : (
           <>
             <CopyLink link={linkOf(token)} label={t`Copy the class link`} />
-            <Sure
+            <LossButton
               text={t`Disable`}
               label={t`Disable the class link`}
+              loss={t`The link stops working for good. Students who joined with it can’t open their clusters again.`}
               act={() => give({ verb: 'close' })}
             />
           </>
@@ -187,14 +188,16 @@ function Entry({
             }
           />
           <div className="classroom-actions classroom-wide">
-            <Sure
+            <LossButton
               text={t`New link`}
               label={t`New link for ${name}`}
+              loss={t`Old links stop working for good. Clusters are kept.`}
               act={() => give({ verb: 'renew', ids })}
             />
-            <Sure
+            <LossButton
               text={t`Remove and delete work`}
               label={t`Remove ${name}`}
+              loss={t`This deletes each student’s link and cluster, with all its containers, volumes and files.`}
               act={() => give({ verb: 'remove', ids })}
             />
           </div>

@@ -2,6 +2,7 @@
 import { render } from '@testing-library/react';
 import { beforeEach, expect, test } from 'vitest';
 import {
+  answer,
   button,
   click,
   dialog,
@@ -10,6 +11,7 @@ import {
   expectText,
   fetched,
   fill,
+  user,
   valueOf,
 } from '../../../testing/dom';
 import type { ClassList, ClassRoster } from '../../../host';
@@ -73,20 +75,20 @@ beforeEach(async () => {
   await dialog('Your class');
 });
 
-test('the panel shows the load, and ends a cluster on the second click', async () => {
+test('the panel shows the load, and ends a cluster once that is confirmed', async () => {
   await expectText(/1 of 4 clusters, 2 waiting, 256 MB.*pressure: 80%.*1 node, 1 off/);
   await expectText(/holds 1.5 of 20.0 GB.*failed: no answer in time.*files.test ×3--allow doesn't/);
   await expectText(/76 of 100 per 6 h.*startup: node:22.*pulling: golang.*pull nod: there is no/);
-  await click('End Ann’s cluster');
+  await user.dblClick(await button('End Ann’s cluster'));
   expect(changes()).toEqual([]);
-  await click('End Ann’s cluster: confirm');
+  expect(await answer('End')).toMatch(/^End Ann’s cluster\?This deletes the cluster’s nodes/);
   expect(changes()).toEqual([['DELETE /class/clusters/c1', null]]);
 });
 
 test('a powered-off cluster can be deleted to make room', async () => {
   await expectText(/no disk space for new clusters.*Cluster 2last used 2040-01-09 08:00 · 512 MB/);
   await click('Delete cluster 2');
-  await click('Delete cluster 2: confirm');
+  await answer('Delete');
   expect(changes()).toEqual([['DELETE /class/clusters/c2', null]]);
 });
 

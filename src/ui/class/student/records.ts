@@ -25,7 +25,7 @@ export const WORK = 'drydock.work.';
 export const TAKEN = 'drydock.taken.';
 // untranslated: in place of a seat, once the student has removed the work
 export const REMOVED = 'removed';
-const ASIDE = 'drydock.aside.';
+export const ASIDE = 'drydock.aside.';
 /** The teacher's messages that the student hasn't closed. */
 export const MESSAGES = 'drydock.messages';
 /** In place of an assignment's ID, for the name in a live class. */

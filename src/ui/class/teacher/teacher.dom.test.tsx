@@ -3,6 +3,7 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-li
 import { strToU8, zipSync } from 'fflate';
 import { beforeEach, expect, test } from 'vitest';
 import {
+  answer,
   click,
   downloaded,
   enter,
@@ -283,6 +284,15 @@ test('the teacher sends a message, a fault, a hint and a request', async () => {
   ]);
   server.receive({ type: 'run', id: 'ann' });
   await expectText('Ann didn’t share the cluster.');
+});
+
+test('a double click doesn’t remove a student, and the question names the work', async () => {
+  const server = openClass();
+  await click(/Ann/);
+  await user.dblClick(await screen.findByRole('button', { name: 'Remove from the class' }));
+  expect(server.sent).toEqual([]);
+  expect(await answer('Remove and delete work')).toContain('all their work on this computer');
+  expect(server.sent).toEqual([{ type: 'remove', id: 'ann' }]);
 });
 
 test('a fault reports whom it reached, and why not the others', async () => {

@@ -1,6 +1,6 @@
 /** Tests that the lab editor keeps a draft that another text replaces. */
 import { render, waitFor } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { click, upload } from '../../../testing/dom';
 import { DraftButtons } from './DraftButtons';
 import { readDraft, storeDraft, useEarlierDrafts } from './stored-drafts';
@@ -10,9 +10,11 @@ const MINE = '# Mine\n\n## Step\n\nText.\n';
 test('Open keeps the draft, also through a reload, and so does a second tab', async () => {
   const current = { text: MINE, setText: (text: string) => void (current.text = text) };
   storeDraft(MINE);
-  render(<DraftButtons editor={{ current }} />);
+  const tell = vi.fn<(text: string) => void>();
+  render(<DraftButtons editor={{ current }} tell={tell} />);
   await upload('Lab file', 'other.md', '# Other\n');
   await waitFor(() => expect(current.text).toBe('# Other\n'));
+  expect(tell).toHaveBeenCalledWith('Your old text is under Earlier drafts.');
 
   useEarlierDrafts.setState([], true);
   expect(readDraft()).toBe('# Other\n');

@@ -12,14 +12,17 @@ import { setAside, storeDraft, useEarlierDrafts } from './stored-drafts';
 
 interface Props {
   readonly editor: { readonly current: Pick<CodeEditor, 'text' | 'setText'> | undefined };
+  readonly tell: (text: string) => void;
 }
 
-export function DraftButtons({ editor }: Props) {
+export function DraftButtons({ editor, tell }: Props) {
   const input = useRef<HTMLInputElement>(null);
   const earlier = useEarlierDrafts();
   const replace = (text: string) => {
     if (!editor.current) return;
-    setAside(editor.current.text, text);
+    const { text: old } = editor.current;
+    setAside(old, text);
+    if (useEarlierDrafts.getState().includes(old)) tell(t`Your old text is under Earlier drafts.`);
     storeDraft(text);
     editor.current.setText(text);
   };

@@ -70,7 +70,7 @@ export function Workshop() {
         <RecordButtons write={write} />
         <VerifyButton prove={() => void verifyDraft(editor.current!.text)} />
         <LinkButtons textOf={() => editor.current!.text} tell={tell} />
-        <DraftButtons editor={editor} />
+        <DraftButtons editor={editor} tell={tell} />
         <ManualLink to="labSyntax">{t`Syntax reference`}</ManualLink>
         <span role="status">{told}</span>
         <button type="button" aria-label={t`Close`} onClick={() => close(left)}>

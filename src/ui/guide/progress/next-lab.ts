@@ -10,7 +10,7 @@ export function statusOf(id: string, records: LabRecords): LabStatus {
   if (record?.isDone) return 'done';
   // A learner who skipped to the end has no step to return to.
   if (record?.run?.isFinished) return 'open';
-  return record && (record.step > 0 || record.run) ? 'begun' : 'open';
+  return record && (record.step > 0 || record.run || record.isBegun) ? 'begun' : 'open';
 }
 
 /** The most recent lab that is still in progress. */

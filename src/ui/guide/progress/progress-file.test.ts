@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { EDITION, LAB_CATALOG } from '../../../labs';
 import { fc } from '../../../testing/properties';
 import { readRecords } from '../../lab-state/lab-records';
+import { statusOf } from './next-lab';
 import { exportProgress, importProgress } from './progress-file';
 
 const fileOf = (name: string) => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8');
@@ -36,6 +37,17 @@ test('a file with step IDs keeps them', async () => {
   browserWith({ '01-first-container': { step: 5, stepId: 'run-a-container', edition: EDITION } });
   await importText(golden);
   expect(exportProgress()).toBe(golden);
+});
+
+test('a challenge at its first step is still begun after an import, and after a second move', async () => {
+  const id = '24-dead-leader';
+  browserWith({ [id]: { step: 0, steps: 1, run: { id: 'a', nodes: 3 }, edition: EDITION } });
+  for (let move = 0; move < 2; move++) {
+    const file = exportProgress();
+    browserWith({});
+    expect(await importText(file)).toBe('Imported the progress of 1 lab.');
+    expect(statusOf(id, readRecords())).toBe('begun');
+  }
 });
 
 test('a version 3 file keeps its practice, and the later attempt wins', async () => {

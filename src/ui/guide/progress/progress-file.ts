@@ -24,7 +24,7 @@ const isCount = (value: unknown) => Number.isSafeInteger(value) && (value as num
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** `run` refers to this browser only, and the file's version implies `edition`. */
+/** `run` and `isBegun` refer to this browser only, and the file's version implies `edition`. */
 const FIELDS = Object.entries({
   step: isCount,
   stepId: (value: unknown) => value === undefined || typeof value === 'string',
@@ -34,7 +34,7 @@ const FIELDS = Object.entries({
   fewest: (value: unknown) => value === undefined || isCount(value),
   practice: (value: unknown) => value === undefined || isPracticeRecord(value),
   touched: Number.isSafeInteger,
-} satisfies Record<Exclude<keyof LabRecord, 'run' | 'edition'>, unknown>);
+} satisfies Record<Exclude<keyof LabRecord, 'run' | 'isBegun' | 'edition'>, unknown>);
 
 export const looksLikeProgress = (text: string): boolean =>
   new RegExp(`"format"\\s*:\\s*"${FORMAT}"`).test(text);
@@ -119,6 +119,7 @@ function merge(id: string, ours: LabRecord, theirs: LabRecord): LabRecord {
   return {
     ...(stepOf(theirs) > stepOf(ours) ? theirs : ours),
     ...(ours.run && { run: ours.run }),
+    ...(theirs.step === 0 && { isBegun: true }),
     isDone: ours.isDone || theirs.isDone,
     ...(fewest < Infinity && { fewest }),
     ...(practice && { practice }),

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { t, translated } from '../../../i18n';
 import type { Lab } from '../../../labs';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { rich } from '../../kit/language';
 import { noteLab } from '../../lab-state/lab-records';
 import { announce, saveMyFiles } from '../../terminal/editor/downloads';
@@ -50,6 +51,12 @@ function Offer({ lab }: { readonly lab: Lab }) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => void box.current!.scrollIntoView({ block: 'nearest' }), []);
   const clear = async () => {
+    const isConfirmed = await confirmLoss({
+      question: t`Clear the nodes?`,
+      loss: t`This deletes their swarm, containers, images, volumes and files, and can’t be undone.`,
+      action: t`Delete everything`,
+    });
+    if (!isConfirmed) return;
     setState('clears');
     const response = await fetch(addressFor(lab), { method: 'POST' });
     if (!response.ok) throw new Error(((await response.json()) as Error).message);

@@ -1,6 +1,7 @@
 /** The line above the guide's footer: what the guide is doing, a request for approval, or why it failed. */
 import { t, translated } from '../../../i18n';
 import { fileOf, shellName, type LabStep } from '../../../labs';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { host } from '../../state/cluster';
 import { useSeek } from '../../state/seek';
 import { catchUpTo, rebuild, solveStep, stopCatchingUp } from './catch-up';
@@ -54,8 +55,17 @@ function Failure({ status: { text, goal } }: { readonly status: CatchUp & { stat
 
 export function RebuildButton({ goal }: { readonly goal: Goal }) {
   const isOlder = useSeek((s) => s.isOlder);
+  const askAndRebuild = async () => {
+    const loss = {
+      question: t`Rebuild from the lab’s start?`,
+      loss: t`If you rebuild, the steps that you passed in this lab no longer count.`,
+      action: t`Rebuild anyway`,
+    };
+    if (!isAssigned(useLab.getState()) || (await confirmLoss(loss)))
+      await rebuild(goal.step, goal.solves);
+  };
   return (
-    <button type="button" onClick={() => void rebuild(goal.step, goal.solves)}>
+    <button type="button" onClick={() => void askAndRebuild()}>
       {isOlder ? t`Rebuild on the current version` : t`Rebuild from the lab’s start`}
     </button>
   );
@@ -63,9 +73,11 @@ export function RebuildButton({ goal }: { readonly goal: Goal }) {
 
 export function RebuildWarning() {
   const isOlder = useSeek((s) => s.isOlder);
-  if (useLab(isAssigned))
-    return t`If you rebuild, the steps that you passed in this lab no longer count.`;
-  return isOlder && t`This run uses an earlier simulator version, which may be the cause.`;
+  return (
+    !useLab(isAssigned) &&
+    isOlder &&
+    t`This run uses an earlier simulator version, which may be the cause.`
+  );
 }
 
 function Approval({ step }: { readonly step: LabStep }) {

@@ -1,15 +1,17 @@
 /** The page's means of repair: typing in the terminals, and replaying solutions. */
-import { english } from '../../../i18n';
+import { english, t } from '../../../i18n';
 import { troubleOf, type Difference } from '../../../labs/guide';
 import { repairsFor, type Repair } from '../../../labs/guide/telling';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { isAssigned, rewindWork, useLab } from '../../lab-state/lab-store';
 import { host } from '../../state/cluster';
-import { assertActive, pursue, replayTo, report, withAnswers } from './catch-up';
+import { assertActive, pursue, replayTo, report, stopCatchingUp, withAnswers } from './catch-up';
 import { useGuide } from '../checks/guide-store';
 import { observation } from '../checks/observation';
 import { enterStep } from '../steps/lab-steps';
 import { repairWith } from './repairer';
 import { markStart } from '../steps/step-clock';
+import { whereRunStays } from '../undo/left-run';
 
 export function currentRepairs(about?: Difference): Repair[] {
   const canReplay = host().can.rewind && !isAssigned(useLab.getState());
@@ -33,7 +35,15 @@ export function repair(shown: Repair): Promise<void> {
   });
 }
 
+/** It may follow a gentler repair that failed, so the question comes here and not at the button. */
 async function replay(): Promise<void> {
+  const isConfirmed = await confirmLoss({
+    question: t`Repeat the earlier steps on new nodes?`,
+    loss: `${t`The new nodes won’t have your own files and changes.`} ${whereRunStays()}`,
+    action: t`Use new nodes`,
+  });
+  if (!isConfirmed) stopCatchingUp();
+  assertActive();
   const { reached, assisted } = useLab.getState();
   await replayTo(reached);
   // The learner had solved these steps before the guide repeated them.

@@ -8,7 +8,7 @@ import { commandFacts } from '../../../model';
 import { isBusy, recordProgress, useLab } from '../../lab-state/lab-store';
 import { host } from '../../state/cluster';
 import { useCommands } from '../../state/command-store';
-import { resetStep } from '../solutions/catch-up';
+import { askAndReset } from '../undo/use-undo';
 import { lookSoon } from '../checks/lab-checks';
 import { stepCommands } from './step-commands';
 import './step-card.css';
@@ -60,7 +60,7 @@ export function HeldNote({ parts, isLast, isTried, hasOpenGoal }: HeldProps) {
         <button
           type="button"
           className={isLast ? undefined : 'guide-held-advice'}
-          onClick={(event) => leave(event, resetStep)}
+          onClick={(event) => leave(event, askAndReset)}
         >{t`Reset the step`}</button>
       )}
     </p>

@@ -1,6 +1,6 @@
 /** The guide's footer: the buttons that move through a step and between steps. */
 import { Ellipsis } from 'lucide-react';
-import { useState, type MouseEvent, type ReactNode } from 'react';
+import type { MouseEvent, ReactNode } from 'react';
 import { inContext, t } from '../../../i18n';
 import {
   cardsOf,
@@ -21,7 +21,7 @@ import { useCommands } from '../../state/command-store';
 import { afterFirstPrompt } from '../../state/first-prompt';
 import { useIsPlain } from '../../state/screen-store';
 import { useSeek } from '../../state/seek';
-import { resetStep, solveStep, stopCatchingUp } from '../solutions/catch-up';
+import { solveStep, stopCatchingUp } from '../solutions/catch-up';
 import { CatchUpStatus } from '../solutions/CatchUpStatus';
 import { showHint, useShownHints } from './Hints';
 import { useHelp } from '../../lab-state/allowed-help';
@@ -37,7 +37,8 @@ import {
 import { moveStep } from './move-step';
 import { readAhead } from './HeldNote';
 import { stepCommands } from './step-commands';
-import { useCanUndo, useUndo } from '../undo/use-undo';
+import { LeftRun } from '../undo/left-run';
+import { askAndReset, askAndUndo, useCanUndo } from '../undo/use-undo';
 import './step-actions.css';
 
 const EarlierBuild = lazyPart(() => import('../setup/EarlierBuild').then((m) => m.EarlierBuild));
@@ -53,7 +54,6 @@ interface Props {
 export function StepActions({ pages }: Props) {
   const state = useLab();
   const { lab, progress, reached, catchUp } = state;
-  const [confirming, setConfirming] = useState<number>();
   const isOlder = useSeek((s) => s.isOlder);
   const step = lab.steps[progress.step];
   const { back, next } = pages ?? { back: progress.step - 1, next: progress.step + 1 };
@@ -66,7 +66,6 @@ export function StepActions({ pages }: Props) {
   const isOpen = step && !isUnsolved && isDue && !stepDone(step, progress);
   const hasCards = step && lastShownCard(step, progress) < cardsOf(step).length - 1;
   const isReady = !isUnsolved && (!isOpen || state.assisted.includes(progress.step));
-  const { undo, question } = useUndo();
   const mayDiagnose = useHelp('diagnosis');
   // The verdicts are about today's simulator, and a draft changes with every keystroke.
   const hasVerdicts =
@@ -75,8 +74,7 @@ export function StepActions({ pages }: Props) {
     <div className="step-actions">
       {isOlder && !catchUp && <EarlierBuild />}
       {catchUp && <CatchUpStatus status={catchUp} />}
-      {confirming === progress.step && <ConfirmReset close={() => setConfirming(undefined)} />}
-      {question && !isPast && <div className="step-status">{question}</div>}
+      <LeftRun />
       {hasVerdicts && mayDiagnose && <VerdictCount lab={lab} />}
       <nav aria-label={t`Steps`}>
         <Action isOff={isWaiting || back < 0} run={() => moveStep(back)}>{t`Back`}</Action>
@@ -87,13 +85,7 @@ export function StepActions({ pages }: Props) {
             onClick={() => showHint(step, step.hints.length)}
           >{t`Hint`}</button>
         )}
-        {step && (
-          <MoreHelp
-            step={step}
-            undo={undo}
-            reset={() => (isPast ? setConfirming(progress.step) : void resetStep())}
-          />
-        )}
+        {step && <MoreHelp step={step} />}
         {isPlaying && <button type="button" onClick={stopCatchingUp}>{t`Stop`}</button>}
         {step && (
           <Action
@@ -121,13 +113,7 @@ export function StepActions({ pages }: Props) {
   );
 }
 
-interface MoreProps {
-  readonly step: LabStep;
-  readonly reset: () => void;
-  readonly undo: (id: number) => Promise<void>;
-}
-
-function MoreHelp({ step, reset, undo }: MoreProps) {
+function MoreHelp({ step }: { readonly step: LabStep }) {
   const canUndo = useCanUndo();
   const change = useCommands(
     () => stepCommands()?.findLast((trace) => isOwnChange(commandFacts(trace), step))?.id,
@@ -148,9 +134,13 @@ function MoreHelp({ step, reset, undo }: MoreProps) {
     {
       label: t`Undo the last change`,
       applies: () => canUndo && change !== undefined,
-      run: () => void undo(change!),
+      run: () => void askAndUndo(change!),
     },
-    { label: t`Reset the step`, applies: () => hasWork && host().can.rewind, run: reset },
+    {
+      label: t`Reset the step`,
+      applies: () => hasWork && host().can.rewind,
+      run: () => void askAndReset(),
+    },
     {
       label: t`Do it for me`,
       applies: () => hasSolution && needsSolution(state) && !isPractice(state.lab),
@@ -185,19 +175,5 @@ function Action({ isOff, isSkip, run, ...rest }: ActionProps) {
       onClick={(click) => isOff || run(click)}
       {...rest}
     />
-  );
-}
-
-function ConfirmReset({ close }: { readonly close: () => void }) {
-  const reset = () => {
-    close();
-    void resetStep();
-  };
-  return (
-    <div className="step-status" role="alert">
-      <p>{t`Resetting this step also undoes the steps after it.`}</p>
-      <button type="button" onClick={reset}>{t`Reset to here`}</button>
-      <button type="button" onClick={close}>{t`Cancel`}</button>
-    </div>
   );
 }

@@ -14,6 +14,7 @@ import { knowLines } from '../../state/command-store';
 import { replaceBranch } from '../../state/branches';
 import { isAdditionsRecord } from '../../state/run/private-additions';
 import type { StepStart } from '../../lab-state/saved-lab';
+import { noteLeftRun } from './left-run';
 
 type Run = RunPart['run'];
 type Scenario = Run['scenario'];
@@ -47,6 +48,7 @@ export async function rewindTo(start: StepStart): Promise<boolean> {
 
 /** Keeps the first `count` inputs, except those in `dropped`. */
 function cutRun(run: Run, count: number, at: number, dropped: Run['inputs'] = []): Promise<void> {
+  if (run.inputs.slice(count).some(isWork)) noteLeftRun();
   const kept = run.inputs.slice(0, count).filter((input) => !dropped.includes(input));
   const inputs = [...kept, ...lastResizes(run.inputs.slice(count), at)];
   // A mark is a hash of the run so far, which no longer holds after a dropped input.
@@ -108,7 +110,8 @@ function lastResizes(inputs: Run['inputs'], at: number): Run['inputs'] {
 
 /** Leaves the cluster paused at time 0, with new nodes for the lab, on the current simulator build. */
 export async function rewindToBoot(lab: Lab): Promise<void> {
-  const { version, scenario: before } = await currentRun();
+  const { version, scenario: before, inputs } = await currentRun();
+  if (inputs.some(isWork)) noteLeftRun();
   const { isOlder } = host();
   const scenario = isOlder ? fittedTo(lab, before) : grownFor(lab, before);
   const run = onCurrentBuild(serializeRun({ version, scenario, inputs: [], until: 0 }));

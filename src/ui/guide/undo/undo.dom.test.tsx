@@ -1,6 +1,6 @@
-/** The later work that Undo names before it discards it, on a simulated node. */
+/** The work that Undo and Reset name before they rewind past it, on a simulated node. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import '../../../testing/dom';
+import { answer } from '../../../testing/dom';
 import { readLab } from '../../../labs/texts';
 import { SECOND_US } from '../../../lib/base';
 import { switchLab } from '../../lab-state/lab-store';
@@ -9,6 +9,7 @@ import { useCluster } from '../../state/cluster-store';
 import { syncState } from '../../state/cluster-waits';
 import { noteLine, useCommands } from '../../state/command-store';
 import { laterWork } from './undo';
+import { askAndReset } from './use-undo';
 
 let terminal: ReturnType<ReturnType<typeof host>['openTerminal']>;
 
@@ -66,4 +67,14 @@ test('an added node is later work', async () => {
   await host().addNode();
   await pass(1);
   expect(await laterWork(id)).toEqual(['add node2']);
+});
+
+test('Reset names the files and where the old run stays, and Cancel changes nothing', async () => {
+  enter('echo mine > note');
+  await host().writeFile('node1', '/root/app.py', new Uint8Array(), 0o644);
+  await pass(1);
+  const resetting = askAndReset();
+  expect(await answer('Cancel')).toMatch(/kept in My runs.*echo mine > note.*app\.py/);
+  await resetting;
+  expect(await laterWork(0)).toContain('app.py');
 });

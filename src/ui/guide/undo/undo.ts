@@ -14,17 +14,17 @@ import { filesSavedAfter, rewindBefore } from './rewind';
 import { forgetWritten, shortPath } from '../steps/step-files';
 import { pointBefore } from './undo-points';
 
-/** The changes, unfinished lines and saved files that came after a command, and would be discarded with it. */
+/** The changes, unfinished lines and saved files that came after an input, and would be discarded with it. */
 export async function laterWork(id: number): Promise<string[]> {
   // A command's output reaches the terminal before its trace reaches the page.
   await syncState();
-  const { lab, reached } = useLab.getState();
+  const { lab, progress } = useLab.getState();
   const { view } = observation();
   const all = (view.commands ?? []).map(commandFacts);
   const isWork = (command: CommandFacts) =>
     // What a line does is known only once it has ended.
     (command.isTyped && command.status === undefined) ||
-    isOwnChange(command, lab.steps[reached]!) ||
+    isOwnChange(command, lab.steps[progress.step]!) ||
     mayWriteFiles(command, all, view);
   const started = all.filter((each) => each.id > id && isWork(each)).map(commandText);
   // An added or removed node has a record, but no command trace.

@@ -16,6 +16,8 @@ export interface Loss {
   readonly items?: readonly string[];
   /** The label of the button that confirms: "Delete run". */
   readonly action: string;
+  /** A way on that loses nothing. Like Cancel, it doesn't confirm. */
+  readonly instead?: { readonly label: string; readonly run: () => void };
 }
 
 /** Longer than a double tap. Touch screens don't count clicks reliably, as a mouse does. */
@@ -53,7 +55,7 @@ function isNearLastPress(element: Element): boolean {
 }
 
 function Confirmation(props: Loss & { readonly answer: (isConfirmed: boolean) => void }) {
-  const { question, loss, items = [], action, answer } = props;
+  const { question, loss, items = [], action, instead, answer } = props;
   const description = useId();
   const buttons = useRef<HTMLDivElement>(null);
   const [isWaiting, setWaiting] = useState(true);
@@ -63,8 +65,10 @@ function Confirmation(props: Loss & { readonly answer: (isConfirmed: boolean) =>
     return () => clearTimeout(timer);
   }, []);
   // `detail` counts a mouse's clicks in a row, and is 0 for a key.
-  const choose = ({ detail }: MouseEvent, isConfirmed: boolean) => {
-    if (detail === 0 || (detail === 1 && !isWaiting)) answer(isConfirmed);
+  const choose = ({ detail }: MouseEvent, isConfirmed: boolean, first?: () => void) => {
+    if (detail > 1 || (detail === 1 && isWaiting)) return;
+    first?.();
+    answer(isConfirmed);
   };
   return (
     <div
@@ -100,6 +104,15 @@ function Confirmation(props: Loss & { readonly answer: (isConfirmed: boolean) =>
             aria-disabled={isWaiting}
             onClick={(event) => choose(event, false)}
           >{t`Cancel`}</button>
+          {instead && (
+            <button
+              type="button"
+              aria-disabled={isWaiting}
+              onClick={(event) => choose(event, false, instead.run)}
+            >
+              {instead.label}
+            </button>
+          )}
           <button type="button" aria-disabled={isWaiting} onClick={(event) => choose(event, true)}>
             {action}
           </button>

@@ -3,6 +3,7 @@
  * resumes it, while opening a URL starts a new run, or resumes that of its lab (runs/first-run.ts).
  */
 import { ownKey } from '../../kit/own-storage';
+import { lockedRuns } from './open-runs';
 
 /** Enough to show the node names before the run is read. */
 export interface TabRun {
@@ -23,12 +24,13 @@ const LAST = ownKey('drydock.last-run');
 const ASKS = ['lab', 'nodes', 'managers', 'seed', 'engine', 'container-start'];
 /** With one of these, a lab's address opens what it asks for instead of the lab's saved run. */
 export const LAB_OPTIONS = [...ASKS.slice(1), 'step', 'variation', 'oncall', 'placement', 'stage'];
-const LOCK = 'drydock-run-';
 
 interface Entry {
   readonly drydock?: TabRun | 'fresh';
   /** The stage shows the user's own demo. A reload opens it from the address, because a run doesn't hold it. */
   readonly hasOwnDemo?: boolean;
+  /** The user has left a saved run for this new one. */
+  readonly hasLeftRun?: boolean;
 }
 
 /** Call this at startup. */
@@ -85,14 +87,20 @@ export function setTabRun(run: TabRun): void {
 }
 
 /** Reloads the page with that run, or with a new cluster. */
-export function openTabRun(run: TabRun | 'fresh'): void {
+export function openTabRun(run: TabRun | 'fresh', isAfterRun = false): void {
   const address = new URL(location.href);
   // A new cluster keeps a lab that is embedded in the URL. A run has its own.
   if (run !== 'fresh' || !address.hash.startsWith('#lab=')) address.hash = '';
-  history.replaceState({ drydock: run }, '', address);
+  history.replaceState({ drydock: run, ...(isAfterRun && { hasLeftRun: true }) }, '', address);
   if (run === 'fresh') forgetLast();
   location.reload();
 }
+
+/** Reloads the page with a new cluster, and a note that says where the old run is. */
+export const startNewRun = (): void => openTabRun('fresh', tabRun() !== undefined);
+
+export const hasLeftRun = (): boolean =>
+  isFreshTab() && (history.state as Entry).hasLeftRun === true;
 
 /** Saves the view synchronously on unload, because a reload does not wait for the database. */
 export function leaveView(id: string, view: unknown): void {
@@ -137,29 +145,4 @@ export function lastRun(): TabRun | undefined {
   return undefined;
 }
 
-/** Web Locks need a secure context. Without them an open run counts as free, and is copied. */
-const locks = () => navigator.locks as LockManager | undefined;
-
-/** The IDs of the runs that are open in any tab. */
-export async function openRuns(): Promise<string[]> {
-  const { held = [] } = (await locks()?.query()) ?? {};
-  return held.flatMap(({ name = '' }) => (name.startsWith(LOCK) ? name.slice(LOCK.length) : []));
-}
-
-const isFree = async (id: string) => !(await openRuns()).includes(id);
-
-let release: (() => void) | undefined;
-
-/** Locks the run until this tab closes or moves on to another. False if another tab holds it. */
-export function holdRun(id: string): Promise<boolean> {
-  const manager = locks();
-  if (!manager) return Promise.resolve(true);
-  release?.();
-  const held = new Promise<void>((resolve) => (release = resolve));
-  return new Promise((resolve) => {
-    void manager.request(LOCK + id, { ifAvailable: true }, (lock) => {
-      resolve(lock !== null);
-      return lock ? held : undefined;
-    });
-  });
-}
+const isFree = async (id: string) => !(await lockedRuns()).includes(id);

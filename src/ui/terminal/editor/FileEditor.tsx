@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { t } from '../../../i18n';
 import { Boundary } from '../../errors/Boundary';
 import { lazyPart } from '../../errors/lazy-part';
+import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { currentMode, host } from '../../state/cluster';
 import { useModel } from '../../state/cluster-store';
 import { BuildLimits } from './BuildLimits';
@@ -98,6 +99,14 @@ function Actions({ file, session }: { readonly file: OpenFile; readonly session:
   const state = useStore(session.state);
   const { file: stepFile, note } = useAsStepFile(file);
   const unsaved = isUnsaved(state);
+  const close = async () => {
+    const loss = {
+      question: t`Close ${file.path} without saving?`,
+      loss: t`Your unsaved changes will be lost.`,
+      action: t`Discard changes`,
+    };
+    if (!unsaved || (await confirmLoss(loss))) closeFile(file);
+  };
   const download = async () => {
     const result = await downloadFrom(file);
     session.tell(result || (unsaved ? t`The download lacks your unsaved changes.` : file.path));
@@ -142,7 +151,7 @@ function Actions({ file, session }: { readonly file: OpenFile; readonly session:
         <Download size={14} aria-hidden />
       </button>
       {/* A step's file needs only the editor's own Close, unless there are changes to discard. */}
-      <button type="button" hidden={stepFile && !unsaved} onClick={() => closeFile(file)}>
+      <button type="button" hidden={stepFile && !unsaved} onClick={() => void close()}>
         {unsaved ? t`Close without saving` : t`Close`}
       </button>
     </>

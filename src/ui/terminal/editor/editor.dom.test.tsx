@@ -3,7 +3,7 @@ import { EditorView } from '@codemirror/view';
 import { cleanup, render, waitFor } from '@testing-library/react';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { click, downloaded, expectText } from '../../../testing/dom';
+import { answer, click, downloaded, expectText } from '../../../testing/dom';
 import { StandIns } from '../../../labs/folders';
 import { simulated, startSession } from '../../state/cluster';
 import { syncState } from '../../state/cluster-waits';
@@ -106,6 +106,18 @@ test.each([
   await click(/^Save/);
   await expectText('Saved /root/');
   expect(await run(`cat ${fault}`)).toBe('one\ntwo\n');
+});
+
+test('unsaved text is discarded only once that is confirmed', async () => {
+  await run('echo one >kept');
+  await open('kept', 'one\n');
+  append('two\n');
+  await click('Close without saving');
+  await answer('Cancel');
+  expect(Object.values(useEditor.getState().drafts)).toContain('one\ntwo\n');
+  await click('Close without saving');
+  await answer('Discard changes');
+  expect(Object.values(useEditor.getState().drafts)).not.toContain('one\ntwo\n');
 });
 
 test('a file that isn’t UTF-8 is read-only, and is downloaded unchanged', async () => {

@@ -126,7 +126,7 @@ test('a branch that can’t be stored keeps the stored run as it is, until there
 });
 
 test('My runs groups the branches, and one that is opened tells its story', async () => {
-  render(<MyRuns />);
+  render(<MyRuns assignmentWith={() => Promise.resolve(undefined)} />);
   await expectText('chaos crash node3');
   expect(textsOf('listitem').map((row) => /chaos \w+ node\d Branch/.exec(row)?.[0])).toEqual([
     undefined,
