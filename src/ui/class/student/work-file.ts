@@ -9,7 +9,6 @@ import {
   plainName,
   readSubmission,
   runsIn,
-  runsIn,
   SUBMISSION_MAX_BYTES,
   variantOf,
   withShared,
