@@ -37,13 +37,14 @@ export type AssignmentWith = (run: string) => Promise<string | undefined>;
 /** Asks first. Rejects with the reason if the run must stay. */
 export async function deleteRun(run: KeptRun, assignmentWith: AssignmentWith): Promise<void> {
   const { id } = run;
+  const name = nameOf(run);
   const title = await assignmentWith(id);
   if (title !== undefined)
     throw new Error(
       t`This run can’t be deleted, because it holds your work on “${title}”, and Hand in needs it. Once you have handed in, open that assignment and click Remove from this browser.`,
     );
   const isConfirmed = await confirmLoss({
-    question: t`Delete “${nameOf(run)}”?`,
+    question: t`Delete “${name}”?`,
     loss: t`This deletes the run’s commands, files and answers from this browser, and can’t be undone.`,
     action: t`Delete run`,
   });

@@ -19,7 +19,7 @@ export async function askAndUndo(id: number): Promise<void> {
   const items = await laterWork(id);
   const loss = {
     question: t`Undo your later work too?`,
-    loss: `${whereRunStays()} ${t`The run that goes on loses:`}`,
+    loss: `${whereRunStays()} ${t`You continue without this work:`}`,
     items,
     action: t`Undo anyway`,
   };
@@ -36,7 +36,7 @@ export async function askAndReset(): Promise<void> {
   const items = await laterWork(starts[progress.step]?.input ?? 0);
   const losses = [
     progress.step < reached && t`Resetting this step also undoes the steps after it.`,
-    items.length > 0 && t`The run that goes on loses:`,
+    items.length > 0 && t`You continue without this work:`,
   ].filter(Boolean);
   const loss = {
     question: t`Reset the step?`,
