@@ -35,6 +35,8 @@ export interface ChoiceOptions {
   };
   /** Set if git tracks every file, as in a commit. */
   readonly isTracked?: boolean;
+  /** Set if the files are only graded, so that a class's folder and a teacher's copy are taken too. */
+  readonly isForGrading?: boolean;
   /** Files and folders that the user adds, to be taken as they are. They may have wildcards. */
   readonly include?: readonly string[];
   /** Set to take only what `.dockerignore` lets into a build of the folder's `Dockerfile`. */
@@ -245,7 +247,7 @@ class Chooser {
     if (known) return known.entries;
     let listed = yield* ask('list', folder.path);
     const isVenv = folder !== TOP && listed.some(({ name }) => name === VENV_MARK);
-    const isClass = yield* isClassFolder(folder.path, listed);
+    const isClass = !this.options.isForGrading && (yield* isClassFolder(folder.path, listed));
     if (isVenv) this.generated.add(folder.path);
     if (isClass) this.teacherOnly.add(shown(folder));
     if (isVenv || isClass) listed = [];
@@ -258,7 +260,8 @@ class Chooser {
       const entry = { name, isFolder, path, isIgnored };
       const isOutside = this.isOutside(entry);
       if (GENERATED.has(name)) this.generated.add(name);
-      else if (isTeacherCopy(name)) this.teacherOnly.add(shown(entry));
+      else if (!this.options.isForGrading && isTeacherCopy(name))
+        this.teacherOnly.add(shown(entry));
       else if (isOutside) this.outside.add(shown(entry));
       else entries.push(entry);
       if (!isFolder && !folder.isIgnored && (isIgnored || isOutside))

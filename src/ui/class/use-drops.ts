@@ -9,12 +9,18 @@ export interface Drop {
   readonly files: Promise<readonly File[]>;
 }
 
-async function filesIn(entries: readonly FileSystemEntry[]): Promise<File[]> {
-  const { files } = await gatherFiles(entries);
+async function filesIn(
+  entries: readonly FileSystemEntry[],
+  isForGrading: boolean,
+): Promise<File[]> {
+  const { files } = await gatherFiles(entries, isForGrading);
   return files.map(({ path, file }) => new File([file], path));
 }
 
-export function useDrops(onDrop: ((drop: Drop) => unknown) | undefined): void {
+export function useDrops(
+  onDrop: ((drop: Drop) => unknown) | undefined,
+  { isForGrading = false } = {},
+): void {
   useEffect(() => {
     if (!onDrop) return undefined;
     const over = (event: DragEvent) => event.preventDefault();
@@ -25,7 +31,10 @@ export function useDrops(onDrop: ((drop: Drop) => unknown) | undefined): void {
       const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
       const hasFolder = entries.some(({ isDirectory }) => isDirectory);
       const { name } = files[0]!;
-      onDrop({ name, files: hasFolder ? filesIn(entries) : Promise.resolve([...files]) });
+      onDrop({
+        name,
+        files: hasFolder ? filesIn(entries, isForGrading) : Promise.resolve([...files]),
+      });
     };
     addEventListener('dragover', over);
     addEventListener('drop', drop);
@@ -33,5 +42,5 @@ export function useDrops(onDrop: ((drop: Drop) => unknown) | undefined): void {
       removeEventListener('dragover', over);
       removeEventListener('drop', drop);
     };
-  }, [onDrop]);
+  }, [onDrop, isForGrading]);
 }

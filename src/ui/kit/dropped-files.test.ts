@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { entriesOf } from '../../testing/dropped-entries';
 import { gatherFiles } from './dropped-files';
 
 /** A dropped folder as Chromium lists it, 100 entries at a time. */
@@ -38,4 +39,16 @@ test('refuses more than 32 MB by the sizes alone', async () => {
   await expect(dropped(33, 1 << 20).gathered).rejects.toThrow(
     'it is larger than 32 MB, mostly because of app',
   );
+});
+
+test('takes a teacher’s own files only for grading', async () => {
+  const files = {
+    'a/exam.teacher-only.json': '{}',
+    'a/state/class.json': '{"secret": "s", "code": "c"}',
+    'a/ann.json': '{}',
+  };
+  const taken = async (isForGrading: boolean) =>
+    (await gatherFiles(entriesOf(files), isForGrading)).files.map(({ path }) => path);
+  expect(await taken(false)).toEqual(['a/ann.json']);
+  expect(await taken(true)).toEqual(Object.keys(files));
 });

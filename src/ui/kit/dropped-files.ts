@@ -97,9 +97,11 @@ export async function gatherListed(
   return { ...choice, files: choice.files.map((path) => byPath.get(path)!) };
 }
 
-/** All of the dropped files but generated ones. */
-export const gatherFiles = (entries: readonly FileSystemEntry[]): Promise<Gathered> =>
-  gather(entries, { isTracked: true });
+/** All of the dropped files but generated ones. A teacher's own files are taken only for grading. */
+export const gatherFiles = (
+  entries: readonly FileSystemEntry[],
+  isForGrading = false,
+): Promise<Gathered> => gather(entries, { isTracked: true, isForGrading });
 
 function entryIn(folder: FileSystemEntry | undefined, path: string) {
   return new Promise<FileSystemEntry | undefined>((done) => {

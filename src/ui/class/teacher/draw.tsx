@@ -46,7 +46,7 @@ function Teach() {
   const { tab, live, trouble } = useClass();
   const own = useTeach((s) => s.assignment);
   // The Assign tab takes labs itself.
-  useDrops(tab === 'assign' ? undefined : gradeDrop);
+  useDrops(tab === 'assign' ? undefined : gradeDrop, { isForGrading: true });
   return (
     <div className="teach">
       <header>
