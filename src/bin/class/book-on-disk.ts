@@ -52,7 +52,7 @@ function writableBook(path: string, lock: Lock): gradebook.Gradebook {
 /** The students without a total, and the way to answer the questions that only the page asks. */
 export function lackLines(lacks: readonly gradebook.Lack[]): string[] {
   const lines = lacks.map(gradebook.lackText);
-  if (lacks.some(({ kind }) => kind === 'namesakes' || kind === 'changed'))
+  if (lacks.some(({ kind }) => ['namesakes', 'changed', 'renamed'].includes(kind)))
     lines.push("To decide what counts, add the gradebook or the files on the teacher's Grade tab.");
   return lines;
 }

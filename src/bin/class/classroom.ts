@@ -289,7 +289,11 @@ export class Classroom {
     this.state.notices = this.state.notices.filter(({ to }) => to !== student.id);
     this.dismiss(peers, english`Your teacher removed you from the class.`);
     this.sendClassToAll();
-    await Promise.all([this.store.save(), this.store.work.remove(student.id)]);
+    await Promise.all([
+      this.store.save(),
+      this.store.work.remove(student.id),
+      this.store.book.tidy(),
+    ]);
   }
 
   private async giveSeatsBack(id: string | undefined): Promise<void> {
@@ -306,6 +310,7 @@ export class Classroom {
     removeAssignment(this.state, id);
     await this.publishAssignments();
     for (const student of this.state.students) await this.store.work.remove(student.id, id);
+    await this.store.book.tidy(id);
   }
 
   private async announce(text: string, isFault: boolean, to?: string): Promise<void> {

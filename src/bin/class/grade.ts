@@ -17,8 +17,8 @@ const USAGE = `Usage:  drydock grade [OPTIONS] ASSIGNMENT FILES...
 
 Replay students' submissions and check every step again. ASSIGNMENT is a file
 or a link. FILES are submissions, zip files or folders. The exit code is 1 if
-a file was refused or handed in twice, or if a step wasn't graded. A file that
-continues an earlier one replaces it.
+a file was refused or handed in twice, or if a submission has no total. A file
+that continues an earlier one replaces it.
 
 Options:
       --book FILE       Keep the grades in this gradebook, and replay only what

@@ -14,7 +14,7 @@ const USAGE = `Usage:  drydock grades [OPTIONS] GRADEBOOK
 
 Print every student's points. GRADEBOOK is a file from 'drydock grade --book',
 or from the teacher's page. The exit code is 1 if a submission has no place in
-the sheet.
+the sheet, or awaits your decision after a change of name.
 
 Options:
       --csv FILE               Also write the points to FILE
@@ -78,6 +78,7 @@ export const runGrades = (args: readonly string[]) =>
       ]);
     const lacks = lackLines(gradebook.lacksIn(book, pages)).map((line) => `  ${oneLine(line)}`);
     if (lacks.length > 0) printError(['No total:', ...lacks].join('\n'));
+    if (pages.some(({ rows }) => rows.some(({ otherAuthor }) => otherAuthor))) process.exitCode = 1;
     if (csv !== undefined) replaceFileSync(csv, writeCsv(table));
     if (feedback !== undefined) writeFeedback(feedback, gradebook.feedbackPages(pages, students));
   });

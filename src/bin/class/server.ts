@@ -13,7 +13,7 @@ import { PAGE } from '../page';
 import { Classroom } from './classroom';
 import { serveSockets } from './sockets';
 import type { ClassStore } from './store';
-import { serveCopies, serveWork, tokenOf } from './work-routes';
+import { serveBook, serveCopies, serveWork, tokenOf } from './work-routes';
 
 export interface ListenOptions {
   readonly host: string;
@@ -46,6 +46,7 @@ export async function startClass(store: ClassStore, options: ListenOptions) {
   for (const [path, content] of snapshotFiles(snapshots)) app.get(`/${path}`, () => content);
   serveWork(app, classroom, store);
   serveCopies(app, classroom, store);
+  serveBook(app, classroom, store);
   const senderOf = (request: FastifyRequest) => classroom.askedStudent(tokenOf(request));
   app.post(RUN_PATH, {
     bodyLimit: LIMITS.runBytes,

@@ -9,6 +9,8 @@ import * as z from 'zod/mini';
 import { hideFromGit } from '../../backend/class-folder';
 import { PRIVATE, replaceFile } from '../../host/node/write-file';
 import { ASSIGNMENT, STATUS } from '../../labs/class';
+import { assignmentsIn } from './assignments';
+import { BookStore } from './book-store';
 import { lockFile, type Lock } from './lock';
 import { WorkStore } from './work-store';
 
@@ -67,6 +69,7 @@ function newState(): ClassState {
 export class ClassStore {
   readonly state: ClassState;
   readonly work: WorkStore;
+  readonly book: BookStore;
   private readonly file: string;
   private next: Promise<void> | undefined;
   private last: Promise<unknown> = Promise.resolve();
@@ -90,6 +93,11 @@ export class ClassStore {
   ) {
     this.file = join(folder, FILE);
     this.work = new WorkStore(join(folder, 'work'), lock);
+    const scope = () => ({
+      assignments: new Set(assignmentsIn(this.state).map(({ id }) => id)),
+      students: this.state.students,
+    });
+    this.book = new BookStore(join(folder, 'gradebook.jsonl'), scope, lock);
     try {
       this.state = STATE.parse(JSON.parse(readFileSync(this.file, 'utf8')));
     } catch (error) {

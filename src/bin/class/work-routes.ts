@@ -1,7 +1,15 @@
-/** The routes by which a student's page stores and retrieves its own work, and the teacher collects it. */
+/** The routes by which a student's page stores and retrieves its own work, and the teacher collects and grades it. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { COPIES_PATH, HANDED_IN, LIMITS, readSubmission, WORK_PATH } from '../../labs/class';
+import {
+  BOOK_PATH,
+  COPIES_PATH,
+  HANDED_IN,
+  LIMITS,
+  readSubmission,
+  WORK_PATH,
+} from '../../labs/class';
 import type { ListedCopy } from '../../labs/class';
+import { BOOK_MAX_BYTES, checkedRecord, TO_FOLDER } from '../../labs/gradebook';
 import { assignmentsIn } from './assignments';
 import type { Classroom } from './classroom';
 import type { ClassStore } from './store';
@@ -67,5 +75,24 @@ export function serveCopies(app: FastifyInstance, classroom: Classroom, store: C
       return version === undefined ? [] : [{ seat, name, version }];
     });
     return (await Promise.all(copies)).flat();
+  });
+}
+
+export function serveBook(app: FastifyInstance, classroom: Classroom, store: ClassStore): void {
+  app.post(BOOK_PATH, {
+    bodyLimit: BOOK_MAX_BYTES,
+    // Reject a stranger's request before its body is read.
+    onRequest: async (request, reply) =>
+      classroom.isTeacher(tokenOf(request)) ? undefined : refuse(reply),
+    handler: async (request, reply) => {
+      let exchange;
+      try {
+        const { since, records, edits } = TO_FOLDER.parse(JSON.parse(request.body as string));
+        exchange = store.book.exchange(since, records.map(checkedRecord), edits);
+      } catch {
+        return reply.code(400).send();
+      }
+      return exchange.catch(({ message }: Error) => reply.code(503).send(message));
+    },
   });
 }

@@ -20,6 +20,8 @@ export const HANDED_IN = '?handed-in';
  * that seat's copies, oldest first.
  */
 export const COPIES_PATH = '/class/copies/';
+/** The teacher's page posts its changes to the gradebook here, and gets those of other browsers. */
+export const BOOK_PATH = '/class/gradebook';
 export const JOIN_HASH = '#join';
 
 export const LIMITS = {

@@ -185,16 +185,20 @@ export class Gradebook {
     this.removeEarlierCopies(of, id, cells);
   }
 
-  /** A seat's earlier copy stays only if it has work that the latest one has lost. */
+  /** A seat's earlier copy stays only if the teacher has graded it, or the latest one has lost some of its work. */
   private removeEarlierCopies(of: string, checksum: string, cells: Graded['cells']): void {
     const uploads = this.all('upload', of);
     const latest = uploads.find(
       ({ seat, submission }) => seat !== undefined && submission?.checksum === checksum,
     );
     if (!latest) return;
+    const edited = new Set(
+      [...this.all('points', of), ...this.all('comment', of)].map(({ row }) => row),
+    );
     const earlier = uploads.filter(
       ({ id, submission }) =>
         id.startsWith(`${latest.id} `) &&
+        !edited.has(submission!.checksum) &&
         losesNothing(cells, this.get('result', of, submission?.checksum)?.cells ?? []),
     );
     this.remove(earlier);

@@ -1,6 +1,7 @@
 /**
  * The teacher's corrections and comments, and the points that a row gets with them. A correction was made for one
- * result. If that result changes, the row has no total until the teacher keeps or drops the correction.
+ * result. If that result changes, the row has no total until the teacher keeps or drops the correction. A
+ * corrected total was also made for the points that its steps had.
  */
 import { Fingerprint } from '../../lib/base';
 import { groupBy } from '../../model';
@@ -18,6 +19,8 @@ interface Correction {
   readonly comment: string;
   /** The comment on each step, or ''. */
   readonly comments: readonly string[];
+  /** The corrected steps, as `givenIn` lists them. */
+  readonly given: string;
   /** The time of the latest change. */
   readonly at: number;
 }
@@ -40,7 +43,7 @@ export interface Grade {
 }
 
 type Place = Pick<RecordOf<'points'>, 'step' | 'at'>;
-type Points = Place & Pick<RecordOf<'points'>, 'points' | 'outOf' | 'result'>;
+type Points = Place & Pick<RecordOf<'points'>, 'points' | 'outOf' | 'result' | 'given'>;
 type Comment = Place & Pick<RecordOf<'comment'>, 'comment'>;
 
 /** A written answer's state follows from its points, so only its text can be the result. */
@@ -50,6 +53,15 @@ const outcomeOf = ({ state, written }: Cell) =>
 /** What a correction of one step, or of the total, was made for. */
 const resultOf = (cells: readonly Cell[], step: number | undefined): string =>
   (step === undefined ? cells : cells.slice(step, step + 1)).map(outcomeOf).join();
+
+/** Each corrected step with its share, which stays the same when the step's points change. */
+const givenIn = (steps: readonly Points[]): string =>
+  steps
+    .flatMap(({ step, points, outOf }) =>
+      points === null ? [] : `${step}=${points / (outOf || 1)}`,
+    )
+    .sort()
+    .join();
 
 /** The points of a step without a correction. */
 function earnedBy({ state }: Cell, worth: number): number | undefined {
@@ -97,26 +109,36 @@ function corrected(
   comments: ReadonlyMap<number | undefined, Comment>,
 ): Grade {
   const outdated: Outdated[] = [];
+  const ofSteps = [...values.values()].filter(({ step }) => step !== undefined);
+  const given = givenIn(ofSteps);
+  // An earlier release didn't record the steps' points with a total.
+  const hidesPoints = (total: Points) =>
+    total.given === undefined ? ofSteps.some(({ at }) => at > total.at) : total.given !== given;
   const apply = (step: number | undefined, possible: number, earned: number | undefined) => {
     const { points = null, outOf = 0, result } = values.get(step) ?? {};
     if (points === null) return { own: null, earned };
     // Half credit stays half credit when the points change.
     const own = Math.min(possible, outOf === 0 ? points : rounded((points / outOf) * possible));
+    if (step === undefined && awaitsPoints()) return { own, earned: undefined };
     const now = resultOf(cells, step);
     // Without a finished replay, nothing is known to have changed.
     const isKnown = result !== undefined && !now.includes('ungraded');
-    if (!isKnown || result === now || own === earned) return { own, earned: own };
+    const hasChanged =
+      (isKnown && result !== now) || (step === undefined && hidesPoints(values.get(step)!));
+    if (!hasChanged || own === earned) return { own, earned: own };
     outdated.push({ step, corrected: own, earned });
     return { own, earned: undefined };
   };
   const steps = cells.map((cell, i) => apply(i, stepPoints[i]!, earnedBy(cell, stepPoints[i]!)));
   const earned = steps.map((step) => step.earned);
+  const awaitsPoints = () => cells.some(({ written }, i) => written && earned[i] === undefined);
   const total = apply(undefined, sumOf(stepPoints), completeSum(earned));
   const correction = {
     points: steps.map(({ own }) => own),
     total: total.own ?? undefined,
     comment: comments.get(undefined)?.comment ?? '',
     comments: cells.map((_, i) => comments.get(i)?.comment ?? ''),
+    given,
     at: Math.max(...[...values.values(), ...comments.values()].map(({ at }) => at)),
   };
   return { correction, outdated, earned, points: total.earned };
@@ -175,8 +197,10 @@ export function correct(
 ): void {
   const place = placeOf(page, row, step);
   const outOf = step === undefined ? sumOf(page.stepPoints) : page.stepPoints[step]!;
+  const result = resultOf(row.cells, step);
+  const given = step === undefined && { given: row.correction?.given ?? '' };
   book.put(
-    { kind: 'points', ...place, points: points ?? null, outOf, result: resultOf(row.cells, step) },
+    { kind: 'points', ...place, points: points ?? null, outOf, result, ...given },
     timeAfter(row.correction, book.get('points', place.of, place.id)),
   );
 }
@@ -193,7 +217,7 @@ export function comment(book: Gradebook, page: Page, row: Row, text: string, ste
 /** Removes rows with their corrections, and their results unless another row has the same file. */
 export function removeRows(book: Gradebook, of: string, rows: readonly Entry[]): void {
   const ids = new Set(rows.flatMap((row) => row.ids));
-  const uploads = rows.flatMap((row) => row.uploads);
+  const uploads = rows.flatMap((row) => [...row.uploads, ...row.waiting]);
   book.remove([
     ...uploads,
     ...rows.flatMap(({ answers }) => answers),

@@ -1,10 +1,12 @@
 /** The entries of one assignment: each student's uploads, and the name under which they are graded. */
 import { groupBy } from '../../model';
-import { isAnonymous, type Assignment } from '../class';
+import { isAnonymous, isSimilarName, type Assignment } from '../class';
+import { isSameAuthor, otherAuthorOf } from './authors';
 import { byName, type Gradebook } from './book';
 import { joinConfirmed, joinContinued, mayBeSame, type HandIns } from './hand-ins';
 import { isNameOf, nameKey } from './names';
 import type { RecordOf } from './records';
+import { awaitsReplay, beforeNewerCopies, withWaitingFiles } from './waiting';
 
 type Upload = RecordOf<'upload'>;
 
@@ -20,6 +22,8 @@ export interface Entry extends HandIns {
   readonly isApart?: boolean;
   /** The ID of an entry that may be the same student's. Of each name, one entry at a time asks that. */
   readonly asksAbout?: string | undefined;
+  /** The very different name under which the work was started, until the teacher says whose it is. */
+  readonly otherAuthor: string | undefined;
 }
 
 export function rowIdOf(upload: Pick<Upload, 'uploader' | 'seat' | 'submission'>): string {
@@ -50,7 +54,7 @@ function nameIn({ uploader, upload: { submission } }: HandIns): string {
 
 /** One for each uploader and each seat, and one for each other submission. */
 function handInsOf(book: Gradebook, of: string): HandIns[] {
-  const all = book.all('upload', of);
+  const { uploads: all, replaced } = beforeNewerCopies(book, book.all('upload', of));
   const owners = new Map(
     all.filter(isOwn).map((upload) => [upload.submission!.checksum, rowIdOf(upload)]),
   );
@@ -58,12 +62,14 @@ function handInsOf(book: Gradebook, of: string): HandIns[] {
   return [...groups].map(([id, uploads]) => {
     const handedIn = ({ submission }: Upload) => submission?.handedIn ?? '';
     uploads.sort((a, b) => byName(handedIn(b), handedIn(a)) || +!a.uploader - +!b.uploader);
+    const graded = uploads.findIndex((each) => each.submission && !awaitsReplay(book, each));
+    const waiting = replaced.get(id) ?? uploads.splice(0, graded);
     const upload = uploads[0]!;
     const { uploader } = uploads.find((each) => each.uploader) ?? upload;
     // A loose file keeps its corrections when the same submission arrives through the LMS.
     const ids = [...new Set(uploads.map(rowIdOf))];
     const result = book.get('result', of, upload.submission?.checksum);
-    return { id, ids, uploader, uploads, upload, result };
+    return { id, ids, uploader, uploads, upload, result, waiting };
   });
 }
 
@@ -73,13 +79,11 @@ function joinedHandIns(book: Gradebook, assignment: Assignment): HandIns[] {
   // The name in an uploaded file may be a classmate's.
   const isComparable = ({ result, uploader, upload }: HandIns) =>
     result && (!uploader || isOwn(upload));
-  return joinConfirmed(
-    [
-      ...joinContinued(all.filter(isComparable), assignment),
-      ...all.filter((each) => !isComparable(each)),
-    ],
-    book.all('namesakes', assignment.id),
-  );
+  const rows = [
+    ...joinContinued(all.filter(isComparable), assignment),
+    ...all.filter((each) => !isComparable(each)),
+  ];
+  return withWaitingFiles(joinConfirmed(rows, book.all('namesakes', assignment.id)));
 }
 
 const rowName = (of: string, id: string) => `row:${of}:${id}`;
@@ -95,14 +99,18 @@ export function entriesOf(
   const entries = joinedHandIns(book, assignment).map((own): Entry => {
     const { id, ids, uploader } = own;
     const isHidden = !!uploader && isAnonymous(uploader);
-    const known = nameIn(own);
+    const answers = byRow.flatMap((index) => ids.flatMap((each) => index.get(each) ?? []));
+    const author = otherAuthorOf(own);
+    const isSame = author === undefined || isSameAuthor(own, answers);
+    const known = isSame === false && !uploader ? author! : nameIn(own);
     const key = nameKey(known);
     const named = isHidden || shared.has(key) ? rowName(of, id) : `name:${key}`;
     const person = uploader && uploader.lms !== 'moodle' && !isHidden ? id : named;
     const nameAt = (place: string) => book.get('name', '', place)?.name;
     const nameId = ids.map((each) => rowName(of, each)).find(nameAt) ?? person;
-    const answers = byRow.flatMap((index) => ids.flatMap((each) => index.get(each) ?? []));
-    return { ...own, name: nameAt(nameId) || known, person, nameId, answers };
+    const name = nameAt(nameId) || known;
+    const otherAuthor = isSame === undefined && !isSimilarName(name, author!) ? author : undefined;
+    return { ...own, name, person, nameId, answers, otherAuthor };
   });
   entries.sort((a, b) => byName(a.name, b.name) || byName(a.id, b.id));
   // A refused upload gives way to a file that the student sent in another way.

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { filled, pagesOf, tableOf, WEEK1 } from '../../testing/class/invented-book';
 import { moodleWorksheet } from '../../testing/class/lms-files';
 import { examOf, SMALL_EXAM } from '../../testing/class/small-exam';
-import { NO_CELL, readSubmission, writeSubmission, type Assignment } from '../class';
+import { NO_CELL, readSubmission, writeSubmission, type Assignment, type Cell } from '../class';
 import * as gradebook from '.';
 import { answerNamesakes, comment, correct, Gradebook } from '.';
 
@@ -13,9 +13,12 @@ interface Options {
   readonly file?: string;
   readonly seat?: string;
   readonly signatures?: string[];
+  /** The replay ends only when the test calls the returned function. */
+  readonly isReplaying?: boolean;
 }
 
 const MOODLE = 'Ann Lee_1000_assignsubmission_file/work.json';
+const WRITTEN: Cell = { ...NO_CELL, state: 'written', written: { text: 'So.', variation: 1 } };
 let minute = 0;
 
 function classOf(assignment: Assignment = WEEK1) {
@@ -23,22 +26,24 @@ function classOf(assignment: Assignment = WEEK1) {
   const of = book.addAssignment(assignment).id;
   const page = () => pagesOf(book)[0]!;
   const row = (i = 0) => page().rows[i]!;
-  /** `steps` has a + for each passed step. Without a trail, the result is from an earlier release. */
+  /** `steps` has a + for a passed step, and a w for a written answer. An earlier release's result has no trail. */
   function handIn(steps: string, trail: string | undefined, options: Options = {}) {
     const { name = 'Ann Lee', file = `${++minute}.json`, seat, signatures = [] } = options;
     const time = new Date(60_000 * ++minute);
     const submission = readSubmission(
       writeSubmission(assignment, name, [], time, options.startedAs),
     );
-    const add = () => {
+    const upload = () =>
       gradebook.fileUploads(book, { accepted: [{ file, submission, seat }] }, [assignment]);
-      const cells = [...steps].map(
-        (mark) => ({ ...NO_CELL, state: mark === '+' ? 'passed' : 'failed' }) as const,
+    const add = () => {
+      upload();
+      const cells = [...steps].map((mark): Cell =>
+        mark === 'w' ? WRITTEN : { ...NO_CELL, state: mark === '+' ? 'passed' : 'failed' },
       );
       const result = { cells, trail, signatures, notes: [], missingBuilds: [], isOutOfTime: false };
       book.addResult(of, book.rulesOf(of), { id: submission.checksum, ...result });
     };
-    add();
+    (options.isReplaying ? upload : add)();
     return add;
   }
   const lacks = () =>
@@ -107,7 +112,7 @@ describe('a second hand-in', () => {
     handIn('+--', 'a');
     handIn('++-', 'a b', { name: 'Bo Li', startedAs: 'Ann Lee' });
     handIn('+++', 'a c', { file: 'Cy Fox_7_assignsubmission_file/work.json' });
-    expect(table()).toEqual(['Ann Lee|1', 'Bo Li|2', 'Cy Fox|3']);
+    expect(table()).toEqual(['Ann Lee|1', 'Bo Li|', 'Cy Fox|3']);
   });
 
   it('in an exam must keep every first answer', () => {
@@ -117,6 +122,109 @@ describe('a second hand-in', () => {
     expect(table()).toEqual(['Ann Lee|1']);
     handIn('++', 'a b right', { signatures: ['s'] });
     expect(lacks()).toEqual(['Ann Lee: namesakes']);
+  });
+});
+
+describe.each<[string, Options, Options]>([
+  ['a seat’s copy', { seat: '1' }, { seat: '1' }],
+  ['a file', {}, {}],
+  ['a file after a seat’s copy', { seat: '1' }, {}],
+  ['an upload', { file: MOODLE }, { file: MOODLE }],
+])('while %s is replaying', (_, first, second) => {
+  function replaying() {
+    const made = classOf();
+    made.handIn('--w', 'a', first);
+    return { ...made, finish: made.handIn('+-w', 'a b', { ...second, isReplaying: true }) };
+  }
+
+  it('the student has one row without a total, and grades that are typed stay', () => {
+    const { book, page, row, table, lacks, finish } = replaying();
+    const { id } = row();
+    correct(book, page(), row(), 1, 0.5);
+    correct(book, page(), row(), 2, 1);
+    comment(book, page(), row(), 'Good.', 2);
+    expect([page().rows.length, table(), lacks()]).toEqual([1, ['Ann Lee|'], ['Ann Lee: waiting']]);
+    finish();
+    expect([table(), row().correction?.comments[2], row().id]).toEqual([
+      ['Ann Lee|2.5'],
+      'Good.',
+      id,
+    ]);
+  });
+
+  it('the row is removed whole', () => {
+    const { book, of, row } = replaying();
+    gradebook.removeRows(book, of, [row()]);
+    expect(book.records.map(({ kind }) => kind).sort()).toEqual(['assignment', 'settings']);
+  });
+});
+
+it('a seat’s earlier copy keeps its corrections when a later copy makes up for it', () => {
+  const { book, page, handIn, table, withPoints } = classOf();
+  handIn('++-', 'a', { seat: '1' });
+  handIn('+--', 'a b', { seat: '1' });
+  correct(book, page(), withPoints(2), 2, 0.5);
+  handIn('++-', 'a b c', { seat: '1' });
+  expect(table()).toEqual(['Ann Lee|2.5']);
+});
+
+describe('a corrected total', () => {
+  it('waits for a written answer’s points, and is then a question', () => {
+    const { book, page, row, handIn, lacks } = classOf();
+    handIn('+-w', 'a');
+    correct(book, page(), row(), undefined, 1.5);
+    expect(lacks()).toEqual(['Ann Lee: written']);
+    correct(book, page(), row(), 2, 1);
+    expect(row()).toMatchObject({ points: undefined, outdated: [{ corrected: 1.5, earned: 2 }] });
+    correct(book, page(), row(), undefined, 1.5);
+    comment(book, page(), row(), 'Late.');
+    expect(row().points).toBe(1.5);
+  });
+
+  it('is a question after older points arrive from another browser', () => {
+    const { book, of, page, row, handIn, lacks } = classOf();
+    handIn('+--', 'a');
+    correct(book, page(), row(), undefined, 0.5);
+    const place = { of, id: `${row().id} 1`, row: row().id, step: 1 };
+    book.merge([{ kind: 'points', ...place, points: 1, outOf: 1, at: 1 }]);
+    expect(lacks()).toEqual(['Ann Lee: changed']);
+  });
+
+  it('from an earlier release is a question after later points', () => {
+    const { book, of, page, row, handIn, lacks } = classOf();
+    handIn('+--', 'a');
+    book.put({ kind: 'points', of, id: `${row().id} all`, row: row().id, points: 3, outOf: 3 });
+    expect(lacks()).toEqual([]);
+    correct(book, page(), row(), 1, 1);
+    expect(lacks()).toEqual(['Ann Lee: changed']);
+  });
+});
+
+describe('work that was started under a very different name', () => {
+  const RENAMED = { name: 'Bo Li', startedAs: 'Ann Lee' };
+
+  it.each([
+    [true, 'Bo Li|2', []],
+    [false, 'Ann Lee|2', ['Bo Li: renamed']],
+  ])('has no total until the teacher answers (%s)', (isSame, line, later) => {
+    const { book, row, handIn, table, lacks } = classOf();
+    handIn('++-', 'a', RENAMED);
+    expect([table(), lacks()]).toEqual([['Bo Li|'], ['Bo Li: renamed']]);
+    gradebook.answerAuthor(book, row(), isSame);
+    expect([table(), lacks()]).toEqual([[line], []]);
+    handIn('+++', 'a b', RENAMED);
+    expect(lacks()).toEqual(later);
+    gradebook.askAgain(book, row().answers);
+    expect(lacks()).toEqual(['Bo Li: renamed']);
+  });
+
+  it.each([
+    [MOODLE, 'Ann Lee|2'],
+    ['Bo Li_7_assignsubmission_file/work.json', 'Bo Li|'],
+  ])('counts only if the LMS knows the uploader by that name: %s', (file, line) => {
+    const { handIn, table } = classOf();
+    handIn('++-', 'a', { ...RENAMED, file });
+    expect(table()).toEqual([line]);
   });
 });
 

@@ -21,15 +21,21 @@ export interface HandIns {
   readonly upload: Upload;
   readonly result: RecordOf<'result'> | undefined;
   readonly isChosen?: boolean;
+  /** The uploads that are set aside until newer work has been replayed. Meanwhile, the row has no total. */
+  readonly waiting: readonly Upload[];
 }
 
 /** An LMS knows that two uploaders are different students. */
 export const mayBeSame = (a: HandIns, b: HandIns): boolean => !a.uploader || !b.uploader;
 
 function joined(counted: HandIns, other: HandIns): HandIns {
-  const { id, uploader } = counted.uploader ? counted : other;
+  // A seat's row keeps its ID, because the teacher may be typing in it.
+  const isSeat = counted.upload.seat !== undefined && !other.uploader;
+  const { id, uploader } = counted.uploader || isSeat ? counted : other;
   const ids = [...other.ids, ...counted.ids];
-  return { ...counted, id, ids, uploader, uploads: [...counted.uploads, ...other.uploads] };
+  const uploads = [...counted.uploads, ...other.uploads];
+  const waiting = [...counted.waiting, ...other.waiting];
+  return { ...counted, id, ids, uploader, uploads, waiting };
 }
 
 /** The name under which the work was started. As with variants, a classmate's name doesn't count. */

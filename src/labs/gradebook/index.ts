@@ -2,8 +2,10 @@
  * Entry point for the gradebook, which the teacher's page and the `drydock` command share. See docs/gradebook.md.
  */
 export * from './answer-words';
+export { answerAuthor } from './authors';
 export * from './book';
 export * from './book-file';
+export * from './class-book';
 export * from './corrections';
 export { rename } from './entries';
 export * from './exports';

@@ -123,13 +123,15 @@ export const RECORD = z.discriminatedUnion('kind', [
     outOf: z.number().check(z.gte(0)),
     /** The result that the teacher corrected, as `resultOf` gives it. */
     result: z.optional(z.string()),
+    /** For a total, the points that the teacher had given for steps, as `givenIn` lists them. */
+    given: z.optional(z.string()),
   }),
   z.object({ kind: z.literal('comment'), ...KEY, ...PLACE, comment: z.string() }),
   /** The teacher's answer to whether two rows with one name are one student's. Null takes it back. */
   z.object({
     kind: z.literal('namesakes'),
     ...KEY,
-    /** For one student, the row that counts comes first. */
+    /** For one student, the row that counts comes first. The second can also be a change of name (`authors.ts`). */
     rows: z.tuple([z.string(), z.string()]),
     isSame: z.nullable(z.boolean()),
     /** The checksum of the second row's submission. If that row gets a later one, the teacher is asked again. */

@@ -65,7 +65,9 @@ function pageOf(book: Gradebook, assignment: Assignment, shared: ReadonlySet<str
         flags.push({ kind: 'unrecorded', step: i + 1 });
     const notes = [...(result?.notes ?? []), ...flags.map(flagText)];
     const signedAs = upload.submission?.startedAs ?? upload.submission?.name;
-    return Object.assign(entry, grade, { signedAs, cells, flags, notes });
+    const isOpen = entry.waiting.length > 0 || entry.otherAuthor !== undefined;
+    const points = isOpen ? undefined : grade.points;
+    return Object.assign(entry, grade, { points, signedAs, cells, flags, notes });
   });
   return { assignment, stepPoints, possible: sumOf(stepPoints), rows };
 }

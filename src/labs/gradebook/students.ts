@@ -63,6 +63,8 @@ export const lacksIn = (book: Gradebook, pages: readonly BookPage[]): Lack[] =>
 function lackOf([row, other]: readonly BookRow[]): Lack['kind'] | undefined {
   if (other) return 'namesakes';
   if (!row || row.points !== undefined) return undefined;
+  if (row.waiting.length > 0) return 'waiting';
+  if (row.otherAuthor !== undefined) return 'renamed';
   if (row.outdated.length > 0) return 'changed';
   if (row.cells.some(awaitsPoints)) return 'written';
   return row.upload.submission ? 'ungraded' : 'no-file';

@@ -140,7 +140,14 @@ export const findingText = (finding: Finding): string => word(FINDINGS, finding)
 
 /** The reason why a student has no total for the assignment with this title. */
 export interface Lack {
-  readonly kind: 'namesakes' | 'changed' | 'no-file' | 'ungraded' | 'written';
+  readonly kind:
+    | 'namesakes'
+    | 'changed'
+    | 'no-file'
+    | 'ungraded'
+    | 'written'
+    | 'waiting'
+    | 'renamed';
   readonly title: string;
   readonly name: string;
 }
@@ -150,6 +157,9 @@ const LACKS: Wording<Lack> = {
   changed: ({ title, name }) => t`${name} (${title}): a result has changed since you corrected it.`,
   'no-file': ({ title, name }) => t`${name} (${title}): no valid file was uploaded.`,
   written: ({ title, name }) => t`${name} (${title}): a written answer has no points yet.`,
+  waiting: ({ title, name }) => t`${name} (${title}): newer work hasn’t been replayed yet.`,
+  renamed: ({ title, name }) =>
+    t`${name} (${title}): the work was started under a very different name.`,
   ungraded: ({ title, name }) => t`${name} (${title}): a step isn’t graded.`,
 };
 export const lackText = (lack: Lack): string => word(LACKS, lack);

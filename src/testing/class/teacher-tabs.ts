@@ -7,6 +7,7 @@ import type { Assignment, Submission } from '../../labs/class';
 import { trailOf } from '../../labs/class/trail';
 import * as gradebook from '../../labs/gradebook';
 import { Gradebook, type BookRow } from '../../labs/gradebook';
+import { rowIdOf } from '../../labs/gradebook/entries';
 import { StoredBook } from '../../ui/class/gradebook/stored-book';
 
 /** The place of an action that isn't one of the two tabs. */
@@ -61,6 +62,10 @@ export class TeacherTabs {
   /** The values that only the other browser has, until its file is merged. */
   private readonly unmerged: Value[] = [];
   private readonly handedIn: string[] = [];
+  /** The checksums of a seat's copies, each of which replaces the one before. */
+  private readonly collected = new Set<string>();
+  /** The functions that end the replays that are running. */
+  private readonly replays: (() => void)[] = [];
 
   constructor(private readonly assignment: Assignment) {}
 
@@ -94,19 +99,29 @@ export class TeacherTabs {
     for (const channel of SlowChannel.open) channel.deliver();
   }
 
-  /** Files a submission, with the results that its student's page reports. */
-  add(tab: number, submission: Submission): void {
+  /** Files a submission. Its replay gives the results that its student's page reports. */
+  add(tab: number, submission: Submission, seat?: string): void {
     const { assignment } = this;
     const book = this.bookAt(tab);
     const [part] = partsOf(assignment, variantOf(assignment, submission.name));
     const runs = runsIn(partsIn(submission)[0]);
     const trail = runs.flatMap(({ run, steps }) => trailOf(part!, steps, parseRun(run)!, -1));
     const { checksum: id } = submission;
-    gradebook.fileUploads(book, { accepted: [{ file: id, submission }] }, [assignment]);
+    const { rows } = this.pageIn(book);
+    gradebook.fileUploads(book, { accepted: [{ file: id, submission, seat }] }, [assignment]);
+    if (rows.length === 1 && rows[0]!.result)
+      expect(this.pageIn(book).rows).toMatchObject([{ id: rows[0]!.id, points: undefined }]);
     const rest = { notes: [], signatures: [], missingBuilds: [], isOutOfTime: false };
     const result = { id, cells: cellsOfRuns(part!, runs), trail: trail.join(' '), ...rest };
-    book.addResult(assignment.id, book.rulesOf(assignment.id), result);
+    this.replays.push(() =>
+      this.bookAt(tab).addResult(assignment.id, book.rulesOf(assignment.id), result),
+    );
     this.handedIn.push(id);
+    if (seat !== undefined) this.collected.add(id);
+  }
+
+  finishReplays(): void {
+    for (const finish of this.replays.splice(0)) finish();
   }
 
   correct(place: number, index: number, step: number | undefined, share: number | undefined): void {
@@ -152,6 +167,8 @@ export class TeacherTabs {
   /** Checks what is stored, and that both tabs have followed it. */
   async check(): Promise<void> {
     await this.finishWrites();
+    this.finishReplays();
+    await this.finishWrites();
     await this.reload(this.tabs.length);
     await this.finishWrites();
     const { book } = this.tabs.at(-1)!;
@@ -191,7 +208,11 @@ export class TeacherTabs {
         points: stepPoints.map((worth, i) => scaled(last(`points ${i}`, row), worth) ?? null),
       });
     }
-    expect(rows.flatMap(({ ids }) => ids).sort()).toEqual(this.handedIn.toSorted());
+    const ids = rows.flatMap((row) => row.ids);
+    expect(
+      ids.filter((each) => this.handedIn.includes(each) && !this.collected.has(each)).sort(),
+    ).toEqual(this.handedIn.filter((each) => !this.collected.has(each)).sort());
+    for (const { row } of this.values) if (row !== undefined) expect(ids).toContain(row);
     // The last hand-in counts, or the teacher is asked.
     expect(rows.map(({ upload }) => upload.file)).toContain(this.handedIn.at(-1));
     expect(rows.some(({ asksAbout }) => asksAbout)).toBe(rows.length > 1);
@@ -219,7 +240,7 @@ export class TeacherTabs {
       name,
       value,
       at: Date.now(),
-      ...(row && { row: row.upload.submission!.checksum }),
+      ...(row && { row: rowIdOf(row.upload) }),
     });
   }
 }

@@ -51,6 +51,10 @@ const ACTION = fc.oneof(
   action('hand in', [tab], async ({ student, teacher }, to) =>
     teacher.add(to, await student.handIn()),
   ),
+  action('collect', [tab], async ({ student, teacher }, to) =>
+    teacher.add(to, await student.handIn(), 'seat1'),
+  ),
+  action('finish replays', [], ({ teacher }) => teacher.finishReplays()),
   action('correct', [place, row, stepOrTotal, share], ({ teacher }, ...args) =>
     teacher.correct(...args),
   ),

@@ -16,18 +16,18 @@ import {
 } from '../../../labs/gradebook';
 import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { download } from '../../kit/download';
-import { EvictionWarning } from '../../kit/EvictionWarning';
 import { ClassGrid, type Selected } from '../grid/ClassGrid';
 import { CommonErrors, StudentPanel } from '../grid/StudentPanel';
 import { submissionCount } from '../grid/words';
 import { columnsFor } from '../teacher/teach-store';
 import { ClassAnswers, StudentAnswers } from './Answers';
 import { book, refuse, removePage } from './book-store';
+import { BookWarning } from './BookWarning';
 import { Button, Field, NoteList, PointsField } from './controls';
 import { DropHint } from './DropHint';
 import { useExport } from './exporting';
 import { Questions } from './Questions';
-import { replay, useReplays } from './replays';
+import { replay, useIsReplaying, useReplays } from './replays';
 import { RowActions } from './RowActions';
 import { StudentWritten, WrittenAnswers, WrittenButton } from './WrittenAnswers';
 
@@ -87,7 +87,7 @@ function Sheet({ page, columns, selected, onSelect, onShow }: SheetProps) {
             lines={rows.flatMap(({ name, notes }) => notes.map((note) => [name, note] as const))}
           />
         </div>
-        {rows.length > 0 && <EvictionWarning what={t`your gradebook`} />}
+        {rows.length > 0 && <BookWarning />}
       </section>
       {row && selected && (
         <StudentPanel
@@ -127,6 +127,7 @@ function Header({ page, onShow }: Pick<SheetProps, 'page' | 'onShow'>) {
   const { assignment, rows } = page;
   const { title } = assignment;
   const { exporting, lacks } = useExport([page]);
+  const isReplaying = useIsReplaying();
   const exportCsv = exporting(() =>
     download(fileName([title], 'csv'), assignmentCsv(page), 'text/csv'),
   );
@@ -145,8 +146,15 @@ function Header({ page, onShow }: Pick<SheetProps, 'page' | 'onShow'>) {
         <span>{book.termOf(assignment.id)}</span>
         <time className="teach-date">{TODAY.toLocaleDateString(dateLocale())}</time>
         <WrittenButton page={page} onShow={onShow} />
-        {rows.length > 0 && <Button onClick={exportCsv}>{t`Export CSV`}</Button>}
-        {rows.length > 0 && <Button onClick={exporting(() => print())}>{t`Print report`}</Button>}
+        {rows.length > 0 && (
+          <Button isDisabled={isReplaying} onClick={exportCsv}>{t`Export CSV`}</Button>
+        )}
+        {rows.length > 0 && (
+          <Button
+            isDisabled={isReplaying}
+            onClick={exporting(() => print())}
+          >{t`Print report`}</Button>
+        )}
         <Button onClick={remove}>{t`Remove assignment`}</Button>
       </header>
       {lacks}

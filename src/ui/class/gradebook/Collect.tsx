@@ -4,6 +4,7 @@ import { t } from '../../../i18n';
 import type { Assignment, ListedCopy } from '../../../labs/class';
 import { listed } from '../grid/words';
 import { useClass } from '../teacher/class-store';
+import { exchangeWithFolder } from './backups';
 import { clearRefusals, refuse } from './book-store';
 import { collect, hasWork, listCopies, uncollected, useListedCopies } from './class-work';
 import { Button } from './controls';
@@ -36,13 +37,15 @@ function ClassWork({ assignment, isCurrent }: Props & { readonly isCurrent: bool
       .then((all) => collect(assignment, choose(all)))
       .catch(({ message }: Error) => refuse({ file: title, cause: message }))
       .finally(() => setBusy(false));
-  const open = useEffectEvent(() => {
+  const open = useEffectEvent(async () => {
+    // The class's folder may have grades that this browser lacks.
+    const isKnown = await exchangeWithFolder();
     // Late work must not change the grades of an exam or of an earlier assignment by itself.
-    const isDue = !hasWork(id) || (isCurrent && !exam);
+    const isDue = (isKnown && !hasWork(id)) || (isCurrent && !exam);
     void take((all) => (isDue ? uncollected(id, all) : []));
   });
   useEffect(() => {
-    open();
+    void open();
     // The page already says when the server is away.
     const timer = setInterval(() => void listCopies(id).catch(() => undefined), LIST_MS);
     return () => clearInterval(timer);

@@ -2,14 +2,14 @@
 import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { form, inContext, plural, t } from '../../../i18n';
-import { writeGradebook, type Misfiled } from '../../../labs/gradebook';
+import type { Misfiled } from '../../../labs/gradebook';
 import { groupBy } from '../../../model';
-import { download } from '../../kit/download';
 import { FileButton } from '../FileButton';
 import type { Selected } from '../grid/ClassGrid';
 import { useTeach } from '../teacher/teach-store';
 import { acceptMisfiled, addFiles, moveMisfiled } from './add-files';
 import { AssignmentGrades } from './AssignmentGrades';
+import { saveBook, useBackups, useIsOnlyInBrowser } from './backups';
 import { book, closeSheet, showAssignment, showView, useBook } from './book-store';
 import { Collect } from './Collect';
 import { Button, NoteList } from './controls';
@@ -19,14 +19,12 @@ import './gradebook.css';
 import { stopReplays, useReplays } from './replays';
 import { TermGrades } from './TermGrades';
 
-const saveBook = () =>
-  download('gradebook.jsonl', writeGradebook(book.records), 'application/jsonl');
-
 export function Grade() {
   const id = useTeach((s) => s.assignment?.id);
   const { pages, view, dropped, refused, misfiled, isUnsaved } = useBook(
     useShallow(({ writes: _, ...state }) => state),
   );
+  const trouble = useBackups((s) => s.trouble);
   const [selected, onSelect] = useState<Selected>();
   if (!pages) return null;
   const page = pages.find(({ assignment }) => assignment.id === id);
@@ -51,10 +49,15 @@ export function Grade() {
         {page && <Collect assignment={page.assignment} />}
         {/* It takes any file, because an iPad disables extensions that it doesn't know, such as .jsonl. */}
         <FileButton isMultiple onFiles={addFiles}>{t`Add files`}</FileButton>
-        {page && <Button onClick={saveBook}>{t`Save gradebook`}</Button>}
+        {page && <SaveButton />}
       </div>
       {isUnsaved && (
         <p role="alert">{t`This browser can’t store the gradebook. Click “Save gradebook” before you close the page.`}</p>
+      )}
+      {trouble !== '' && (
+        <p role="alert">
+          {t`The gradebook can’t be saved in the class’s folder. Drydock keeps trying.`} {trouble}
+        </p>
       )}
       <div
         className="teach-findings book-refused"
@@ -81,6 +84,16 @@ export function Grade() {
       {page && shown === 'assignment' && (
         <AssignmentGrades key={id} page={page} selected={selected} onSelect={onSelect} />
       )}
+    </>
+  );
+}
+
+function SaveButton() {
+  const isOnlyHere = useIsOnlyInBrowser();
+  return (
+    <>
+      {isOnlyHere && <span className="book-without">{t`Some grades aren’t in a saved file`}</span>}
+      <Button onClick={saveBook}>{t`Save gradebook`}</Button>
     </>
   );
 }

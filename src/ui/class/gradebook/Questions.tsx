@@ -2,11 +2,11 @@
 import type { ReactNode } from 'react';
 import { dateLocale, t } from '../../../i18n';
 import { STATE_LABELS } from '../../../labs/class';
-import { answerNamesakes, correct, pointsText } from '../../../labs/gradebook';
+import { answerAuthor, answerNamesakes, correct, pointsText } from '../../../labs/gradebook';
 import type { BookPage, BookRow, Outdated } from '../../../labs/gradebook';
 import { book } from './book-store';
 import { Button } from './controls';
-import { useReplays } from './replays';
+import { useIsReplaying } from './replays';
 
 interface Props {
   readonly page: BookPage;
@@ -15,13 +15,15 @@ interface Props {
 
 export function Questions({ pages }: { readonly pages: readonly BookPage[] }) {
   // A replay may yet show that one submission continues the other.
-  const isReplaying = useReplays(({ total }) => total > 0);
+  const isReplaying = useIsReplaying();
   const questions = pages.flatMap((page) =>
     page.rows.flatMap((row) => {
       const key = `${page.assignment.id} ${row.id}`;
       const changed = row.outdated.map((each) => (
         <Changed key={`${key} ${each.step}`} page={page} row={row} outdated={each} />
       ));
+      if (row.otherAuthor !== undefined)
+        return [<Renamed key={key} page={page} row={row} />, ...changed];
       return row.asksAbout === undefined || isReplaying
         ? changed
         : [<Namesakes key={key} page={page} row={row} />, ...changed];
@@ -72,6 +74,25 @@ function Namesakes({ page: { assignment, possible, rows }, row }: Props) {
       <Button
         onClick={() => answerNamesakes(book, id, [earlier, later], false)}
       >{t`No, two students`}</Button>
+    </Question>
+  );
+}
+
+function Renamed({ page, row }: Props) {
+  const { title } = page.assignment;
+  const { name, otherAuthor: author, uploader } = row;
+  const deny = () => {
+    answerAuthor(book, row, false);
+    if (uploader) correct(book, page, row, undefined, 0);
+  };
+  return (
+    <Question
+      text={t`${name} (${title}): the work was started under the name “${author}”. Is it the same student?`}
+    >
+      <Button onClick={() => answerAuthor(book, row, true)}>{t`Yes, count it for ${name}`}</Button>
+      <Button onClick={deny}>
+        {uploader ? t`No, give 0 points` : t`No, count it for ${author}`}
+      </Button>
     </Question>
   );
 }

@@ -15,17 +15,18 @@ import {
 } from '../../../labs/gradebook';
 import { writeCsv } from '../../../lib/base';
 import { download } from '../../kit/download';
-import { EvictionWarning } from '../../kit/EvictionWarning';
 import { FileButton } from '../FileButton';
 import type { Selected } from '../grid/ClassGrid';
 import { gradeWordsIn } from '../grid/grade-words';
 import { studentCount, submissionCount, focusOf } from '../grid/words';
 import { addFiles } from './add-files';
 import { book, showAssignment } from './book-store';
+import { BookWarning } from './BookWarning';
 import { Button } from './controls';
 import { useExport } from './exporting';
 import { Omitted } from './Omitted';
 import { Questions } from './Questions';
+import { useIsReplaying } from './replays';
 
 interface Props {
   readonly pages: readonly BookPage[];
@@ -36,6 +37,7 @@ interface Props {
 export function TermGrades({ pages, term, onSelect }: Props) {
   const students = useMemo(() => studentsOf(book, pages), [pages]);
   const { exporting, lacks } = useExport(pages);
+  const isReplaying = useIsReplaying();
   const exportCsv = () =>
     download(fileName([term, 'grades'], 'csv'), writeCsv(termTable(pages, students)), 'text/csv');
   const open = (page: number, row?: BookRow) => {
@@ -53,9 +55,10 @@ export function TermGrades({ pages, term, onSelect }: Props) {
             onFiles={addFiles}
           >{t`Fill in a Moodle or Canvas sheet`}</FileButton>
           <Button
+            isDisabled={isReplaying}
             onClick={exporting(() => saveFeedback(pages, students, term))}
           >{t`Download feedback`}</Button>
-          <Button onClick={exporting(exportCsv)}>{t`Export CSV`}</Button>
+          <Button isDisabled={isReplaying} onClick={exporting(exportCsv)}>{t`Export CSV`}</Button>
         </header>
         {lacks}
         <Questions pages={pages} />
@@ -90,7 +93,7 @@ export function TermGrades({ pages, term, onSelect }: Props) {
         </div>
         <p>{t`An asterisk marks a note, and an empty cell means no submission. Click a grade for details.`}</p>
         <Omitted term={term} />
-        <EvictionWarning what={t`your gradebook`} />
+        <BookWarning />
       </section>
     </div>
   );

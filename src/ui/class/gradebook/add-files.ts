@@ -1,4 +1,4 @@
-/** Files that a teacher gives the gradebook. They never leave the browser. */
+/** Files that a teacher gives the gradebook. They never leave the browser, but a live class's folder gets their grades. */
 import { english, t } from '../../../i18n';
 import * as grading from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
@@ -9,6 +9,7 @@ import { setTab } from '../teacher/class-store';
 import { setAssignment, useTeach } from '../teacher/teach-store';
 import { rememberedTerm, rememberTerm } from '../term';
 import type { Drop } from '../use-drops';
+import { followFolder, noteSavedFile } from './backups';
 import { keepSubmissions } from './book-db';
 import {
   book,
@@ -45,6 +46,7 @@ export function openGradebook(): void {
   };
   opened = loadBook().then(() => {
     remember();
+    followFolder();
     // Earlier releases didn't remember the term.
     if (rememberedTerm() === undefined && book.latest?.term) rememberTerm(book.latest.term);
     refresh();
@@ -104,6 +106,7 @@ async function takeGradebook(file: File): Promise<void> {
   };
   if (hasGrades && !(await confirmLoss(merging))) return;
   book.merge(records);
+  noteSavedFile(records);
   setAssignment(new gradebook.Gradebook(records).latest);
   showView('term');
 }

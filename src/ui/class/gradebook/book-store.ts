@@ -22,12 +22,16 @@ interface BookState {
   readonly isUnsaved: boolean;
 }
 
+/** The functions that are called for each change in this tab. */
+export const changeListeners = new Set<(change: Change) => void>();
+
 const stored = new StoredBook({
   changed: (change, isOwn) => {
     const [{ kind, of }] = change;
     const isLocal = !TERM_WIDE.has(kind);
     derivedTerm = undefined;
     unchanged = unchanged.filter(({ assignment }) => isLocal && assignment.id !== of);
+    if (isOwn) for (const listener of changeListeners) listener(change);
     if (changes.push({ change, isOwn }) === 1) queueMicrotask(showChanges);
   },
   writing: track,

@@ -2,7 +2,13 @@
 import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import { beforeAll, expect, test } from 'vitest';
 import { answer, click, expectText, FakeSocket, fetched } from '../../../testing/dom';
-import { COPIES_PATH, EXAM_SETTINGS, writeSubmission, type Assignment } from '../../../labs/class';
+import {
+  BOOK_PATH,
+  COPIES_PATH,
+  EXAM_SETTINGS,
+  writeSubmission,
+  type Assignment,
+} from '../../../labs/class';
 import { pagesOf } from '../../../labs/gradebook';
 import { SMALL_EXAM } from '../../../testing/class/small-exam';
 import { connectClass } from '../teacher/class-store';
@@ -26,8 +32,11 @@ const copies = new Map<string, number>();
 /** The same for a copy that was handed in before it. */
 const handedIn = new Map<string, number>();
 
+let folder = () => Response.json({ version: '1', isWhole: false, records: [], removed: [] });
+
 async function serve(url: string, request?: RequestInit): Promise<Response> {
   expect(request?.headers).toEqual({ authorization: 'Bearer secret' });
+  if (url === BOOK_PATH) return folder();
   const [id, name] = url.slice(COPIES_PATH.length).split('/');
   if (name)
     return Response.json(
@@ -110,4 +119,15 @@ test('an export names the students whose newer work on an exam isn’t collected
   await click('Collect newer work (2)');
   await expectText('2 submissions');
   expect(document.body.textContent).not.toContain('lacks newer work');
+});
+
+test('Grade says while the class’s folder can’t be written', async () => {
+  fetched.mockImplementation(serve);
+  const working = folder;
+  folder = () => new Response('Can’t write gradebook.jsonl: ENOSPC', { status: 503 });
+  await openGrade();
+  await expectText(/can’t be saved in the class’s folder.*ENOSPC/);
+  folder = working;
+  await openGrade();
+  expect(document.body.textContent).not.toContain('ENOSPC');
 });

@@ -7,16 +7,18 @@ import { drafts } from './book-store';
 interface ButtonProps {
   readonly onClick: () => unknown;
   readonly isPrimary?: true;
+  readonly isDisabled?: boolean;
   readonly children: ReactNode;
 }
 
-export function Button({ onClick, isPrimary, children }: ButtonProps) {
+export function Button({ onClick, isPrimary, isDisabled, children }: ButtonProps) {
   return (
     <button
       type="button"
       className="class-button"
       data-primary={isPrimary}
-      onClick={() => onClick()}
+      aria-disabled={isDisabled}
+      onClick={() => isDisabled || onClick()}
     >
       {children}
     </button>

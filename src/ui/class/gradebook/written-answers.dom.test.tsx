@@ -7,6 +7,7 @@ import { openGradebook } from './add-files';
 import { useBook } from './book-store';
 import { Grade } from './Grade';
 
+const NO_FILE = 'Some grades aren’t in a saved file';
 const rows = () => useBook.getState().pages![0]!.rows;
 
 test('the screen starts at the first answer without points, and Enter moves between answers', async () => {
@@ -16,6 +17,7 @@ test('the screen starts at the first answer without points, and Enter moves betw
   await click('Volumes');
   await click('Grade written answers (1)');
   await expectText(/Graded: 1 of 2.*lasts until.*<img src=x.*No answer, so 0 points: Cy/s);
+  expect(document.body.textContent).not.toContain(NO_FILE);
   await user.keyboard('5{Enter}');
   await expectAlert('from 0 to 4');
   await user.keyboard('{Backspace}0,5{Tab}Read it again.{Shift>}{Enter}{/Shift}4{Enter}');
@@ -27,4 +29,7 @@ test('the screen starts at the first answer without points, and Enter moves betw
   ]);
   await user.keyboard('{Enter}{Enter}');
   await expectText('Review written answers');
+  await expectText(NO_FILE);
+  await click('Save gradebook');
+  expect(document.body.textContent).not.toContain(NO_FILE);
 });

@@ -1,5 +1,6 @@
 /** The question after a change of name: another student, or the same one? */
 import { t } from '../../../i18n';
+import { isSimilarName } from '../../../labs/class';
 import { rich } from '../../kit/language';
 import { asAnotherStudent, asSameStudent, dropQuestion } from './naming';
 import { keepsWork } from './records';
@@ -38,9 +39,11 @@ export function WhoseWork({ entry, former }: { readonly entry: Entry; readonly f
             onClick={() => void asSameStudent(entry)}
           >{t`No, correct my name`}</button>
           <p>
-            {!assignment || keepsWork(assignment, name)
-              ? t`You keep the work. Your teacher sees the name that you started it under.`
-              : t`Each name gets its own version of these labs, so a name this different starts them over.`}
+            {assignment && !keepsWork(assignment, name)
+              ? t`Each name gets its own version of these labs, so a name this different starts them over.`
+              : isSimilarName(name, former)
+                ? t`You keep the work. Your teacher sees the name that you started it under.`
+                : t`You keep the work, but it counts only after your teacher confirms that both names are yours.`}
           </p>
         </div>
       )}

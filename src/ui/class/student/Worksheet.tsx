@@ -1,6 +1,6 @@
 /** An assignment as the student sees it: the labs with their progress, and Hand in. */
 import { labText } from '../../../labs';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { rich } from '../../kit/language';
 import { form, localized, plural, t, translated } from '../../../i18n';
 import { isDone, termsIn, type Part } from '../../../labs/class';
@@ -23,7 +23,7 @@ import { closeLabOf, showPart } from './parts';
 import { hasUnstored } from './record-storage';
 import { forgetAssignment, keptWork, usualName } from './records';
 import { Shortfalls } from './Shortfalls';
-import { continueFromFile, handIn } from './work-file';
+import { continueFromFile, handIn, hasUnsavedWork } from './work-file';
 
 type Failure = (reason: string) => string;
 
@@ -128,7 +128,8 @@ function Trouble() {
   return trouble !== '' && <p role="alert">{trouble}</p>;
 }
 
-const SAVED: Readonly<Record<CopyState | 'none', string>> = localized(() => ({
+const SAVED: Readonly<Record<CopyState | 'none' | 'no file', string>> = localized(() => ({
+  'no file': t`Your latest work is only in this browser, which may delete it. Click Hand in to save it as a file, which also opens on another computer.`,
   none: t`Your work is saved in this browser. To continue on another computer, take the file from Hand in with you.`,
   current: t`Your work is saved in this browser and on your teacher’s computer.`,
   behind: t`Your work is saved in this browser. Your latest changes haven’t reached your teacher’s computer yet.`,
@@ -138,9 +139,20 @@ const SAVED: Readonly<Record<CopyState | 'none', string>> = localized(() => ({
 function WhereSaved({ id }: { readonly id: string }) {
   const isRunUnsaved = useRuns((s) => s.refusal !== undefined);
   const copy = useCopies((copies) => copies[id]);
+  const revision = useDesk((s) => s.revision);
+  const [lacksFile, setLacksFile] = useState(false);
+  useEffect(() => {
+    if (copy !== undefined) return undefined;
+    let isCurrent = true;
+    // Work that can't be written has no file either.
+    void hasUnsavedWork()
+      .catch(() => true)
+      .then((lacks) => isCurrent && setLacksFile(lacks));
+    return () => void (isCurrent = false);
+  }, [copy, revision]);
   return hasUnstored() || isRunUnsaved
     ? t`This browser can’t save your work. Hand it in before you switch labs or close the page.`
-    : SAVED[copy ?? 'none'];
+    : SAVED[copy ?? (lacksFile ? 'no file' : 'none')];
 }
 
 function NameForm({ close }: { readonly close: () => void }) {

@@ -1,5 +1,5 @@
 /** A student's dialog: opening an assignment, handing it in, and joining a class. */
-import { render, waitFor } from '@testing-library/react';
+import { act, render, waitFor } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import {
   answer,
@@ -17,7 +17,7 @@ import {
   upload,
   valueOf,
 } from '../../../testing/dom';
-import { studentCopy, type Assignment } from '../../../labs/class';
+import { studentCopy, type Assignment, type Part } from '../../../labs/class';
 import { REFUSED } from '../../../labs/class/protocol';
 import { assignmentOf } from '../../../testing/class/scripted-student';
 import { SMALL_LAB } from '../../../testing/class/small-lab';
@@ -27,9 +27,10 @@ import { endLoading, noteRunLoaded } from '../../lab-state/lab-store';
 import { host, startSession } from '../../state/cluster';
 import { setDesk, usePage } from '../../state/page-store';
 import { Desk } from './Desk';
-import { useDesk } from './desk-store';
+import { noteRevision, useDesk } from './desk-store';
 import { leaveClass, useLive } from './live';
-import { forgetAssignment, keptAssignments } from './records';
+import { changeWork, forgetAssignment, keptAssignments } from './records';
+import { hasUnsavedWork } from './work-file';
 
 const golden = (file: string) => readGolden('5835c5859', 'class', file);
 
@@ -68,6 +69,7 @@ test('an assignment asks for a valid name, and remembers it', async () => {
   await click('Change name');
   await enter('Your name', 'Bo');
   await expectText('This browser has the work of Ann. Is Bo another student?');
+  await expectText('it counts only after your teacher confirms');
   await click('No, correct my name');
   await click('Other assignments');
   await click(/^Open ?Homework 3/);
@@ -95,6 +97,25 @@ test('a student continues only from their own file, and hands it in again', asyn
   await expectText(/Send this file to your teacher\.$/);
   await upload('Continue from a file', 'again.json', work);
   await expectText('Nothing changed');
+});
+
+test('the dialog says while there is work that no saved file has', async () => {
+  const warning = 'Your latest work is only in this browser';
+  await openAssignment();
+  await enter('Your name', 'Student One');
+  await upload('Continue from a file', 'one.json', golden('submissions/one.json'));
+  await expectText('5 of 5 steps');
+  expect(await hasUnsavedWork()).toBe(false);
+  const [{ terms }] = useDesk.getState().parts as [Part];
+  const written = { text: 'Because.', at: 1 };
+  changeWork(terms, (work) => ({
+    ...work!,
+    steps: { ...work!.steps, 0: { ...work!.steps[0]!, written } },
+  }));
+  act(noteRevision);
+  await expectText(warning);
+  await downloaded('Hand in');
+  await waitFor(() => expect(document.body.textContent).not.toContain(warning));
 });
 
 test('a corrected name keeps varied work, also in another browser, but another name doesn’t', async () => {

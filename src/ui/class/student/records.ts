@@ -20,6 +20,8 @@ export const ASSIGNMENT = 'drydock.assignment.';
 export const NAME = 'drydock.name.';
 /** The name under which the work was started, if it has been corrected since. */
 export const STARTED = 'drydock.started.';
+/** A hash of the work in the file that the student last saved. */
+export const SAVED = 'drydock.saved.';
 export const WORK = 'drydock.work.';
 /** For each assignment, the seat whose copy on the class server this browser has taken. */
 export const TAKEN = 'drydock.taken.';
@@ -200,7 +202,7 @@ export function setAside(id: string, label: string): void {
 /** Removes an assignment, the name and the work. Outside a live class, it also removes what is left of one. */
 export async function forgetAssignment(id: string, isInClass = false): Promise<void> {
   const work = [placeOf(id), placeOf(id, EARLIER_ATTEMPT)].flatMap(keysFrom);
-  const own = [ASSIGNMENT, NAME, STARTED].map((start) => start + id);
+  const own = [ASSIGNMENT, NAME, STARTED, SAVED].map((start) => start + id);
   const left = isInClass ? [] : [MESSAGES, NAME + IN_CLASS, TAKEN + id];
   if (isInClass) await write(TAKEN + id, REMOVED);
   await Promise.all([...own, ...left, ...work].map(remove));

@@ -38,6 +38,7 @@ import {
   type OwnAssignment,
   type RunWork,
 } from './records';
+import { isUnsaved, noteSaved } from './saved-work';
 import { recordOf } from './tab-work';
 
 /** A stored run as it is handed in. Undefined if this browser no longer has the run. */
@@ -62,9 +63,16 @@ export async function writeWork(own: OwnAssignment, aside?: string) {
   }
   return {
     text: writeSubmission(assignment, name, submitted, new Date(), startedAs),
-    lost,
     submitted,
+    lost,
   };
+}
+
+/** Whether the open assignment has work that the student's last file lacks. */
+export async function hasUnsavedWork(): Promise<boolean> {
+  const { assignment, ...own } = useDesk.getState();
+  const { submitted } = await writeWork({ ...own, assignment: assignment! });
+  return isUnsaved(assignment!.id, submitted);
 }
 
 /**
@@ -74,9 +82,11 @@ export async function writeWork(own: OwnAssignment, aside?: string) {
 export async function handIn(aside?: string, send?: () => Promise<boolean>): Promise<string> {
   await finishCommands();
   const { assignment, ...own } = useDesk.getState();
-  const { text, lost, submitted } = await writeWork({ ...own, assignment: assignment! }, aside);
+  const { text, submitted, lost } = await writeWork({ ...own, assignment: assignment! }, aside);
   const file = fileName([own.name, assignment!.title], 'json');
   download(file, text, 'application/json');
+  if (aside === undefined) noteSaved(assignment!.id, submitted);
+  noteRevision();
   const warnings = lost.map(
     ({ lab }) => t`It lacks work on “${lab.title}”, because this browser no longer has that run.`,
   );
@@ -96,6 +106,8 @@ export async function continueFromFile(file: File): Promise<string> {
     throw new Error(t`it has the work of ${submission.name}, and you’re working as ${name}`);
   const hasTaken =
     takeStartingName(submission) && (await takeWork(useDesk.getState().parts, submission));
+  if (hasTaken) noteSaved(assignment!.id, partsIn(submission));
+  noteRevision();
   return hasTaken
     ? t`Your work from the file is now in this browser.`
     : t`Nothing changed, because your work in this browser is at least as far along as the file’s.`;

@@ -1,7 +1,7 @@
 /** The teacher's side of a live class. */
 import { create } from 'zustand';
 import { english } from '../../../i18n';
-import { COPIES_PATH, SteadySocket, TEACHER_PATH } from '../../../labs/class';
+import { BOOK_PATH, COPIES_PATH, SteadySocket, TEACHER_PATH } from '../../../labs/class';
 import type {
   Assignment,
   FaultOutcome,
@@ -147,13 +147,21 @@ function take(message: Exclude<ToTeacher, { type: 'student' | 'outcome' }>): voi
   }
 }
 
-/** Asks the class server for its list of students' work on an assignment, or for one student's. */
-export const fetchCopies = (...ids: [assignment: string, seat?: string]): Promise<Response> =>
-  fetch(COPIES_PATH + ids.map((id = '') => encodeURIComponent(id)).join('/'), {
+const asTeacher = (path: string, request?: RequestInit) =>
+  fetch(path, {
+    ...request,
     // untranslated: HTTP
     headers: { authorization: `Bearer ${teacherSecret}` },
     signal: AbortSignal.timeout(COPY_TIMEOUT_MS),
   });
+
+// untranslated: HTTP
+export const postBook = (body: string): Promise<Response> =>
+  asTeacher(BOOK_PATH, { method: 'POST', body });
+
+/** Asks the class server for its list of students' work on an assignment, or for one student's. */
+export const fetchCopies = (...ids: [assignment: string, seat?: string]): Promise<Response> =>
+  asTeacher(COPIES_PATH + ids.map((id = '') => encodeURIComponent(id)).join('/'));
 
 /** Returns false if the server is away. */
 export function tellClass(message: FromTeacher): boolean {
