@@ -77,6 +77,18 @@ test('a lab is assigned, followed live, handed in and graded', async ({
     await expect.poll(() => gridOf(teacher)).toEqual(['Ann: passed failed none']);
     expect(String(await downloaded(teacher, 'Export CSV'))).toContain('"Ann",1,3,');
   });
+
+  await test.step('a browser without the gradebook gets it from the class’s folder', async () => {
+    await teacher.getByRole('rowheader', { name: /Ann/ }).click();
+    const saved = teacher.waitForResponse((each) => !!each.request().postData()?.includes('Good'));
+    await teacher.getByLabel('Comment for the student').fill('Good start');
+    await teacher.keyboard.press('Enter');
+    await saved;
+    // Another host name has its own storage.
+    await teacher.goto(`http://localhost:${port}/?teach=grade${new URL(link).hash}`);
+    await teacher.getByRole('rowheader', { name: /Ann/ }).click();
+    await expect(teacher.getByLabel('Comment for the student')).toHaveValue('Good start');
+  });
 });
 
 test('a teacher returns to an earlier release’s gradebook and course', async ({ page }) => {

@@ -25,9 +25,9 @@ import { book, refuse, removePage } from './book-store';
 import { BookWarning } from './BookWarning';
 import { Button, Field, NoteList, PointsField } from './controls';
 import { DropHint } from './DropHint';
-import { useExport } from './exporting';
+import { ExportButton, useExport } from './exporting';
 import { Questions } from './Questions';
-import { replay, useIsReplaying, useReplays } from './replays';
+import { replay, useReplays } from './replays';
 import { RowActions } from './RowActions';
 import { StudentWritten, WrittenAnswers, WrittenButton } from './WrittenAnswers';
 
@@ -127,7 +127,6 @@ function Header({ page, onShow }: Pick<SheetProps, 'page' | 'onShow'>) {
   const { assignment, rows } = page;
   const { title } = assignment;
   const { exporting, lacks } = useExport([page]);
-  const isReplaying = useIsReplaying();
   const exportCsv = exporting(() =>
     download(fileName([title], 'csv'), assignmentCsv(page), 'text/csv'),
   );
@@ -146,14 +145,9 @@ function Header({ page, onShow }: Pick<SheetProps, 'page' | 'onShow'>) {
         <span>{book.termOf(assignment.id)}</span>
         <time className="teach-date">{TODAY.toLocaleDateString(dateLocale())}</time>
         <WrittenButton page={page} onShow={onShow} />
+        {rows.length > 0 && <ExportButton onClick={exportCsv}>{t`Export CSV`}</ExportButton>}
         {rows.length > 0 && (
-          <Button isDisabled={isReplaying} onClick={exportCsv}>{t`Export CSV`}</Button>
-        )}
-        {rows.length > 0 && (
-          <Button
-            isDisabled={isReplaying}
-            onClick={exporting(() => print())}
-          >{t`Print report`}</Button>
+          <ExportButton onClick={exporting(() => print())}>{t`Print report`}</ExportButton>
         )}
         <Button onClick={remove}>{t`Remove assignment`}</Button>
       </header>

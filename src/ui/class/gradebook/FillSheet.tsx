@@ -15,9 +15,9 @@ import type { BookPage, Finding, LmsSheet, Maximums, Placement } from '../../../
 import { download } from '../../kit/download';
 import { closeSheet } from './book-store';
 import { Button, Field } from './controls';
+import { ExportButton } from './exporting';
 import { Omitted } from './Omitted';
 import { Questions } from './Questions';
-import { useIsReplaying } from './replays';
 
 const TITLES: Readonly<Record<LmsSheet['kind'], string>> = localized(() => ({
   worksheet: t`Moodle grading worksheet`,
@@ -73,7 +73,6 @@ export function FillSheet({ file, sheet, pages, term }: Props) {
   const { placement, maximums, setMaximum, place } = useChoices(sheet, pages);
   const { text, count, findings } = fillSheet(sheet, pages, placement, maximums);
   const isReady = count > 0 && !findings.some(({ kind }) => kind === 'no-maximum');
-  const isReplaying = useIsReplaying();
   const save = () =>
     download(fileName([file.replace(/\.\w+$/, ''), 'filled'], 'csv'), text, 'text/csv');
   return (
@@ -118,11 +117,7 @@ export function FillSheet({ file, sheet, pages, term }: Props) {
       <Questions pages={pages.filter(({ assignment }) => placement.has(assignment.id))} />
       <div className="class-row">
         {isReady && (
-          <Button
-            isPrimary
-            isDisabled={isReplaying}
-            onClick={save}
-          >{t`Download the filled-in sheet`}</Button>
+          <ExportButton isPrimary onClick={save}>{t`Download the filled-in sheet`}</ExportButton>
         )}
         <Button onClick={closeSheet}>{t`Close`}</Button>
         <span role="status">{t`Grades filled in: ${count}`}</span>

@@ -22,11 +22,9 @@ import { studentCount, submissionCount, focusOf } from '../grid/words';
 import { addFiles } from './add-files';
 import { book, showAssignment } from './book-store';
 import { BookWarning } from './BookWarning';
-import { Button } from './controls';
-import { useExport } from './exporting';
+import { ExportButton, useExport } from './exporting';
 import { Omitted } from './Omitted';
 import { Questions } from './Questions';
-import { useIsReplaying } from './replays';
 
 interface Props {
   readonly pages: readonly BookPage[];
@@ -37,7 +35,6 @@ interface Props {
 export function TermGrades({ pages, term, onSelect }: Props) {
   const students = useMemo(() => studentsOf(book, pages), [pages]);
   const { exporting, lacks } = useExport(pages);
-  const isReplaying = useIsReplaying();
   const exportCsv = () =>
     download(fileName([term, 'grades'], 'csv'), writeCsv(termTable(pages, students)), 'text/csv');
   const open = (page: number, row?: BookRow) => {
@@ -54,11 +51,10 @@ export function TermGrades({ pages, term, onSelect }: Props) {
             accept=".csv,.tsv,.txt"
             onFiles={addFiles}
           >{t`Fill in a Moodle or Canvas sheet`}</FileButton>
-          <Button
-            isDisabled={isReplaying}
+          <ExportButton
             onClick={exporting(() => saveFeedback(pages, students, term))}
-          >{t`Download feedback`}</Button>
-          <Button isDisabled={isReplaying} onClick={exporting(exportCsv)}>{t`Export CSV`}</Button>
+          >{t`Download feedback`}</ExportButton>
+          <ExportButton onClick={exporting(exportCsv)}>{t`Export CSV`}</ExportButton>
         </header>
         {lacks}
         <Questions pages={pages} />

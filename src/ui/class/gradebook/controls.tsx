@@ -7,18 +7,16 @@ import { drafts } from './book-store';
 interface ButtonProps {
   readonly onClick: () => unknown;
   readonly isPrimary?: true;
-  readonly isDisabled?: boolean;
   readonly children: ReactNode;
 }
 
-export function Button({ onClick, isPrimary, isDisabled, children }: ButtonProps) {
+export function Button({ onClick, isPrimary, children }: ButtonProps) {
   return (
     <button
       type="button"
       className="class-button"
       data-primary={isPrimary}
-      aria-disabled={isDisabled}
-      onClick={() => isDisabled || onClick()}
+      onClick={() => onClick()}
     >
       {children}
     </button>

@@ -1,13 +1,35 @@
 /**
- * The students whom an export leaves without a total, or without their latest work. They are named next to its
- * button.
+ * Export buttons, and the students whom an export leaves without a total, or without their latest work. They are
+ * named next to its button.
  */
-import { useState } from 'react';
+import { useEffect, useEffectEvent, useState, type ComponentProps } from 'react';
 import { flushSync } from 'react-dom';
 import { t } from '../../../i18n';
 import { lacksIn, lackText, type BookPage } from '../../../labs/gradebook';
 import { book } from './book-store';
 import { uncollected, useListedCopies } from './class-work';
+import { Button } from './controls';
+import { useIsReplaying } from './replays';
+
+/** A click during replays takes effect when they end, so that the export has their results. */
+export function ExportButton({ onClick, children, ...rest }: ComponentProps<typeof Button>) {
+  const isReplaying = useIsReplaying();
+  const [isWaiting, setWaiting] = useState(false);
+  const finish = useEffectEvent(() => {
+    setWaiting(false);
+    onClick();
+  });
+  useEffect(() => {
+    // An export draws the page at once, which React doesn't allow in an effect.
+    const timer = isWaiting && !isReplaying ? setTimeout(() => finish()) : undefined;
+    return () => clearTimeout(timer);
+  }, [isWaiting, isReplaying]);
+  return (
+    <Button {...rest} onClick={isReplaying ? () => setWaiting(true) : onClick}>
+      {isWaiting ? t`Waiting for the replays…` : children}
+    </Button>
+  );
+}
 
 /** `exporting` wraps an export of these pages. `lacks` is shown from then on, until everyone has a total. */
 export function useExport(pages: readonly BookPage[]) {

@@ -8,7 +8,6 @@ import { book, refresh } from './book-store';
 /** `overtime` counts the submissions that reached the time limit, and are being replayed again without one. */
 export const useReplays = create(() => ({ done: 0, total: 0, overtime: 0 }));
 
-/** Exports wait while this is true, or they would lack totals. */
 export const useIsReplaying = (): boolean => useReplays(({ total }) => total > 0);
 
 const MAX_WORKERS = 4;

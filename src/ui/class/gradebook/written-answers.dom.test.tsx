@@ -1,11 +1,13 @@
 /** Grading written answers by keyboard. */
-import { render } from '@testing-library/react';
+import { act, render } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { rename } from '../../../labs/gradebook';
 import { readGolden } from '../../../testing/compatibility/golden';
-import { click, expectAlert, expectText, upload, user } from '../../../testing/dom';
+import { click, downloaded, expectAlert, expectText, upload, user } from '../../../testing/dom';
 import { openGradebook } from './add-files';
-import { useBook } from './book-store';
+import { book, useBook } from './book-store';
 import { Grade } from './Grade';
+import { useReplays } from './replays';
 
 const NO_FILE = 'Some grades aren’t in a saved file';
 const rows = () => useBook.getState().pages![0]!.rows;
@@ -32,4 +34,14 @@ test('the screen starts at the first answer without points, and Enter moves betw
   await expectText(NO_FILE);
   await click('Save gradebook');
   expect(document.body.textContent).not.toContain(NO_FILE);
+});
+
+test('an export waits for the replays, and has what changed meanwhile', async () => {
+  render(<Grade />);
+  act(() => useReplays.setState({ total: 1 }));
+  const csv = downloaded('Export CSV');
+  await expectText('Waiting for the replays…');
+  act(() => rename(book, rows()[0]!, 'Late Comer'));
+  act(() => useReplays.setState({ total: 0 }));
+  expect(String(await csv)).toContain('Late Comer');
 });

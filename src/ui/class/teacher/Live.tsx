@@ -175,7 +175,7 @@ function Actions({ student: { id, name } }: { readonly student: LiveStudent }) {
   const remove = async () => {
     const isConfirmed = await confirmLoss({
       question: t`Remove ${name} from the class?`,
-      loss: t`This deletes their progress and all their work on this computer, in every assignment. If they only need to join again, give their seat back instead.`,
+      loss: `${t`This deletes their progress and all their work on this computer, in every assignment. If they only need to join again, give their seat back instead.`} ${t`The grades leave the class’s folder, but stay in this browser’s gradebook.`}`,
       action: t`Remove and delete work`,
     });
     if (isConfirmed) tellClass({ type: 'remove', id });

@@ -60,7 +60,7 @@ export function AssignmentPicker({ live: { assignment, earlier }, shown, onShow 
   const withdraw = async () => {
     const isConfirmed = await confirmLoss({
       question: t`Remove “${shown.title}” from the class?`,
-      loss: t`This deletes the progress and the copies of students’ work on this computer.`,
+      loss: `${t`This deletes the progress and the copies of students’ work on this computer.`} ${t`The grades leave the class’s folder, but stay in this browser’s gradebook.`}`,
       action: t`Remove and delete work`,
     });
     if (isConfirmed) tellClass({ type: 'withdraw', id: shown.id });
