@@ -16,6 +16,7 @@ import { writeSite } from '../bin/site';
 import { Swarm } from '../bin/testing';
 import { runTry } from '../bin/try/main';
 import { writeAssignment, writeSubmission } from '../labs/class';
+import { Gradebook } from '../labs/gradebook';
 import { canvasSheet } from './class/lms-files';
 import { assignmentOf } from './class/scripted-student';
 import { SMALL_LAB } from './class/small-lab';
@@ -162,8 +163,12 @@ export const ROWS: readonly Row[] = [
       store.state.address = `http://laptop-${version}/join`;
       await store.save();
       await store.work.write('ann', 'week1', `The work, version ${version}`);
+      const book = new Gradebook();
+      store.state.assignment = book.addAssignment(assignmentOf([[['lab.md', SMALL_LAB]]]));
+      book.changeSettings(store.state.assignment.id, { term: `Term ${version}` });
+      await store.book.exchange('', book.records, {});
     },
-    readers: { 'class/class.json': json },
+    readers: { 'class/class.json': json, 'class/gradebook.jsonl': readBook },
   },
   {
     name: 'serve --writable',
