@@ -85,7 +85,8 @@ class Browser {
 }
 
 async function twoBrowsers() {
-  const [one, two] = [new Browser(), new Browser()];
+  const one = new Browser();
+  const two = new Browser();
   one.grade('Ann', 'Ann');
   one.grade('Bo', 'Bo');
   await one.exchange();

@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import { t, translated } from '../../../i18n';
 import * as gradebook from '../../../labs/gradebook';
 import type { BookRecord, ClassScope, FromFolder, ToFolder } from '../../../labs/gradebook';
+import { groupBy } from '../../../model';
 import { download } from '../../kit/download';
 import { store, stored } from '../../lab-state/lab-records';
 import { postBook, useClass } from '../teacher/class-store';
@@ -28,8 +29,7 @@ async function send(message: ToFolder): Promise<FromFolder> {
 }
 
 const folder = new FolderCopy(book, { store, stored }, send);
-const loading = Promise.withResolvers<void>();
-let turn: Promise<unknown> = loading.promise;
+let turn: Promise<unknown> = Promise.resolve();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 function classScope(): ClassScope | undefined {
@@ -87,7 +87,6 @@ export function followFolder(): void {
     if (live?.earlier !== before.live?.earlier) exchangeIn(0);
   });
   exchangeIn(0);
-  loading.resolve();
 }
 
 /** For each assignment, a text that changes with any of its grades. */
@@ -95,7 +94,7 @@ function statesOf(records: readonly BookRecord[]): Map<string, string> {
   const grades = records.filter(({ kind }) => kind !== 'assignment' && kind !== 'settings');
   const stateOf = (own: readonly BookRecord[]) =>
     `${own.length} ${own.reduce((sum, { at }) => sum + (Math.floor(at) % 1e10), 0)}`;
-  return new Map([...Map.groupBy(grades, ({ of }) => of)].map(([of, own]) => [of, stateOf(own)]));
+  return new Map([...groupBy(grades, ({ of }) => of)].map(([of, own]) => [of, stateOf(own)]));
 }
 
 /** Notes the assignments whose current grades are all in a file with these records. */

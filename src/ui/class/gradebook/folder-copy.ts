@@ -1,6 +1,7 @@
 /** A browser's side of the gradebook in a live class's folder. */
 import * as gradebook from '../../../labs/gradebook';
 import type { BookRecord, ClassScope, Edits, FromFolder, ToFolder } from '../../../labs/gradebook';
+import { groupBy } from '../../../model';
 import type { Change } from './book-db';
 
 /** Followed by an assignment's ID, the edits that the class server hasn't confirmed. All tabs share them. */
@@ -84,7 +85,7 @@ export class FolderCopy {
 
   /** Only an assignment that has been in a class has edits. */
   private storeEdits(): void {
-    const changes = Map.groupBy(this.noted.splice(0), ([record]) => gradebook.assignmentOf(record));
+    const changes = groupBy(this.noted.splice(0), ([record]) => gradebook.assignmentOf(record));
     for (const [id, own] of changes) {
       const edits = this.editsOf(id);
       if (!edits) continue;
