@@ -12,8 +12,10 @@ export const ROOT = resolve(import.meta.dirname, '../..');
 
 export class Installed {
   /** The folder name contains a space, as in "My Code". */
-  private readonly folder = mkdtempSync(join(tmpdir(), 'drydock installed-'));
+  readonly folder = mkdtempSync(join(tmpdir(), 'drydock installed-'));
   private readonly place = join(this.folder, 'place');
+  /** The installed package's own folder. */
+  readonly root = join(this.place, 'node_modules/drydock-swarm');
   private readonly programs: Program[] = [];
 
   /**
@@ -81,7 +83,8 @@ export class Installed {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  private npm(cwd: string, args: string): string {
+  /** Runs npm as a user would, and returns its output. Throws if it fails. */
+  npm(cwd: string, args: string): string {
     return execSync(`npm ${args}`, { cwd, env: USER_ENV, encoding: 'utf8' });
   }
 }

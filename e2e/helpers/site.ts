@@ -38,6 +38,12 @@ export class Site {
 
   constructor(folder = 'dist') {
     this.isBuilt = folder === 'dist';
+    this.read(folder);
+  }
+
+  /** Serves the files that a folder has now. */
+  read(folder: string): void {
+    this.files.clear();
     for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
       if (!entry.isFile()) continue;
       const path = join(entry.parentPath, entry.name);

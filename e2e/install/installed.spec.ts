@@ -2,7 +2,7 @@
  * Installation tests: Drydock is installed from a tarball and from a git URL, and started in a fresh clone.
  * Each one serves the article, forms a swarm in the page, and opens the teacher's guide with the network off.
  */
-import { statSync } from 'node:fs';
+import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
@@ -87,6 +87,21 @@ test('the installed package runs a user’s tests, and the labs of earlier relea
 });
 
 // Each of the following tests installs all dependencies and builds from nothing, which takes minutes.
+
+test('the manual’s line installs the command from a git URL', async ({ page }) => {
+  const manual = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
+  const [, args] = /^ {4}npm (install .*)git\+https:\S+$/m.exec(manual)!;
+  const prefix = join(installed.folder, 'prefix');
+  const url = `git+${pathToFileURL(ROOT).href}`;
+  installed.npm(installed.folder, `${args} "${url}" --prefix "${prefix}" --prefer-offline`);
+  const command = join(prefix, process.platform === 'win32' ? 'drydock' : 'bin/drydock');
+  await formsSwarm(page, installed.start(`"${command}" --port 0 --no-open`, installed.folder));
+  const site = installed.start(`"${command}" site site`, installed.folder);
+  expect(await site.ended, site.output).toBe(0);
+  expect(readdirSync(join(installed.folder, 'site/packs'))).toEqual(
+    readdirSync(join(ROOT, 'public/packs')),
+  );
+});
 
 test('installed from a git URL, it forms a swarm and runs a user’s tests', async ({ page }) => {
   installed.install(`--prefer-offline --allow-git=all "git+${pathToFileURL(ROOT).href}"`);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import fastify from 'fastify';
 import { expect, onTestFinished, test } from 'vitest';
+import { BUILD_NAMES, pathsOfBuild, releasedFile } from '../host/node/releases';
 import { serveStaticFiles } from './static-files';
 
 const SCRIPT = 'console.log("hello");\n'.repeat(500);
@@ -64,4 +65,19 @@ test('a range and a missing file are not compressed', async () => {
 test.each(['/manual', '/manual/'])('%s leads to the first page of the manual', async (path) => {
   const { headers } = await (await site()).get(path);
   expect(new URL(headers.location!, `http://a/b${path}`).pathname).toBe('/b/manual/index.html');
+});
+
+test("an earlier release's script comes from its archive", async () => {
+  const { get } = await site();
+  const path = pathsOfBuild(BUILD_NAMES[0]!)[0]!;
+  const { headers, rawPayload } = await get(`/${path}?x`);
+  expect(headers).toMatchObject({
+    'content-encoding': 'gzip',
+    'content-type': expect.stringContaining('text/javascript'),
+    'cache-control': expect.stringContaining('immutable'),
+  });
+  for (const bytes of [gunzipSync(rawPayload), (await get(`/${path}`, '')).rawPayload])
+    expect(bytes.equals(releasedFile(path)!)).toBe(true);
+  for (const missing of ['/machines/none.js', '/packs/none.pack', '/packs/constructor.pack'])
+    expect((await get(missing)).statusCode).toBe(404);
 });

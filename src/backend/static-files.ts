@@ -5,11 +5,13 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import files, { type FastifyStaticOptions } from '@fastify/static';
 import type { FastifyInstance, FastifyReply } from 'fastify';
+import { compactFile } from '../host/node/compact-files';
 
 /** Files that aren't compressed already, as fonts, pictures and packs are. */
 const TEXT = /\.(html|css|js|ts|json|svg|txt|md|webmanifest)$/;
 /** Folders whose files have a content hash in their names. */
 const NAMED_BY_CONTENT = /^\/(assets|machines|packs)\//;
+const LASTING = 'public, max-age=31536000, immutable';
 
 const acceptsGzip = (header = '') => /(^|,)\s*gzip\s*(?!\s|;\s*q=0(\.0*)?\s*(,|$))/i.test(header);
 
@@ -50,13 +52,45 @@ export async function serveStaticFiles(
   // The manual's links are relative, so its first page must be opened inside its folder.
   server.get('/manual', (_request, reply) => reply.redirect('manual/index.html'));
   server.get('/manual/', (_request, reply) => reply.redirect('index.html'));
+  serveCompactFiles(server);
   await server.register(files, {
     ...options,
     cacheControl: false,
     setHeaders(reply, path) {
       paths.set(reply, path);
       const isLasting = NAMED_BY_CONTENT.test(reply.request.url);
-      void reply.header('Cache-Control', isLasting ? 'public, max-age=31536000, immutable' : cache);
+      void reply.header('Cache-Control', isLasting ? LASTING : cache);
     },
+  });
+}
+
+/** Answers requests for the files that the page's folder lacks because they are in archives. */
+function serveCompactFiles(server: FastifyInstance): void {
+  const compressed = new Map<string, Promise<Buffer>>();
+
+  server.setNotFoundHandler(async ({ method, url, headers }, reply) => {
+    const [path = ''] = url.slice(1).split('?');
+    const isScript = path.endsWith('.js');
+    const isGzipped = isScript && acceptsGzip(headers['accept-encoding']);
+    const read = async () => {
+      if (isGzipped && compressed.has(path)) return compressed.get(path);
+      const bytes = await compactFile(path);
+      if (!bytes || !isGzipped) return bytes;
+      if (!compressed.has(path)) compressed.set(path, promisify(gzip)(bytes));
+      return compressed.get(path);
+    };
+    try {
+      const body = ['GET', 'HEAD'].includes(method) ? await read() : undefined;
+      if (!body) return reply.code(404).send({ error: 'Not Found', statusCode: 404 });
+      if (isGzipped) void reply.header('Content-Encoding', 'gzip');
+      return reply
+        .type(isScript ? 'text/javascript; charset=utf-8' : 'application/octet-stream')
+        .headers({ 'Cache-Control': LASTING, Vary: 'Accept-Encoding' })
+        .send(body);
+    } catch (error) {
+      console.error((error as Error).message);
+      // Visitors aren't told the server's folders.
+      return reply.code(500).send("This file's archive is damaged. The server's log names it.");
+    }
   });
 }

@@ -1,15 +1,40 @@
-/** The single-file page. Its build lacks the packs and the released labs, so that the npm package holds each once. */
-import { readFileSync } from 'node:fs';
+/**
+ * The single-file page. Its build lacks the packs and the released labs, so that the npm package holds each once.
+ * The package has the rest as a zstd difference from the site's scripts.
+ */
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { deflateRawSync, zstdDecompressSync } from 'node:zlib';
+import { readArchive } from '../host/node/archives';
+import { readPackSync } from '../host/node/compact-files';
 import { releasedFile } from '../host/node/releases';
 import { LAB_RELEASES } from '../labs/released/releases';
 import { PAGE, SINGLE_PAGE } from './page';
 
+export const SINGLE_PAGE_ARCHIVE = `${SINGLE_PAGE}.zst`;
+
 const PACK_NAMES = /(?<=<script type="application\/json" id="packs">)\[.*?\](?=<\/script>)/;
-
-const contentOf = (pack: string) => readFileSync(join(PAGE, 'packs', `${pack}.pack`), 'base64');
-
 const PACKS_START = /(?=<script type="application\/json" id="packs">)/;
+/** scripts/build/single.ts writes these where the page expects a compressed script. */
+const PLAIN_WORKER = /<plain-worker>(.*?)<\/plain-worker>/gs;
+
+/** The archive's dictionary. */
+export function siteScripts(): Buffer {
+  const names = readdirSync(join(PAGE, 'assets')).filter((name) => /^[^.].*\.(js|css)$/.test(name));
+  return Buffer.concat(names.sort().map((name) => readFileSync(join(PAGE, 'assets', name))));
+}
+
+function builtPage(): Buffer {
+  if (existsSync(SINGLE_PAGE)) return readFileSync(SINGLE_PAGE);
+  const dictionary = siteScripts();
+  return readArchive(SINGLE_PAGE_ARCHIVE, (packed) => zstdDecompressSync(packed, { dictionary }));
+}
+
+function contentOf(name: string): string {
+  const pack = readPackSync(PAGE, name);
+  if (!pack) throw new Error(`The pack ${name} is missing.`);
+  return Buffer.from(pack).toString('base64');
+}
 
 /** labs/released/download.ts reads these elements. */
 const labArchives = () =>
@@ -18,9 +43,14 @@ const labArchives = () =>
   ).join('');
 
 export function singlePage(): Buffer {
-  const page = readFileSync(SINGLE_PAGE, 'utf8').replace(PACK_NAMES, (names) => {
-    const packs = (JSON.parse(names) as string[]).map((pack) => [pack, contentOf(pack)]);
-    return JSON.stringify(Object.fromEntries(packs));
-  });
+  const page = builtPage()
+    .toString()
+    .replace(PLAIN_WORKER, (_all, script: string) =>
+      deflateRawSync(script, { level: 9 }).toString('base64'),
+    )
+    .replace(PACK_NAMES, (names) => {
+      const packs = (JSON.parse(names) as string[]).map((pack) => [pack, contentOf(pack)]);
+      return JSON.stringify(Object.fromEntries(packs));
+    });
   return Buffer.from(page.replace(PACKS_START, labArchives));
 }

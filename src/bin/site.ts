@@ -5,6 +5,7 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
+import { compactFile, compactPaths } from '../host/node/compact-files';
 import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, snapshotFiles } from '../host/node/snapshots';
 import { replaceFileSync } from '../host/node/write-file';
 import { checkedSnapshots } from './snapshots';
@@ -107,7 +108,7 @@ async function writeFolder(
   const published = await courseFiles(courses, coursesOf(PAGE));
   const added = [...published.files, ...articleFiles(articles)];
   const before = contentsOf(folder);
-  const files = new Map([...pageFiles(), ...added, ...snapshotFiles(snapshots)]);
+  const files = new Map([...(await pageFiles()), ...added, ...snapshotFiles(snapshots)]);
   const update = planUpdate(folder, files);
   writeTeacherCopies(published.teacherCopies, folder);
   const edited = update();
@@ -134,10 +135,12 @@ async function writeFolder(
 }
 
 /** The built page's files, by their paths in the site. */
-function pageFiles(): [string, Uint8Array][] {
-  return filesIn(PAGE)
-    .filter((path) => !path.startsWith('.vite/'))
-    .map((path) => [path, readFileSync(join(PAGE, path))]);
+function pageFiles(): Promise<[string, Uint8Array][]> {
+  const plain = new Set(filesIn(PAGE).filter((path) => !path.startsWith('.vite/')));
+  const contentOf = async (path: string) =>
+    plain.has(path) ? readFileSync(join(PAGE, path)) : (await compactFile(path))!;
+  const paths = [...new Set([...plain, ...compactPaths()])];
+  return Promise.all(paths.map(async (path) => [path, await contentOf(path)]));
 }
 
 function filesIn(folder: string): string[] {

@@ -23,6 +23,10 @@ vi.mock('./page', async () => {
   const top = mkdtempSync(`${(await import('node:os')).tmpdir()}/drydock-page-`);
   return { PAGE: `${top}/dist`, SINGLE_PAGE: `${top}/single.html` };
 });
+vi.mock('../host/node/compact-files', async (original) => ({
+  ...(await original<object>()),
+  compactPaths: () => [],
+}));
 vi.mock('../backend/host-check', () => ({ checkHost: () => ({ missing: [] }) }));
 vi.mock('../backend/cluster/command', () => ({ attempt: () => ({ stdout: '28.0.0' }) }));
 vi.mock('./compare/real-nodes', async () => {

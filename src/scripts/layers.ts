@@ -219,6 +219,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/docker/engine/build/dockerfile/dockerfile.ts',
   'src/docker/engine/containers/objection.ts',
   'src/host/create.ts',
+  'src/host/node/compact-files.ts',
   'src/host/node/snapshots.ts',
   'src/host/node/write-file.ts',
   'src/host/objections.ts',

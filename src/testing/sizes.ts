@@ -12,7 +12,7 @@ export const BUDGETS = {
   /** All files that the service worker caches after a first visit, except a site's own labs. */
   offline: 9_500_000,
   /** The npm package, with the simulator builds and packs of all earlier releases. */
-  package: 113_000_000,
+  package: 55_000_000,
 };
 
 /** Files that always load: the entry, and the code that renders the page with its first view. */

@@ -9,6 +9,7 @@ import { reachableName, reachableNames } from '../../backend/reachable-name';
 import { serveStaticFiles } from '../../backend/static-files';
 import { snapshotFiles, type SourceSnapshot } from '../../host/node/snapshots';
 import { FILES_PATH, JOIN_HASH, LIMITS, RUN_PATH } from '../../labs/class';
+import { LAB_RELEASES } from '../../labs/released/releases';
 import { PAGE } from '../page';
 import { Classroom } from './classroom';
 import { serveSockets } from './sockets';
@@ -86,7 +87,7 @@ export async function startClass(store: ClassStore, options: ListenOptions) {
 
 /**
  * Lists the page's assets and Python's library, smallest first, so that a student's browser caches the lab guide's
- * code before the much larger language runtimes.
+ * code before the much larger language runtimes. The labs of earlier releases come last.
  */
 function pageFiles(): string[] {
   const filesIn = (folder: string) =>
@@ -97,5 +98,6 @@ function pageFiles(): string[] {
   return [...filesIn('assets'), ...python]
     .map((path) => ({ path, size: statSync(join(PAGE, path)).size }))
     .sort((a, b) => a.size - b.size)
-    .map(({ path }) => path);
+    .map(({ path }) => path)
+    .concat(LAB_RELEASES.map(({ path }) => path));
 }

@@ -57,7 +57,7 @@ export class Archives {
     const { base, sha256, files } = this.manifest(name);
     const dictionary = base === undefined ? {} : { dictionary: this.expand(base) };
     const size = Object.values(files).reduce((sum, each) => sum + each, 0);
-    const bytes = this.read(name, 'zst', (packed) => {
+    const bytes = readArchive(this.pathOf(name, 'zst'), (packed) => {
       // With room for the whole result, zlib doesn't have to join chunks.
       const chunkSize = size + constants.Z_MIN_CHUNK;
       const expanded = zstdDecompressSync(packed, { ...dictionary, chunkSize });
@@ -72,7 +72,7 @@ export class Archives {
   private manifest(name: string): Manifest {
     const manifest =
       this.manifests.get(name) ??
-      this.read(name, 'json', (bytes) => {
+      readArchive(this.pathOf(name, 'json'), (bytes) => {
         const parsed = JSON.parse(bytes.toString()) as Manifest;
         if (!(parsed.files instanceof Object)) throw new Error('it lists no files');
         return parsed;
@@ -80,16 +80,16 @@ export class Archives {
     this.manifests.set(name, manifest);
     return manifest;
   }
+}
 
-  private read<T>(name: string, extension: 'json' | 'zst', parse: (bytes: Buffer) => T): T {
-    const path = this.pathOf(name, extension);
-    try {
-      return parse(readFileSync(path));
-    } catch (cause) {
-      throw new Error(
-        `The archive ${path} is damaged: ${(cause as Error).message}. Install Drydock again, or restore the file with Git.`,
-        { cause },
-      );
-    }
+/** Reads and parses an archive. Any failure becomes an error that names it. */
+export function readArchive<T>(path: string, parse: (bytes: Buffer) => T): T {
+  try {
+    return parse(readFileSync(path));
+  } catch (cause) {
+    throw new Error(
+      `The archive ${path} is damaged: ${(cause as Error).message}. Install Drydock again, or restore the file with Git.`,
+      { cause },
+    );
   }
 }

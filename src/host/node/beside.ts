@@ -2,13 +2,14 @@
  * Node.js implementation of the jobs that simulated nodes hand to the host, such as hashing and reading
  * package archives. The jobs run on the current thread.
  */
-import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import type { PacksJob, SourceJob } from '../../api';
 import { hashHere } from '../../sim/node';
 import { provideAll } from '../../sim/node/whole';
 import { packsAnswer } from '../packs/packs';
 import { NOT_ALLOWED } from '../sources/questions';
 import { answerFrom, type SourceSnapshot } from '../sources/snapshots';
+import { readPackSync } from './compact-files';
 import { PAGE, WHY_NO_PACK } from './page-folder';
 
 provideAll();
@@ -36,8 +37,9 @@ export function computeHere(job: unknown, snapshots = provided): unknown {
 
 function readPack(name: string): Uint8Array | undefined {
   try {
-    return new Uint8Array(readFileSync(new URL(`packs/${name}.pack`, PAGE)));
-  } catch {
+    return readPackSync(fileURLToPath(PAGE), name);
+  } catch (error) {
+    console.error((error as Error).message);
     return undefined;
   }
 }

@@ -4,6 +4,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
+import { compactFile } from './compact-files';
 import { PAGE, WHY_NO_PACK } from './page-folder';
 
 export function fetchFiles(): void {
@@ -13,17 +14,20 @@ export function fetchFiles(): void {
 }
 
 /**
- * Reads a `file:` URL. If the file is missing, tries `packs/` among the page's static files, which is where
- * package archives are when the code runs unbundled.
+ * Reads a `file:` URL. A missing file may be a pack, which a checkout has among the page's static files, and the
+ * installed package in an archive.
  */
 async function answer(file: URL): Promise<Response> {
   if (basename(file.pathname) === 'left-out.json') return Response.json({ why: WHY_NO_PACK });
-  for (const place of [file, new URL(`packs/${basename(file.pathname)}`, PAGE)]) {
+  const pack = `packs/${basename(file.pathname)}`;
+  for (const place of [file, new URL(pack, PAGE)]) {
     try {
       return new Response(new Uint8Array(await readFile(place)));
     } catch {
       // The file is not in this location, so try the next one.
     }
   }
-  return new Response(null, { status: 404 });
+  // The simulator reports only that the pack is missing.
+  const bytes = await compactFile(pack).catch((error: Error) => console.error(error.message));
+  return bytes ? new Response(new Uint8Array(bytes)) : new Response(null, { status: 404 });
 }

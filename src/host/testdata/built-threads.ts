@@ -15,7 +15,7 @@ const ROOT = join(import.meta.dirname, '../../..');
 export async function installBuiltWorkers(...started: readonly string[]): Promise<() => void> {
   mkdirSync(join(ROOT, '.cache'), { recursive: true });
   const folder = mkdtempSync(join(ROOT, '.cache/threads-'));
-  const all = ['src/host/node/thread-entry.ts', ...started];
+  const all = ['src/host/node/pack-thread.ts', 'src/host/node/thread-entry.ts', ...started];
   await build({
     root: ROOT,
     configFile: false,

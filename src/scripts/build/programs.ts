@@ -15,6 +15,7 @@ const STARTED = [
   'src/backend/engine/image-thread.ts',
   'src/bin/drydock.ts',
   'src/bin/testing.ts',
+  'src/host/node/pack-thread.ts',
   'src/host/node/thread-entry.ts',
   'workers/cluster.ts',
   'workers/hash.ts',

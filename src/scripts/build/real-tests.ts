@@ -11,6 +11,7 @@ const STARTED = [
   ...['seed', 'kernel', 'isolation', 'power-cut'].map((name) => `src/testing/real/${name}.ts`),
   'src/backend/main.ts',
   'src/backend/engine/image-thread.ts',
+  'src/host/node/pack-thread.ts',
   'src/host/node/thread-entry.ts',
 ];
 /**

@@ -25,15 +25,29 @@ const { write: writeNotices, collect: collectNotices } = notices(() => packNotic
 const WORKER = /new URL\('([^']*\/)?(\w+)\.ts', import\.meta\.url\)/g;
 const PACKED = 'virtual:packed-worker/';
 
+const deflated = (script: string) => deflateRawSync(script, { level: 9 }).toString('base64');
+
+/**
+ * The scripts of the page's workers. They stay uncompressed until `drydock site --single` writes the file, because
+ * the npm package can then store them as a difference from the site's scripts.
+ */
+const plainWorkers: string[] = [];
+const placeholder = (script: string) => `PLAIN_WORKER_${plainWorkers.push(script) - 1}`;
+const withPlainWorkers = (code: string) =>
+  code.replace(
+    /PLAIN_WORKER_(\d+)/g,
+    (_all, i: string) => `<plain-worker>${plainWorkers[Number(i)]}</plain-worker>`,
+  );
+
 /** Redirects worker URLs to compressed scripts embedded in the file. */
-const holdWorkers = (): Plugin => ({
+const holdWorkers = (embed = deflated): Plugin => ({
   name: 'drydock-hold-workers',
   enforce: 'pre',
   resolveId: (id) => (id.startsWith(PACKED) ? `\0${id}` : undefined),
   async load(id) {
     if (!id.startsWith(`\0${PACKED}`)) return undefined;
     const script = await buildWorker(id.slice(PACKED.length + 1));
-    const packed = deflateRawSync(script, { level: 9 }).toString('base64');
+    const packed = embed(script);
     return `import { inflateSync } from 'fflate';
       const packed = Uint8Array.from(atob('${packed}'), (letter) => letter.charCodeAt(0));
       const script = new Blob([inflateSync(packed)], { type: 'text/javascript' });
@@ -180,7 +194,7 @@ const putTogether: Plugin = {
       // Only the names: `drydock site --single` adds the contents (bin/single-page.ts).
       const lent = `<script type="application/json" id="packs">${JSON.stringify(heldPacks())}</script>`;
       const translator = `<script>${harmless(await staticScript())}</script>`;
-      const main = `<script type="module">${harmless(script)}</script>`;
+      const main = `<script type="module">${withPlainWorkers(harmless(script))}</script>`;
       page.source = String(page.source)
         .replace(/\s*<script type="module"[^>]*><\/script>/, '')
         .replace(/\s*<link rel="(stylesheet|manifest|apple-touch-icon|modulepreload)"[^>]*>/g, '')
@@ -199,7 +213,7 @@ export default defineConfig({
   plugins: [
     leaveOlderBuilds,
     stayInWorkers,
-    holdWorkers(),
+    holdWorkers(placeholder),
     holdPacks,
     loadAtOnce,
     untranslatedCode,

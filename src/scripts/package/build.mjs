@@ -1,6 +1,7 @@
 /**
  * `npm run package`: builds the page, the programs, the single-file page, and the types for the testing
- * module.
+ * module. Then it writes the compact forms that the package ships. `--plain` skips those, for a build that is
+ * only used in the checkout.
  */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
@@ -54,3 +55,6 @@ const built = await Promise.allSettled([
 ]);
 const failed = built.find(({ status }) => status === 'rejected');
 if (failed) throw failed.reason;
+
+if (!process.argv.includes('--plain'))
+  await build(['tsx/dist/cli.mjs', 'src/scripts/package/compact.ts']);

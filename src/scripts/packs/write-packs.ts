@@ -1,9 +1,8 @@
 /** Packing: turns published packages, unchanged and with their licenses, into reproducible archives. */
-import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gzipSync } from 'fflate';
+import { gzipPack, packDigest } from '../../host/node/pack-archives';
 import { replaceFileSync } from '../../host/node/write-file';
 import { writeTar, type TarEntry } from '../../lib/go-compat';
 import { cpythonFiles } from './cpython';
@@ -72,8 +71,8 @@ export function writePacks(
     for (const [title, packages] of recipes) {
       const folders = packages.flatMap((each) => found.get(specOf(each)) ?? []);
       if (folders.length < packages.length) continue;
-      const bytes = gzipSync(writeTar(entriesOf(title, packages, folders)), { level: 6, mtime: 0 });
-      const name = `${title}-${createHash('sha256').update(bytes).digest('hex').slice(0, 16)}`;
+      const bytes = gzipPack(writeTar(entriesOf(title, packages, folders)));
+      const name = `${title}-${packDigest(bytes)}`;
       replaceFileSync(join(target, `${name}.pack`), bytes);
       written.set(title, name);
     }

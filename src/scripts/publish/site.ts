@@ -57,7 +57,7 @@ const verified = [
 if (labs.length === 0 && existsSync(SITE_LABS))
   for (const line of hiddenReport(SITE_LABS)) console.log(line);
 
-await buildPackage();
+await buildPackage('--plain');
 if (verified.length > 0) await drydock('labs', ...verified, ...snapshots);
 const courses = repeated('--course', [...ownCourses, ...namedCourses]);
 const articles = repeated('--article', [...ownArticles, ...namedArticles]);

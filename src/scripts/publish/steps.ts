@@ -7,7 +7,8 @@ async function step(name: string, args: readonly string[]): Promise<void> {
   if (!(await runStep(name, args))) process.exit(1);
 }
 
-export const buildPackage = () => step('build', ['src/scripts/package/build.mjs']);
+export const buildPackage = (...flags: readonly string[]) =>
+  step('build', ['src/scripts/package/build.mjs', ...flags]);
 
 export const drydock = (command: string, ...args: readonly string[]) =>
   step(`drydock ${command}`, ['src/bin/command.js', command, ...args]);

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { root } from '../install.mjs';
 import { affectedBy } from './affected';
-import { withBuild, withPacks } from './prerequisites';
+import { withBuild, withPackage, withPacks } from './prerequisites';
 import { quickTests } from './quick';
 import { sum, type Outcome } from './reports';
 import { check, gateTests, playwright, script } from './runners';
@@ -38,7 +38,8 @@ export async function checkFiles(files: readonly string[]): Promise<Outcome> {
     outcomes.push(
       await withPacks(() => check(file, script('src/testing/type.ts', file, '--check'))),
     );
+  const prepared = browser.some((file) => file.includes('e2e/install/')) ? withPackage : withBuild;
   if (browser.some(exists))
-    outcomes.push(await withBuild(() => playwright('affected-browser', browser)));
+    outcomes.push(await prepared(() => playwright('affected-browser', browser)));
   return sum(outcomes);
 }

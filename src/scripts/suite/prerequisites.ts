@@ -21,9 +21,11 @@ export const withPacks = prerequisite(() => check('packs', script('src/scripts/g
 /** Making the packs takes minutes on one core, so it pays to start beside the static checks. */
 export const startPacks = (): void => void withPacks(() => Promise.resolve(NOTHING));
 
-/** The built package, and a browser to open its page in. */
+/** The built page and programs, and a browser to open the page in. */
 export const withBuild = prerequisite(async () => {
-  const built = await withPacks(() => check('production build', ['src/scripts/package/build.mjs']));
+  const built = await withPacks(() =>
+    check('production build', ['src/scripts/package/build.mjs', '--plain']),
+  );
   process.env['DRYDOCK_DIST'] = join(root, 'dist');
   try {
     const browser = await findBrowser();
@@ -33,3 +35,8 @@ export const withBuild = prerequisite(async () => {
     return sum([built, { ...NOTHING, failed: [String(error)] }]);
   }
 });
+
+/** The build with its compact forms, for the tests that install the package. The gate has none of those. */
+export const withPackage = prerequisite(() =>
+  withBuild(() => check('compact forms', script('src/scripts/package/compact.ts'))),
+);

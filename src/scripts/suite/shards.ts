@@ -1,5 +1,5 @@
 /** The shards of the gate (`npm test -- --full`), cheapest first, and those that `--all` adds. */
-import { withBuild, withPacks } from './prerequisites';
+import { withBuild, withPackage, withPacks } from './prerequisites';
 import { quickTests, otherTests } from './quick';
 import { sum, type Outcome } from './reports';
 import type { Shard } from './resume';
@@ -42,9 +42,13 @@ function moreUnit(name: string, folders: RegExp): Shard {
 }
 
 function moreBrowser(prefix: string, count: number, files: string): Shard[] {
-  return Array.from({ length: count }, (_, i) =>
-    built(`${prefix}-${i + 1}`, (name) => playwright(name, [files, `--shard=${i + 1}/${count}`])),
-  );
+  return Array.from({ length: count }, (_, i) => {
+    const name = `${prefix}-${i + 1}`;
+    return {
+      name,
+      run: () => withPackage(() => playwright(name, [files, `--shard=${i + 1}/${count}`])),
+    };
+  });
 }
 
 export const ALL: readonly Shard[] = [
