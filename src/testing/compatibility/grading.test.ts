@@ -307,7 +307,8 @@ describe('5835c5859', () => {
         taken,
         writeSubmission(assignment, 'Student Two', parts, new Date(), 'Student One'),
       );
-      const { csv } = await gradeWith([path('assignment.json'), corrected, taken]);
+      const { csv, output } = await gradeWith([path('assignment.json'), corrected, taken], 1);
+      expect(output).toMatch(/No total:\n {2}Student Two .*very different name.*\n.*\n\n1 graded/);
       expect(csv).toMatch(/"Student Oné",5,6,.*started under the name “Student One”/);
       expect(csv).toMatch(/"Student Two",0,6,.*made for another student/);
     },
