@@ -10,7 +10,7 @@ import { EvictionWarning } from '../kit/EvictionWarning';
 import { currentRun, formatDate, nameOf } from './go-on';
 import { groupOf, type KeptRun } from './kept-run';
 import {
-  deleteRun,
+  askAndDelete,
   explain,
   exportRun,
   importRun,
@@ -83,7 +83,7 @@ export function MyRuns({ assignmentWith }: { readonly assignmentWith: Assignment
             isOpen={row.run.id === currentRun()}
             isHeld={held.includes(row.run.id)}
             perform={perform}
-            remove={() => perform(deleteRun(row.run, assignmentWith))}
+            remove={() => perform(askAndDelete(row.run, assignmentWith))}
           />
         ))}
       </ul>

@@ -35,7 +35,7 @@ export async function renameRun(id: string, name: string): Promise<void> {
 export type AssignmentWith = (run: string) => Promise<string | undefined>;
 
 /** Asks first. Rejects with the reason if the run must stay. */
-export async function deleteRun(run: KeptRun, assignmentWith: AssignmentWith): Promise<void> {
+export async function askAndDelete(run: KeptRun, assignmentWith: AssignmentWith): Promise<void> {
   const { id } = run;
   const name = nameOf(run);
   const title = await assignmentWith(id);
@@ -48,7 +48,10 @@ export async function deleteRun(run: KeptRun, assignmentWith: AssignmentWith): P
     loss: t`This deletes the run’s commands, files and answers from this browser, and can’t be undone.`,
     action: t`Delete run`,
   });
-  if (!isConfirmed) return;
+  if (isConfirmed) await deleteRun(id);
+}
+
+export async function deleteRun(id: string): Promise<void> {
   if ((await openRuns()).includes(id))
     throw new Error(t`This run is open in another tab. Close that tab, then try again.`);
   await (await openRunStore()).delete(id);

@@ -154,7 +154,7 @@ test('adding keeps the edits that were made on the node since the drop', async (
   expect(boxes(false)).toEqual(['B_TOKEN .env']);
   expect(await run('cd edit; cat .env app.py')).toBe(edited);
   expect(await sharedAdditions()).not.toContain('B_TOKEN');
-  await drop({ 'edit/.env': env }, 'This file was changed on node1: .env');
+  await drop({ 'edit/.env': env }, 'your changes to these files:.env');
 });
 
 test('an addition that fails keeps the list', async () => {
@@ -200,7 +200,7 @@ test('a drop asks before it replaces a file that was changed here', async () => 
   await answer('Cancel');
   expect(await run('cat again/*')).toBe('mine2');
   await drop(version('3'), 'changes on node1');
-  await click('Keep the changes, and copy the rest');
+  await answer('Keep the changes, and copy the rest');
   await expectText('1 file in /root/again');
   expect(await run('cat again/*')).toBe('mine3');
   await drop(version('4'), 'changes on node1');

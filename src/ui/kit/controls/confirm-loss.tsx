@@ -35,16 +35,16 @@ globalThis.document?.addEventListener(
 /** Resolves to whether the user confirmed. While one question is open, another is declined. */
 export function confirmLoss(loss: Loss): Promise<boolean> {
   if (document.querySelector('.confirm-place')) return Promise.resolve(false);
-  const { promise, resolve } = Promise.withResolvers<boolean>();
   const place = document.body.appendChild(document.createElement('div'));
   place.className = 'confirm-place';
-  const answer = (isConfirmed: boolean) => {
-    root.unmount();
-    place.remove();
-    resolve(isConfirmed);
-  };
-  const root = renderRoot(place, () => <Confirmation {...loss} answer={answer} />);
-  return promise;
+  return new Promise((resolve) => {
+    const answer = (isConfirmed: boolean) => {
+      root.unmount();
+      place.remove();
+      resolve(isConfirmed);
+    };
+    const root = renderRoot(place, () => <Confirmation {...loss} answer={answer} />);
+  });
 }
 
 function isNearLastPress(element: Element): boolean {

@@ -12,7 +12,7 @@ const filesWhere = (holds: (text: string) => boolean) =>
 /** A label, as opposed to a sentence, that starts with a destructive verb. */
 const DESTROYS =
   /\bt`(Delete|Remove|Reset|Discard|Erase|Forget|Overwrite|Replace|Clear the|Close without|Leave the class)\b[^`]*(?<!\.)`/;
-const ASKS = /\b(confirmLoss|LossButton|askAndReset|askToLeaveClass|deleteRun|removeNode)\b/;
+const ASKS = /\b(confirmLoss|LossButton|askAndReset|askToLeaveClass|askAndDelete|removeNode)\b/;
 
 const HARMLESS = {
   'class/teacher/Assign.tsx': 'unpicks a lab in a form',
