@@ -155,6 +155,7 @@ test('adding keeps the edits that were made on the node since the drop', async (
   expect(await run('cd edit; cat .env app.py')).toBe(edited);
   expect(await sharedAdditions()).not.toContain('B_TOKEN');
   await drop({ 'edit/.env': env }, 'your changes to these files:.env');
+  await answer('Cancel');
 });
 
 test('an addition that fails keeps the list', async () => {
