@@ -30,7 +30,7 @@ import {
   type FromCluster,
   type ToCluster,
 } from '../protocol/messages';
-import { FIRST, MissingBuild, CURRENT_BUILD, buildOf } from '../older/builds';
+import { FIRST, MissingBuild, CURRENT_BUILD, WITH_FIXED_TOPICS, buildOf } from '../older/builds';
 import { missingPackIn, type MissingPack } from '../packs/missing-pack';
 import { printedPack } from '../older/printed-pack';
 import { applyPatch } from '../protocol/patch';
@@ -180,7 +180,8 @@ export class MessageHost implements SimulatedHost {
   /** Tells the simulator which topics the subscribers now want. */
   private askForTopics(): void {
     const { topics } = this.subscribers;
-    if (!this.can.pacing || this.isOlder || topics.join() === this.plan.topics?.join()) return;
+    const isFixed = !this.can.pacing || WITH_FIXED_TOPICS.includes(this.plan.machines);
+    if (isFixed || topics.join() === this.plan.topics?.join()) return;
     this.plan = { ...this.plan, topics };
     if (this.failure === undefined) void this.connection?.control.watch(topics);
   }

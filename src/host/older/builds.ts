@@ -6,6 +6,18 @@
 /** The simulator build for the oldest saved runs, which don't record the name of their build. */
 export const FIRST = '752ef0b';
 
+/** The builds before 1.5.0, which are never asked for topics and always report their default ones. */
+export const WITH_FIXED_TOPICS: readonly (string | undefined)[] = [
+  FIRST,
+  '9da35908783a',
+  '122a6610225a',
+  '7f6ec572b2dc',
+  '070b0008220a',
+  'b489cfdf57cf',
+  '508941cb0d3d',
+  '42681f588cac',
+];
+
 /** The name of the simulator build, injected at build time (vite.config.ts). */
 declare const DRYDOCK_SIMULATOR_BUILD: string | undefined;
 

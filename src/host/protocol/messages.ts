@@ -243,7 +243,7 @@ export interface ClusterControl {
   removeNode(node: string): Promise<void>;
   /** Sends a complete update now. */
   resend(): Promise<void>;
-  /** Limits updates to these topics. Older simulator builds and the backend don't accept this call. */
+  /** Limits updates to these topics. The backend and the oldest simulator builds don't accept this call. */
   watch(topics: readonly Topic[]): Promise<void>;
   /** Runs the simulation to virtual time `at` as fast as possible, regardless of the speed setting. */
   runTo(at: number): Promise<void>;
