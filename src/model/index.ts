@@ -20,7 +20,7 @@ export { groupBy, groupsOf } from './cluster/groups';
 export { totalLoad } from './cluster/load';
 export { isRunningManager, memberEntry } from './cluster/managers';
 export { modelOf } from './cluster/model';
-export { containerName, imageName, instructionOf, isSecretName } from './cluster/names';
+export { containerName, imageName, instructionOf } from './cluster/names';
 export { areLinked, linkBetween, reaches } from './cluster/network';
 export { obstaclesIn, type Obstacle } from './cluster/obstacles';
 export { resourcesOf, type ResourceFacts } from './cluster/resources';

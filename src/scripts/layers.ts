@@ -278,6 +278,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/model/cluster/share.ts',
   'src/model/commands/facts.ts',
   'src/model/build-preview/index.ts',
+  'src/model/secrets/index.ts',
   'src/model/stack/index.ts',
   'src/model/stack/paths.ts',
   'src/model/story/index.ts',

@@ -37,25 +37,70 @@ const IGNORED = {
 const service = (settings: string) => ({ 'stack.yml': `services:\n  a: {${settings}}` });
 
 test.each([
-  [{ Dockerfile: 'COPY . .\nCOPY ./ * conf/ /a/\nCOPY --from=b dist /a' }, ''],
-  [{ Dockerfile: 'copy --chown=1 ["./dist/", "/a"]' }, 'dist/a dist/b/c'],
-  [{ Dockerfile: 'ADD dist/* \\\r\n  public /a/' }, 'dist/a dist/b/c public/a'],
-  [{ Dockerfile: 'ARG JAR=target/*.jar\nCOPY ${JAR} a' }, 'target/a.jar'],
-  [{ 'docker/a.Dockerfile': 'RUN --mount=type=bind,source=dist/b,target=/b true' }, 'dist/b/c'],
-  [service('build: ., volumes: [".:/a", "dist:/b", "../dist:/c"]'), '.env'],
-  [service('env_file: [vars, {path: ".env.${STAGE}"}]'), '.env .env.prod vars'],
-  [service('volumes: ["${PWD}/conf/local.yml:/a:ro"]'), '.env conf/local.yml'],
-  [{ ...service('build: {dockerfile: conf/b}'), 'conf/b': 'COPY dist/a /' }, '.env dist/a'],
-  [{ 'a.yml': 'secrets:\n  a: {file: ./pw.txt}' }, 'pw.txt'],
-])('%j names "%s" of the ignored files', (files, named) => {
-  const taken = choose({ ...IGNORED, ...files }).files;
-  const isNamed = (path: string) => path in IGNORED && !['.gitignore', 'conf/a'].includes(path);
-  expect(taken.filter(isNamed).sort().join(' ')).toBe(named);
+  [{ Dockerfile: 'COPY . .\nCOPY ./ * conf/ /a/\nCOPY --from=b dist /a' }, '', ''],
+  [{ Dockerfile: 'copy --chown=1 ["./dist/", "/a"]\nCOPY dist/a .env /' }, '.env', 'dist/'],
+  [{ Dockerfile: 'ADD dist/* \\\r\n  public /a/' }, '', 'dist/ public/'],
+  [{ Dockerfile: 'ARG JAR=target/*.jar\nCOPY ${JAR} a' }, '', 'target/a.jar'],
+  [{ 'docker/a.Dockerfile': 'RUN --mount=type=bind,source=dist/b,target=/b true' }, '', 'dist/b/'],
+  [service('build: ., volumes: [".:/a", "dist:/b", "../dist:/c"]'), '.env', ''],
+  [service('env_file: [vars, {path: ".env.${STAGE}"}]'), '.env .env.prod vars', ''],
+  [service('volumes: ["${PWD}/conf/local.yml:/a:ro"]'), '.env', 'conf/local.yml'],
+  [{ ...service('build: {dockerfile: conf/b}'), 'conf/b': 'COPY dist/a /' }, '.env', 'dist/a'],
+  [{ 'a.yml': 'secrets:\n  a: {file: ./pw.txt}' }, 'pw.txt', ''],
+  [{ '.git/info/exclude': '*.override.*', 'compose.override.yml': '' }, '', 'compose.override.yml'],
+])('%j takes "%s" of the ignored files, and needs "%s"', (given, taken, needed) => {
+  const choice = choose({ ...IGNORED, ...given });
+  const isIgnored = (path: string) => path in IGNORED && !['.gitignore', 'conf/a'].includes(path);
+  expect(choice.files.filter(isIgnored).sort().join(' ')).toBe(taken);
+  expect(choice.needed.join(' ')).toBe(needed);
+  expect(choose({ ...IGNORED, ...given }, { include: choice.needed }).needed).toEqual([]);
+});
+
+test('included paths are taken whole, and a path that gives nothing is named', () => {
+  const include = ['./dist/', 'target/*.jar', '.env', 'typo', '../a', ''];
+  expect(choose(IGNORED, { include })).toMatchObject({
+    added: ['dist/a', 'dist/b/c', 'target/a.jar', '.env'],
+    unmatched: ['typo', '../a', ''],
+  });
+});
+
+test("git's answer replaces the ignore files", () => {
+  const files = { '.gitignore': 'tracked', ...empty('tracked mine out/a') };
+  expect(choose(files, { ignoredPaths: ['mine', 'out/'] })).toMatchObject({
+    files: ['.gitignore', 'tracked'],
+    ignored: ['mine', 'out/'],
+  });
+});
+
+test('a build context has only what .dockerignore lets in', () => {
+  const files = {
+    '.dockerignore': '\ufeff*\r\n!src\r\n!docs/a\r\n',
+    ...service('env_file: src/vars'),
+    ...empty('Dockerfile src/vars docs/a docs/b solutions/a'),
+  };
+  expect(choose(files, { isBuildContext: true, include: ['solutions'] })).toMatchObject({
+    files: ['.dockerignore', 'Dockerfile', 'src/vars', 'docs/a'],
+    outside: ['stack.yml', 'solutions/', 'docs/b'],
+    beside: [{ path: 'stack.yml' }],
+    unmatched: ['solutions'],
+  });
+});
+
+test("a class's folder and a teacher's copy are never taken", () => {
+  const files = {
+    'mine/class.json': '{"version":1,"code":"ABC-DEF","secret":"x',
+    'game/class.json': '{"name": "wizard"}',
+    ...empty('mine/work/a exam.teacher-only.json'),
+  };
+  expect(choose(files, { include: ['.', 'mine/work/a', '*.json'] })).toMatchObject({
+    files: ['game/class.json'],
+    teacherOnly: ['exam.teacher-only.json', 'mine/'],
+  });
 });
 
 test('virtual environments and ignored folders are left out, whatever their size', () => {
   const files = { ...many('venv'), ...many('api/env'), ...many('logs'), 'api/env/pyvenv.cfg': '' };
-  expect(choose({ ...files, '.gitignore': 'logs' })).toEqual({
+  expect(choose({ ...files, '.gitignore': 'logs' })).toMatchObject({
     files: ['.gitignore'],
     generated: ['venv', 'api/env'],
     ignored: ['logs/'],

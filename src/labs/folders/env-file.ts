@@ -3,112 +3,120 @@
  * whatever any of them takes for a variable, and lines that are commented out.
  */
 import { baseOf } from '../../lib/go-compat';
-import { isSecretName } from '../../model';
-
-/** Gives the text that replaces a secret. `name` is its variable. */
-export type Replace = (secret: string, name: string) => string;
+import { isSecretName, looksRandom } from '../../model/secrets';
+import { protectProse, protectValue, type Replacer } from './values';
 
 const ENV_NAME = /^\.env([._-]|$)|\.env(\.|$)|^env\.list$|^\.(envrc|flaskenv|npmrc)$/i;
 /** Templates are meant to be public, and programs only have a similar name. */
-const NOT_ENV = /[._-](example|sample|template|dist)(\.|$)|\.([cm]?[jt]sx?|py|php|rb|go|md|json)$/i;
+const NOT_ENV =
+  /[._-](example|sample|template|dist)(\.|$)|\.([cm]?[jt]sx?|py|php|rb|go|md|json)$|compose.*\.ya?ml$/i;
 
 export const isEnvFile = (path: string): boolean =>
   ENV_NAME.test(baseOf(path)) && !NOT_ENV.test(baseOf(path));
 
-/** Its groups: all before the value, the name, and the value in each kind of quotes or in none. */
-const ASSIGNMENT =
-  /^([\ufeff \t#]*(?:(?:export|set) +|\$env:|\/\/\S+\/:)?([\p{L}\p{N}_.[\]-]+)[ \t]*[=:][ \t]*)(?:(?:"((?:[^"\\]|\\[^])*)"|'((?:[^'\\]|\\[^])*)'|`([^`]*)`)(?=[ \t;]*(?:#|$))|(.*?)(?=[ \t]#|$))/gimu;
+const HEAD = String.raw`(?<head>[\ufeff \t#]*(?:(?:export|set) +|\$env:)?(?<registry>\/\/\S+\/:|@[\w-]+:)?(?<name>[\p{L}\p{N}_.\[\]\-]+)[ \t]*(?<sign>=|:(?!\/\/))[ \t]*)`;
+/** In a comment, a quote ends with its line. */
+const quoted = (not: string) =>
+  String.raw`(?<quote>["'\x60])(?<inner>(?:(?!\k<quote>)[^\\${not}]|\\[^${not}])*)\k<quote>(?=[ \t;]*(?:#|$))`;
+const assignment = (not: string) =>
+  new RegExp(String.raw`${HEAD}(?:${quoted(not)}|(?<bare>.*?)(?=[ \t]#|$))(?<tail>.*)`, 'imuy');
+const ASSIGNMENT = assignment('');
+const COMMENTED_ASSIGNMENT = assignment(String.raw`\r\n`);
+const LINE = /.*/y;
+const COMMENT = /^[\ufeff \t]*(#|;|\/\/ )/;
 
-function mapValues(text: string, change: (value: string, name: string, quote: string) => string) {
-  return text.replace(
-    ASSIGNMENT,
-    (_, head: string, name: string, ...[double, single, back, bare]: (string | undefined)[]) => {
-      const quote =
-        bare !== undefined ? '' : double !== undefined ? '"' : single !== undefined ? "'" : '`';
-      const value = double ?? single ?? back ?? bare!.trimEnd();
-      return head + quote + change(value, name, quote) + quote + (bare?.slice(value.length) ?? '');
-    },
-  );
+interface Assignment {
+  /** All before the value. */
+  readonly head: string;
+  readonly name: string;
+  readonly quote: string;
+  readonly value: string;
+  /** The rest of the value's last line. */
+  readonly tail: string;
 }
 
-export function variablesIn(text: string): Map<string, string> {
-  const variables = new Map<string, string>();
-  mapValues(text.replace(/^[ \t]*#.*/gm, ''), (value, name) => (variables.set(name, value), value));
-  return variables;
+interface Line {
+  readonly text: string;
+  readonly isComment: boolean;
+  readonly assignment?: Assignment | undefined;
 }
 
-/** Switches, and the places where a secret is kept. */
-const SETTING = /^(true|false|yes|no|on|off|none|null|0|1|(\/run\/secrets|\.\.?)\/[\w./-]+|)$/i;
-/** A quantity, as in `ACCESS_TOKEN_EXPIRE_MINUTES=30`. */
-const QUANTITY =
-  /(^|_)(EXPIR\w*|LIFE\w*|MIN|MAX|LIMIT|SIZE|ROUNDS|DURATION|VALIDITY|AGE|SECONDS|MINUTES|HOURS|DAYS)(_\w+)?=\d+ ?[a-z]{0,7}$/i;
-const isSetting = (name: string, value: string) =>
-  SETTING.test(value) || QUANTITY.test(`${name}=${value}`);
+const matchAt = (pattern: RegExp, text: string, lastIndex: number) =>
+  Object.assign(pattern, { lastIndex }).exec(text);
 
-/** Other text after a dollar sign, as in `$ecret`, is more likely a password than a variable. */
-const REFERENCE = /^\$(?:\{(\w+)(?::?\?[^}]*)?\}|([A-Z_]+))$/;
+function assignmentIn(groups: Partial<Record<string, string>>, isComment: boolean) {
+  const {
+    head = '',
+    name = '',
+    registry = '',
+    sign,
+    quote = '',
+    inner,
+    bare = '',
+    tail = '',
+  } = groups;
+  const value = inner ?? bare.trimEnd();
+  const isUsualName =
+    /^[A-Z\d]+_[A-Z\d_]+$/.test(name) && !/[A-Z]\d+[A-Z].*[A-Z]\d+[A-Z]/.test(name);
+  // Base64 ends in equals signs, and a sentence may have a colon.
+  const mayBeText = isComment || sign === ':' || /^=*$/.test(value);
+  if (looksRandom(registry) || (mayBeText && !isUsualName && looksRandom(name))) return undefined;
+  if (isComment && sign === ':' && !isUsualName && !isSecretName(name)) return undefined;
+  return { head, name, quote, value, tail: bare.slice(value.length) + tail };
+}
 
-/** Its groups: all before the password, and the password. */
-const PASSWORD_PLACES = [
-  /(:\/\/[^\s:/]*:)([^\s/]+(?=@)|(?!\d+\/)[^\s@]{1,200}(?=@))/g,
-  // A token as the user, as Git hosts take it.
-  /(:\/\/)([\w-]{20,})(?=@)/g,
-  // The address of Go's MySQL driver.
-  /^([\w-]+:)(\S+)(?=@(?:tcp|unix)\()/g,
-];
-/** A parameter of a URL, a connection string, a command line or JSON. */
-const PARAMETER = /((?<![\w.-])([\w.-]+)(?:=["']?|": ?"))([^\s&;"'?]+)/g;
-
-function decoded(password: string): string {
-  try {
-    return decodeURIComponent(password);
-  } catch {
-    return password;
+/** The lines and their line breaks, in order. A quoted value may make a line of several. */
+function* linesOf(text: string): Generator<Line & { readonly end: string }> {
+  for (let at = 0; at < text.length;) {
+    const first = matchAt(LINE, text, at)![0];
+    const isComment = COMMENT.test(first);
+    const match = matchAt(isComment ? COMMENTED_ASSIGNMENT : ASSIGNMENT, text, at);
+    const assignment = match ? assignmentIn(match.groups!, isComment) : undefined;
+    const line = assignment ? match![0] : first;
+    const end = text.charAt(at + line.length);
+    yield { text: line, isComment, assignment, end };
+    at += line.length + 1;
   }
 }
 
-function hidden(password: string, name: string, replace: Replace): string {
-  const secret = decoded(password);
-  const next = REFERENCE.test(password) ? secret : replace(secret, name);
-  return next === secret ? password : next;
+/** The variables that a file sets, with their values as they are written. */
+const assignmentsIn = (text: string): Assignment[] =>
+  [...linesOf(text)].flatMap(({ assignment, isComment }) => (isComment ? [] : (assignment ?? [])));
+
+export const variablesIn = (text: string): Map<string, string> =>
+  new Map(assignmentsIn(text).map(({ name, value }) => [name, value]));
+
+/** The names of the variables that `protectEnvFile` changed. */
+export function changedVariables(before: string, after: string): string[] {
+  const written = ({ name, value }: Assignment) => `${name}=${value}`;
+  const kept = new Set(assignmentsIn(after).map(written));
+  const changed = assignmentsIn(before).filter((each) => !kept.has(written(each)));
+  return [...new Set(changed.map(({ name }) => name))];
 }
 
-export const replaceInUrls = (text: string, name: string, replace: Replace): string =>
-  PASSWORD_PLACES.reduce(
-    (rest, place) =>
-      rest.replace(
-        place,
-        (_, head: string, password: string) => head + hidden(password, name, replace),
-      ),
-    text,
-  );
-
-const replaceInParameters = (text: string, name: string, replace: Replace) =>
-  text.replace(PARAMETER, (whole, head: string, key: string, value: string) =>
-    (isSecretName(key) || /^pwd$/i.test(key)) && !isSetting(key, value)
-      ? head + hidden(value, name, replace)
-      : whole,
-  );
-
-/** The variables that secrets are taken from, as in `DB_PASSWORD=${MAIN}` and `db://me:${MAIN}@db`. */
-export function secretSources(text: string): string[] {
-  return [...variablesIn(text)].flatMap(([name, value]) => {
-    const password = isSecretName(name) ? value : /:(\$[\w{}]+)@/.exec(value)?.[1];
-    const [, braced, bare] = REFERENCE.exec(password ?? '') ?? [];
-    return braced ?? bare ?? [];
-  });
+/** A line that sets nothing may pass on a variable of the shell. It may also be the rest of a secret. */
+function protectOther(line: string, replacer: Replacer): string {
+  const text = line.trim();
+  const isName = /^(export +)?[A-Z]+(_[A-Z]+\d*)+$/.test(text);
+  if (isName && !looksRandom(text.replaceAll('_', ' '), replacer.isPublic)) return line;
+  const safe = protectValue({ name: 'line', text }, replacer);
+  return safe === text ? line : line.replace(text, () => `# ${safe}`);
 }
 
-/** `secretNames` are variables that hold secrets whatever their names say. */
-export function replaceInEnvFile(text: string, secretNames: ReadonlySet<string>, replace: Replace) {
-  const variables = mapValues(text, (value, name, quote) => {
-    if (!isSecretName(name) && !secretNames.has(name))
-      return replaceInParameters(replaceInUrls(value, name, replace), name, replace);
-    if (isSetting(name, value) || (quote !== "'" && REFERENCE.test(value))) return value;
-    const secret = quote === '"' ? value.replace(/\\(["\\$])/g, '$1') : value;
-    const next = replace(secret, name);
-    return next === secret ? value : next;
-  });
-  // Comments may have URLs too.
-  return replaceInUrls(variables, 'password', replace);
+/** The `secret` variables hold secrets whatever their names say. The `kept` ones keep their real values. */
+export function protectEnvFile(
+  text: string,
+  names: { readonly secret: ReadonlySet<string>; readonly kept: ReadonlySet<string> },
+  replacer: Replacer,
+): string {
+  const protect = ({ text: line, isComment, assignment }: Line) => {
+    if (!assignment) return (isComment ? protectProse : protectOther)(line, replacer);
+    const { head, name, quote, value, tail } = assignment;
+    const safe =
+      names.kept.has(name) && !isComment
+        ? value
+        : protectValue({ name, text: value, quote, isSecret: names.secret.has(name) }, replacer);
+    return head + quote + safe + quote + (tail && protectProse(tail, replacer));
+  };
+  return Array.from(linesOf(text), (line) => (line.text && protect(line)) + line.end).join('');
 }

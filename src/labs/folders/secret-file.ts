@@ -1,23 +1,33 @@
 /** The secrets in a file that Compose mounts as a secret. */
-import { replaceInUrls, type Replace } from './env-file';
+import { looksRandom } from '../../model/secrets';
+import { protectValue, type Replacer } from './values';
 
 /** All of it is secret. A URL and JSON keep their form, so that programs can still read them. */
-export function replaceInSecretFile(text: string, name: string, replace: Replace): string {
+export function protectSecretFile(text: string, file: string, replacer: Replacer): string {
   const value = text.trim();
-  const inValue: Replace = (secret, key) => {
-    const isLogin =
-      /^[\w+]+:\/\/[^\s?]+$/.test(secret) && replaceInUrls(secret, key, () => '') !== secret;
-    return isLogin ? replaceInUrls(secret, key, replace) : replace(secret, key);
+  const isRandom = (part: string) => looksRandom(part, replacer.isPublic);
+  const protect = (secret: string, name: string) =>
+    protectValue({ name, text: secret, quote: "'", isSecret: true }, replacer);
+  const change = (key: string, each: unknown): unknown => {
+    if (typeof each === 'string') return protect(each, isRandom(key) ? file : key);
+    if (typeof each === 'number') return isRandom(String(each)) ? 0 : each;
+    if (typeof each !== 'object' || each === null || Array.isArray(each)) return each;
+    return Object.fromEntries(
+      Object.entries(each).map(([name, item]) => [
+        isRandom(name) ? protect(name, file) : name,
+        item,
+      ]),
+    );
   };
   try {
     if (value.startsWith('{')) {
-      const change = (key: string, each: unknown) =>
-        typeof each === 'string' ? inValue(each, key) : each;
       const json = JSON.stringify(JSON.parse(value, change));
-      return json === JSON.stringify(JSON.parse(value)) ? text : text.replace(value, () => json);
+      // Parsing drops a repeated key, whose value would stay in the text.
+      if (json === JSON.stringify(JSON.parse(value)) && !isRandom(value)) return text;
+      return text.replace(value, () => json);
     }
   } catch {
     // It only starts like JSON.
   }
-  return text.replace(value, () => inValue(value, name));
+  return text.replace(value, () => protect(value, file));
 }

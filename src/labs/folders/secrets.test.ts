@@ -26,11 +26,11 @@ test.each([
   ['PASS=p@ss\nURL=db://me:p%40ss@db:1/a?b=c@d', 'PASS=~pass\nURL=db://me:~pass@db:1/a?b=c@d'],
   ['A=redis://:p@ss@db\nB=db://me:a/b@db', 'A=redis://:~a@db\nB=db://me:~b@db'],
   ['A=Server=db;Password=x1;\nB=me:x2@tcp(db)/a', 'A=Server=db;Password=~a;\nB=me:~b@tcp(db)/a'],
-  ['A=--requirepass hunter22\nPASS=hunter22', 'A=--requirepass ~pass\nPASS=~pass'],
+  ['A=--requirepass hunter22\nPASS=hunter22', 'A=--requirepass ~a\nPASS=~a'],
   ['MAIN=x1\nPASS=${MAIN}', 'MAIN=~main\nPASS=${MAIN}'],
-  ['# or db://me:x1@db\nMINIO_PASS=1234', '# or db://me:~password@db\nMINIO_PASS=~minio-pass'],
+  ['# or db://me:x1@db\nMINIO_PASS=1234', '# or db://me:~comment@db\nMINIO_PASS=~minio-pass'],
   ['USER=root\nPASS=root', 'USER=root\nPASS=~pass'],
-  [`CERT="${KEY}"`, `CERT="${KEY.replace(BODY, '~private-key')}"`],
+  [`CERT="${KEY}"`, 'CERT="~cert"'],
 ])('the env file %j becomes %j', (text, expected) => {
   expect(protect({ '.env': text }).text('.env')).toBe(expected);
 });

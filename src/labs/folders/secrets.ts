@@ -1,14 +1,15 @@
 /** Removal of the secrets from a project's files, in a way that lets the project still start. */
 import { baseOf, matchPath } from '../../lib/go-compat';
+import { isKeyFile, replaceKeys, unusualWords } from '../../model/secrets';
 import { filesInArchive } from './archives';
 import { chooseFiles } from './choose';
-import { isEnvFile, replaceInEnvFile, secretSources, variablesIn, type Replace } from './env-file';
+import { changedVariables, isEnvFile, protectEnvFile, variablesIn } from './env-file';
 import { textIn } from './file-text';
 import { folderOfFiles, parentOf, pathIn, readSync, type FolderFile } from './folder';
-import { isKeyFile, replaceKeys } from './keys';
 import { isYaml, looksLikeCompose, namedByCompose } from './named';
-import { replaceInSecretFile } from './secret-file';
+import { protectSecretFile } from './secret-file';
 import { STAND_IN, StandIns } from './stand-ins';
+import { secretsOf, secretSources, type Replacer } from './values';
 
 export interface SecretOptions {
   /** Share them between folders that may share secrets. */
@@ -54,16 +55,20 @@ function textOf({ data }: FolderFile): string {
 
 /** What the Compose files among `texts` say about the other files. */
 function composeFacts(texts: ReadonlyMap<string, string>) {
-  const stacks = [...texts]
-    .filter(([path, text]) => isYaml(path) && looksLikeCompose(text))
-    .map(([path, text]) => namedByCompose(path, text, texts.get(pathIn(parentOf(path), '.env'))));
+  const composeFiles = [...texts].filter(([path, text]) => isYaml(path) && looksLikeCompose(text));
+  const stacks = composeFiles.map(([path, text]) =>
+    namedByCompose(path, text, texts.get(pathIn(parentOf(path), '.env'))),
+  );
   const named = stacks.flatMap((stack) => stack.files);
   const namedAs = (role: 'env' | 'secret') => {
     const patterns = [...new Set(named.flatMap((each) => (each.role === role ? each.path : [])))];
     return (path: string) =>
       patterns.some((each) => `${path}/`.startsWith(`${each}/`) || matchPath(each, path));
   };
-  const secretVariables = stacks.flatMap((stack) => stack.secretVariables);
+  const secretVariables = [
+    ...stacks.flatMap((stack) => stack.secretVariables),
+    ...composeFiles.flatMap(([, text]) => secretSources(text)),
+  ];
   return { isEnv: namedAs('env'), isSecret: namedAs('secret'), secretVariables };
 }
 
@@ -72,118 +77,166 @@ function* isPrivateArchive({ path, data }: FolderFile): Steps<boolean> {
   const packed = new Map(filesInArchive(path, data).map((file) => [file.path, file]));
   if (packed.size === 0) return false;
   const folder = folderOfFiles(packed.keys(), (each) => packed.get(each)?.data);
-  if (readSync(chooseFiles({ filesMax: Infinity }), folder).ignored.length > 0) return true;
+  const { ignored, teacherOnly } = readSync(chooseFiles({ filesMax: Infinity }), folder);
+  if (ignored.length + teacherOnly.length > 0) return true;
   const { changed, keys } = yield* removeSecrets([...packed.values()], {}, true);
   return changed.length + keys.length > 0;
 }
 
+const literal = (value: string) => value.replace(/[^\w]/g, '\\$&');
+
 /** Finds a value that isn't part of a longer word. MySQL's client takes a password right after `-p`. */
 const wordPattern = (value: string) =>
-  new RegExp(`(?<=^|[^A-Za-z\\d]|-p)${value.replace(/[^\w]/g, '\\$&')}(?![A-Za-z\\d])`);
+  new RegExp(`(?<=^|[^A-Za-z\\d]|-p)${literal(value)}(?![A-Za-z\\d])`);
 
 const isIn = (text: string, value: string) =>
   text.includes(value) && (value.length >= 2 * LONG || wordPattern(value).test(text));
 
 /** Replaces secrets where they appear again: in a comment, or in a variable with an ordinary name. */
-function withoutRepeats(text: string, secrets: ReadonlyMap<string, string>): string {
-  const parts = text.split(KEPT_PARTS);
-  const rest = parts.filter((_, i) => i % 2 === 0).join('\n');
-  const repeated = [...secrets.keys()]
-    // A word such as "root" may also be a user's name.
-    .filter(
-      (each) => each.length >= (/^[a-z]+$/.test(each) ? 2 * LONG : LONG) && rest.includes(each),
-    )
-    .sort((a, b) => b.length - a.length);
-  const hide = (part: string) =>
-    repeated.reduce((left, secret) => left.split(secret).join(secrets.get(secret)), part);
-  return parts.map((part, i) => (i % 2 === 0 ? hide(part) : part)).join('');
+function withoutRepeats(
+  text: string,
+  secrets: ReadonlyMap<string, string>,
+  kept: readonly string[],
+) {
+  const rest = text.replace(KEPT_PARTS, '\n');
+  // A word such as "root" may also be a user's name.
+  const repeated = [...secrets.keys()].filter(
+    (each) => each.length >= (/^[a-z]+$/.test(each) ? 2 * LONG : LONG) && rest.includes(each),
+  );
+  if (repeated.length === 0) return text;
+  const values = [...repeated, ...kept].sort((a, b) => b.length - a.length).map(literal);
+  const pattern = new RegExp(`${KEPT_PARTS.source}|${values.join('|')}`, 'gm');
+  return text.replace(pattern, (found) => secrets.get(found) ?? found);
 }
 
-/**
- * Leaves out private keys, and puts stand-ins into env files and Compose's secret files. A value that the other
- * files contain too is no secret: they would reveal it, and they need it to match.
- */
-export function* removeSecrets<T extends FolderFile>(
-  all: readonly T[],
-  { standIns = new StandIns(), added = [], beside = [], restore = [] }: SecretOptions = {},
-  isPacked = false,
-): Steps<Protected<T>> {
+/** A file whose values are private: an env file, or one of Compose's secret files. */
+interface Holder {
+  readonly path: string;
+  readonly text: string;
+  /** Undefined for a secret file. */
+  readonly variables?: ReadonlyMap<string, string>;
+}
+
+/** Sorts the files into holders, public files with their texts, and those that are left out. */
+function* sortOut(all: readonly FolderFile[], options: SecretOptions, isPacked: boolean) {
   const texts = new Map<string, string>();
   // Sorted, so that a secret's stand-in doesn't depend on the order of a listing.
   const sorted = all.toSorted((a, b) => (a.path < b.path ? -1 : 1));
-  for (const file of sorted) {
+  for (const file of [...(options.beside ?? []), ...sorted]) {
     texts.set(file.path, textOf(file));
     yield;
   }
-  const { isEnv, isSecret, secretVariables } = composeFacts(
-    new Map([...beside.map((file) => [file.path, textOf(file)] as const), ...texts]),
-  );
-  const asIs = new Set(added);
-  const names = new Set(secretVariables);
-  const withoutKeys = (text: string) => replaceKeys(text, (key) => standIns.of(key, 'private-key'));
-  const holders = new Map<string, (replace: Replace) => string>();
-  const edits = new Map<string, string>();
+  const { isEnv, isSecret, secretVariables } = composeFacts(texts);
+  const added = new Set(options.added);
+  const holders: Holder[] = [];
+  const open = new Map<string, string>();
   const keys: string[] = [];
   const archives: string[] = [];
-  for (const file of sorted) {
+  for (const file of sorted.filter(({ path }) => !added.has(path))) {
     const { path } = file;
-    const holdsVariables = isEnvFile(path) || isEnv(path);
-    if (asIs.has(path)) continue;
-    if (holdsVariables || isSecret(path)) {
+    if (isEnvFile(path) || isEnv(path)) {
       const { text } = textIn(file.data);
-      texts.set(path, text);
-      if (holdsVariables) for (const name of secretSources(text)) names.add(name);
-      holders.set(path, (replace) =>
-        holdsVariables
-          ? replaceInEnvFile(text, names, replace)
-          : replaceInSecretFile(text, baseOf(path), replace),
-      );
-    } else if (isKeyFile(path, texts.get(path)!)) keys.push(path);
+      holders.push({ path, text, variables: variablesIn(text) });
+    } else if (isSecret(path)) holders.push({ path, text: textIn(file.data).text });
+    else if (isKeyFile(path, texts.get(path)!)) keys.push(path);
     else if (!isPacked && (yield* isPrivateArchive(file))) archives.push(path);
-    else edits.set(path, withoutKeys(texts.get(path)!));
+    else open.set(path, texts.get(path)!);
     yield;
   }
+  return { holders, open, keys, archives, secretVariables };
+}
 
-  const values = new Set<string>();
-  const known = new Set(['']);
-  for (const [path, edit] of holders)
-    edit((value, name) => {
-      const isRestored = restore.some(
-        (each) => each.path === path && each.variables.includes(name),
-      );
-      (isRestored ? known : values).add(value);
-      return value;
-    });
-  for (const text of edits.values()) {
-    for (const value of values) if (!known.has(value) && isIn(text, value)) known.add(value);
+/** Returns the holders' new texts. `open` are the texts of the public files. */
+function* protectHolders(
+  holders: readonly Holder[],
+  open: Iterable<string>,
+  secretVariables: readonly string[],
+  { standIns, restore = [] }: SecretOptions & { standIns: StandIns },
+): Steps<Map<string, string>> {
+  const envFiles = holders.filter(({ variables }) => variables);
+  const secret = new Set([
+    ...secretVariables,
+    ...envFiles.flatMap(({ text }) => secretSources(text)),
+  ]);
+  const names = new Set(envFiles.flatMap(({ variables }) => [...variables!.keys()]));
+  const isSet = (name: string) => names.has(name);
+  const keptIn = (path: string) =>
+    new Set(restore.flatMap((each) => (each.path === path ? each.variables : [])));
+  const protect = ({ path, text, variables }: Holder, replacer: Replacer) =>
+    variables
+      ? protectEnvFile(text, { secret, kept: keptIn(path) }, replacer)
+      : protectSecretFile(text, baseOf(path), replacer);
+  /** A dry run, which collects the values that could be public. */
+  const askInto = (asked: Set<string>): Replacer => ({
+    isSet,
+    isPublic: (text) => (asked.add(text), false),
+    standIn: () => '',
+  });
+
+  const asked = new Set(holders.flatMap(({ text }) => unusualWords(text)));
+  for (const holder of holders) yield void protect(holder, askInto(asked));
+  const known = new Set<string>();
+  for (const text of open) {
+    for (const value of asked) if (!known.has(value) && isIn(text, value)) known.add(value);
     yield;
   }
+  const restored = envFiles.flatMap(({ path, variables }) =>
+    [...keptIn(path)].flatMap((name) => variables!.get(name) || []),
+  );
+  for (const part of restored.flatMap(secretsOf)) known.add(part);
 
   const secrets = new Map<string, string>();
-  const replace: Replace = (value, name) =>
-    known.has(value) || STAND_IN.exec(value)?.[0] === value
-      ? value
-      : secrets.set(value, standIns.of(value, name)).get(value)!;
-  for (const [path, edit] of holders) edits.set(path, withoutKeys(edit(replace)));
-  for (const path of holders.keys()) edits.set(path, withoutRepeats(edits.get(path)!, secrets));
+  const replacer: Replacer = {
+    isSet,
+    isPublic: (text) => known.has(text),
+    standIn: (value, name) => secrets.set(value, standIns.of(value, name)).get(value)!,
+  };
+  const texts = new Map<string, string>();
+  for (const holder of holders) yield void texts.set(holder.path, protect(holder, replacer));
+  for (const [path, text] of texts)
+    yield void texts.set(path, withoutRepeats(text, secrets, restored));
+  return texts;
+}
 
-  const changed = new Set([...edits.keys()].filter((path) => edits.get(path) !== texts.get(path)));
+/**
+ * Leaves out private keys, and puts stand-ins into env files and Compose's secret files. A value that a public
+ * file contains too is no secret: that file would reveal it, and needs it to match.
+ */
+export function* removeSecrets<T extends FolderFile>(
+  all: readonly T[],
+  options: SecretOptions = {},
+  isPacked = false,
+): Steps<Protected<T>> {
+  const { standIns = new StandIns() } = options;
+  const { holders, open, keys, archives, secretVariables } = yield* sortOut(all, options, isPacked);
+  const edits = new Map<string, string>();
+  for (const [path, text] of open) {
+    const safe = replaceKeys(text, (key) => standIns.of(key, 'private-key'));
+    if (safe !== text) edits.set(path, safe);
+    open.set(path, safe);
+    yield;
+  }
+  const replaced: Variables[] = [...edits.keys()].map((path) => ({ path, variables: [] }));
+  const texts = yield* protectHolders(holders, open.values(), secretVariables, {
+    ...options,
+    standIns,
+  });
+  for (const { path, text, variables } of holders) {
+    const safe = texts.get(path)!;
+    if (safe === text) continue;
+    edits.set(path, safe);
+    replaced.push({ path, variables: variables ? changedVariables(text, safe) : [] });
+  }
+  const leftOut = new Set([...keys, ...archives]);
   const files = all
-    .filter(({ path }) => edits.has(path) || asIs.has(path))
+    .filter(({ path }) => !leftOut.has(path))
     .map((file) =>
-      changed.has(file.path)
+      edits.has(file.path)
         ? { ...file, data: textIn(file.data).encode(edits.get(file.path)!) }
         : file,
     );
-  const replaced = [...changed].map((path) => {
-    const before = variablesIn(texts.get(path)!);
-    const after = isEnvFile(path) || isEnv(path) ? [...variablesIn(edits.get(path)!)] : [];
-    return {
-      path,
-      variables: after.flatMap(([name, value]) => (before.get(name) === value ? [] : name)),
-    };
-  });
-  return { files, changed: [...changed], replaced, keys, archives };
+  replaced.sort((a, b) => (a.path < b.path ? -1 : 1));
+  return { files, changed: replaced.map(({ path }) => path), replaced, keys, archives };
 }
 
 /** `removeSecrets` without pauses. */

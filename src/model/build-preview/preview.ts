@@ -6,6 +6,7 @@ import { decodeUtf8 } from '../../lib/base';
 import { shortTag } from '../cluster/names';
 import { buildsOf, stepState, type BuildView, type StepState } from '../host/builds';
 import { commandFor, type BuildCommand } from './command';
+import { isSecretFileName } from '../secrets';
 
 export interface Draft {
   readonly node: string;
@@ -46,9 +47,7 @@ export interface Preview {
 export const MAX_LINES = 500;
 const MAX_CHARACTERS = 100_000;
 
-/** Secrets are recognized by their file names. */
-const SECRET =
-  /\/(\.env(\.\w+)?|\.(npmrc|netrc|pypirc|pgpass|git-credentials)|id_(rsa|dsa|ecdsa|ed25519)|[^/]*[._-]key|[^/]*key\.pem|[^/]*\.(p12|pfx)|([^/]*[._-])?(secret|credential|password|token)s?(\.(txt|json|ya?ml|env))?)$/i;
+/** Files that only have a secret's name. */
 const NOT_SECRET =
   /\/(node_modules|(site|dist)-packages|usr\/share|pam\.d|pam)\/|\.(example|sample)$/;
 
@@ -141,7 +140,7 @@ function wasteOf(steps: readonly PreviewStep[], files: ImageFilesXray['hidden'])
     if (!added || !hidden) continue;
     const key = `${addedBy} ${hiddenBy}`;
     const known = pairs.get(key) ?? { added, hidden, bytes: 0, secrets: [] };
-    const isSecret = bytes > 0 && !isIntact && SECRET.test(path) && !NOT_SECRET.test(path);
+    const isSecret = bytes > 0 && !isIntact && isSecretFileName(path) && !NOT_SECRET.test(path);
     const secrets = isSecret ? [...known.secrets, path] : known.secrets;
     pairs.set(key, { ...known, bytes: known.bytes + bytes, secrets });
   }

@@ -1,4 +1,4 @@
-/** Short names of images and containers, and the names of values that are secrets. */
+/** Short names of images and containers. */
 import { plainImage, withoutDigest, type ImageSummary } from '../../api';
 
 /** The name of a build: "app" if its first tag is "docker.io/library/app:latest". */
@@ -34,25 +34,4 @@ export function instructionOf(createdBy: string): string {
   }
   const run = /^(?:RUN )?(?:\|\d+ (?:\S+=\S* )*)?\/bin\/sh -c (.*)$/s.exec(text)?.[1];
   return run === undefined ? text : `RUN ${run}`;
-}
-
-const SECRET_WORD =
-  /(?<!BY|COM)PASS(?!IVE|_?THROUGH|_?HOST)|SECRET|TOKEN|CREDENTIAL|KEYS?$|KEY_BASE$|_PW$|(^|_)(PWD|SALT|PEPPER|COOKIE|SIGNATURE|AUTHORIZATION|(BASIC|MASTER)?AUTH)$/;
-/** Settings about a secret, such as where it is or how long it lasts. */
-const ABOUT_A_SECRET = /FILE$|_(NAME|PORT|PATH|DIR|VERSION|STDIN|TTL|TIMEOUT|LENGTH)$/;
-/** A proxy's logins, as in Traefik's `basicauth.users` and Caddy's `basic_auth.bob`. */
-const LOGINS =
-  /(^|\.)((basic|digest)_?auth|auth\.(basic|digest))(\.(?!realm|header|usersfile)[^.]+)?$/i;
-
-/** Takes the name of a variable, flag, label, header or option: `DB_PASSWORD`, `--api-key` or `db.authToken`. */
-export function isSecretName(name: string): boolean {
-  // The earlier parts of a label are often the names of services.
-  const last = name
-    .replace(/\.(value|hash)$/i, '')
-    .split('.')
-    .at(-1)!;
-  const words = last.replace(/(?<=[a-z])(?=[A-Z])|-/g, '_').toUpperCase();
-  return (
-    LOGINS.test(name) || (name !== 'PWD' && SECRET_WORD.test(words) && !ABOUT_A_SECRET.test(words))
-  );
 }

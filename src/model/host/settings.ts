@@ -1,7 +1,7 @@
 /** The settings of a container or task that are drawn while they are the subject. None holds a password. */
 import type { ContainerDetails, HealthConfig, TaskSpec } from '../../api';
 import type { ClusterModel, TaskFacts } from '../cluster/facts';
-import { isSecretName } from '../cluster/names';
+import { isSecretName, replaceByFormat } from '../secrets';
 import { isNamedIn, type Focus, type Topic } from './topics';
 
 export type Setting =
@@ -38,7 +38,7 @@ const when = (condition: unknown, setting: Setting): Setting[] => (condition ? [
 
 function withoutPassword(variable: string): string {
   const [name = ''] = variable.split('=');
-  return isSecretName(name) ? `${name}=…` : variable.replace(/(:\/\/[^\s/:]*:)\S*@/, '$1…@');
+  return isSecretName(name) ? `${name}=…` : replaceByFormat(variable, () => '…');
 }
 
 /** The container's own variables take the room first, and then those that the image set last. */

@@ -1,6 +1,6 @@
 /** Masking of a stack's secrets and variables, for sharing. Settings that servers need to start are kept. */
 import { isDict, labelsOf, type Dict } from '../../docker/cli/stack/loader';
-import { isSecretName } from '../cluster/names';
+import { isSecretName } from '../secrets';
 import { toYaml } from './edit';
 import { databasePathIn } from './embedded';
 import { nodePath, parseStack } from './load';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isSecretName } from '../cluster/names';
+import { isSecretName } from '../secrets';
 import { Secrets } from './secrets';
 
 /** In each text, § stands for a secret. */

@@ -1,13 +1,13 @@
-/** Private keys, recognized by their file names and by their contents. */
+/** Private keys and other files of secrets, recognized by their names and by their contents. */
 import { baseOf } from '../../lib/go-compat';
 
 const KEY_NAME =
   /^id_(rsa|dsa|ecdsa|ed25519)(_sk)?$|\.(key|p8|p12|pfx|ppk|jks|keystore)$|key\.(pem|der)$/i;
 const PUBLIC = /-----BEGIN [A-Z ]*(PUBLIC KEY|CERTIFICATE)/;
 const KEY_START = /^(PuTTY-User-Key-File-\d|AGE-SECRET-KEY-1[A-Z\d]{50})/m;
-/** Its group is the key between the markers. Code that only mentions the markers has no long run of Base64. */
-const PEM_KEY =
-  /(?<=-{4}[- ]BEGIN [A-Z\d ]{0,30}PRIVATE KEY(?: BLOCK)?[- ]-{4})((?:(?!-{4})[^]){40,20000})(?=-{4}[- ]END )/g;
+export const KEY_BEGINS = String.raw`-{4}[- ]BEGIN [A-Z\d ]{0,30}PRIVATE KEY(?: BLOCK)?[- ]-{4}`;
+/** The key between the markers. Code that only mentions the markers has no long run of Base64. */
+const PEM_KEY = new RegExp(`(?<=${KEY_BEGINS})(?:(?!-{4})[^]){40,20000}(?=-{4}[- ]END )`, 'g');
 const BASE64 = /[A-Za-z\d+/]{40}/;
 
 /** Replaces the keys that a text has between PEM's markers. The line breaks around them stay. */
@@ -27,3 +27,10 @@ export function isKeyFile(path: string, text: string): boolean {
   if (isPem && /BEGIN [A-Z\d ]{0,30}PRIVATE KEY/.test(text)) return true;
   return KEY_START.test(text.slice(0, 500)) || (KEY_NAME.test(baseOf(path)) && !PUBLIC.test(text));
 }
+
+const LOGINS_NAME =
+  /^(\.env(\.\w+)?|\.(npmrc|netrc|pypirc|pgpass|git-credentials)|.*[_-]key|(.*[._-])?(secret|credential|password|token)s?(\.(txt|json|ya?ml|env))?)$/i;
+
+/** Whether a file's name alone suggests that it has secrets. */
+export const isSecretFileName = (path: string): boolean =>
+  KEY_NAME.test(baseOf(path)) || LOGINS_NAME.test(baseOf(path));
