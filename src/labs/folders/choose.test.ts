@@ -65,10 +65,14 @@ test('included paths are taken whole, and a path that gives nothing is named', (
 });
 
 test("git's answer replaces the ignore files", () => {
-  const files = { '.gitignore': 'tracked', ...empty('tracked mine out/a') };
-  expect(choose(files, { ignoredPaths: ['mine', 'out/'] })).toMatchObject({
+  const names = ['.gitignore', 'tracked', 'mine'];
+  const folder = {
+    list: () => names.map((name) => ({ name, isFolder: false, isIgnored: name === 'mine' })),
+    read: () => encodeUtf8('tracked'),
+  };
+  expect(readSync(chooseFiles({ filesMax: 30 }), folder)).toMatchObject({
     files: ['.gitignore', 'tracked'],
-    ignored: ['mine', 'out/'],
+    ignored: ['mine'],
   });
 });
 

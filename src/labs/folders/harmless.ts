@@ -52,7 +52,8 @@ export function isTimeZone(value: string): boolean {
 /** An image with a tag, a host with a port, or a module with an object, rather than a user with a password. */
 function isPair(item: string, name: string): boolean {
   const [left = '', right = '', ...more] = item.split(':');
-  const isTag = /^v?\d/.test(right) || isKnownWord(right.split('-')[0]!) || NAMES_CODE.test(name);
+  const isTag =
+    /^v?\d|\.ya?ml$/.test(right) || isKnownWord(right.split('-')[0]!) || NAMES_CODE.test(name);
   return (
     WORD.test(left) &&
     (right === '' || (WORD.test(right) && isTag)) &&

@@ -30,7 +30,7 @@ test.each([
   ['MAIN=x1\nPASS=${MAIN}', 'MAIN=~main\nPASS=${MAIN}'],
   ['# or db://me:x1@db\nMINIO_PASS=1234', '# or db://me:~comment@db\nMINIO_PASS=~minio-pass'],
   ['USER=root\nPASS=root', 'USER=root\nPASS=~pass'],
-  [`CERT="${KEY}"`, 'CERT="~cert"'],
+  [`CERT="${KEY}"`, `CERT="${KEY.replace(BODY, '~cert')}"`],
 ])('the env file %j becomes %j', (text, expected) => {
   expect(protect({ '.env': text }).text('.env')).toBe(expected);
 });

@@ -176,7 +176,10 @@ function withReferences(value: Value, text: string, parts: Parts, replacer: Repl
       const name = braced ?? bare!;
       // Other text after a dollar sign, as in `$ecret`, is more likely a password than a variable.
       const isName = braced !== undefined || /^[A-Z_]+$/.test(name);
-      const isRandom = looksRandom(name.replaceAll('_', ' '), replacer.isPublic);
+      const isRandom = looksRandom(
+        /[a-z]/.test(name) ? name : name.replaceAll('_', ' '),
+        replacer.isPublic,
+      );
       if (!replacer.isSet(name) && (!isName || isRandom)) return whole;
       if (!operand) return parts.mark(whole);
       const isSecret = value.isSecret === true || isSecretName(value.name) || inSecrets.has(name);

@@ -42,7 +42,7 @@ const BY_FORMAT = [
   ),
   /(\bBearer )([\w.~+/=-]{8,})/g,
   /((?<!\$))(\$+(?:2[aby]|apr1|[56]|argon2\w*)\$[\w$./+=,-]{8,})/g,
-  new RegExp(`(${KEY_BEGINS})([^-]+)`, 'g'),
+  new RegExp(String.raw`(${KEY_BEGINS}\s*)([^-]*[^\s-])`, 'g'),
 ];
 
 export const isFlag = (word: string): boolean => FLAG.test(word);

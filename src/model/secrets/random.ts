@@ -94,6 +94,8 @@ export function looksRandom(text: string, isPublic: IsPublic = () => false): boo
   const rest = text.replace(JVM_OPTION, ' ');
   return (
     (rest.match(GROUPS) ?? []).some((groups) => isCode(groups, isPublic)) ||
-    rest.split(/\s+|:\/\/|,(?=\w+[:,])/).some((chunk) => isRandomChunk(chunk, isPublic))
+    rest
+      .split(/\s+|:\/\/|,(?=\w+[:,])|[?&](?=[a-zA-Z_]{3,}=)/)
+      .some((chunk) => isRandomChunk(chunk, isPublic))
   );
 }

@@ -23,8 +23,8 @@ export const KNOWN_WORDS: ReadonlySet<string> = new Set(
   ghcr github gzip healthcheck home htdocs html http https i18n img influxdb ipv4 ipv6 java jdbc jdk jpeg jpg jre js
   json jvm jwt k8s kafka latest letsencrypt lib linux linuxserver loadbalancer local localhost log4j log4j2 logs main
   mariadb max mcr microservice microservices mnt mongo mongodb mqtt mssql myapp mydb mysql neo4j nfs nginx node npm
-  oauth2 openjdk pdf pgdata pgsql php phpmyadmin png pnpm postgres postgresql prod production proxy psycopg2 public
-  py pymysql python rabbitmq redis root server sha256 share slim smtp sql sqlite sqlite3 src srv ssl stable staging
+  oauth2 openjdk pdf pgdata pgsql php phpmyadmin png pnpm postgres postgresql prod production proxy psycopg2 public readme
+  py pymysql python rabbitmq redis root server sha256 share slim smtp sql sqlite sqlite3 src srv ssl sslmode stable staging
   svc svg tcp test tls tmp tmpfs toml traefik txt udp unprivileged uploads user usr utf utf8 utf8mb4 uwsgi var vhosts
-  web webp worker wsgi www xdebug xml xms xmx xss xx yaml yml`.split(/\s+/),
+  web webp worker wsgi www wwwroot xdebug xml xms xmx xss xx yaml yml`.split(/\s+/),
 );
