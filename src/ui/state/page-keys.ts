@@ -29,6 +29,8 @@ export function usePageKeys(actions: Readonly<Record<string, Action>>): void {
   }, [actions]);
 }
 
+const TAKES_TEXT =
+  'input:not([type="radio"], [type="checkbox"]), textarea, select, [contenteditable]';
 const FRONT_TERMINAL =
   '.app-terminals .terminal-pane-inside:not(:has([data-front="false"])) textarea';
 
@@ -40,11 +42,12 @@ function startsCommand({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent)
   if (!/^[a-z./]$/i.test(key) || ctrlKey || metaKey || altKey) return false;
   if (!(target instanceof Element) || document.querySelector('dialog[open], [role="menu"]'))
     return false;
-  const takesText =
-    'input:not([type="radio"], [type="checkbox"]), textarea, select, [contenteditable]';
   const isIdle = target === document.body || target.closest('.guide, .timeline, .bar') !== null;
-  return isIdle && !target.closest(takesText);
+  return isIdle && !target.closest(TAKES_TEXT);
 }
+
+/** Whether the focus is in a terminal or a text field. */
+export const canType = (): boolean => !!document.activeElement?.closest(TAKES_TEXT);
 
 export function focusNextRegion(step: 1 | -1): void {
   const parts = PARTS.flatMap((part) => document.querySelector<HTMLElement>(part) ?? []);

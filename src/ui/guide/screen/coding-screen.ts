@@ -6,6 +6,7 @@ import { useLab } from '../../lab-state/lab-store';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { useCommands, type CommandRecord } from '../../state/command-store';
+import { canType } from '../../state/page-keys';
 import { hideEditor, openFile } from '../../terminal/editor/editor-store';
 import { directEditor } from '../../terminal/editor/step-file';
 import { recordReplicas } from '../../views/traffic/replica-history';
@@ -25,7 +26,7 @@ export function directCoding({ edit, deploy, speed, chart }: LabShow): () => voi
 function showFile(edit: NonNullable<LabShow['edit']>): () => void {
   directEditor(edit);
   // In a narrow window, the editor would cover the picture or the terminal.
-  if (!isNarrow()) openFile(edit.node, edit.path);
+  if (!isNarrow()) openFile(edit.node, edit.path, { takesKeyboard: !canType() });
   return () => {
     directEditor(undefined);
     const { lab, progress } = useLab.getState();

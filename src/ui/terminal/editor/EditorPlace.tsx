@@ -7,6 +7,7 @@ import { lazyPart } from '../../errors/lazy-part';
 import type { Size } from '../../kit/use-size';
 import { hasTouch } from '../bars';
 import { frontTerminal } from '../terminal-session';
+import { followKeyboard, mayTakeKeyboard } from './editor-focus';
 import { useEditor } from './editor-store';
 
 const EditorPane = lazyPart(() => import('./EditorPane').then((m) => m.EditorPane));
@@ -34,6 +35,7 @@ function backToTerminal(): void {
 
 export function Editor() {
   useEffect(() => backToTerminal, []);
+  useEffect(followKeyboard, []);
   return createPortal(
     <Boundary name={t`The editor`}>
       <EditorPane />
@@ -46,7 +48,8 @@ function Place({ className }: { readonly className: string }) {
   const place = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     place.current!.append(holder);
-    holder.querySelector<HTMLElement>('.editor-file:not([hidden]) .cm-content')?.focus();
+    if (mayTakeKeyboard())
+      holder.querySelector<HTMLElement>('.editor-file:not([hidden]) .cm-content')?.focus();
   }, []);
   return <div ref={place} className={className} />;
 }

@@ -8,9 +8,11 @@ import { lazyPart } from '../../errors/lazy-part';
 import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { currentMode, host } from '../../state/cluster';
 import { useModel } from '../../state/cluster-store';
+import { canType } from '../../state/page-keys';
 import { BuildLimits } from './BuildLimits';
 import { fileLanguage, makeEditor, type CodeEditor } from './code-mirror';
 import { downloadFrom } from './downloads';
+import { mayTakeKeyboard } from './editor-focus';
 import {
   closeFile,
   draftKey,
@@ -43,7 +45,7 @@ export function FileEditor({ file, front }: Props) {
   useEffect(() => (front ? session.follow() : undefined), [session, front]);
   const { place, editor } = useCodeEditor(session, file.path, state.text !== undefined);
   useEffect(() => {
-    if (front) editor?.focus();
+    if (front && mayTakeKeyboard()) editor?.focus();
   }, [front, editor]);
   useDirections(file, editor);
   const lines = linesOf(state);
@@ -90,7 +92,7 @@ function useDirections(own: OpenFile, editor: CodeEditor | undefined): void {
   useEffect(() => {
     if (!editor || !error) return undefined;
     editor.setErrors([error]);
-    editor.goTo(error.line);
+    editor.goTo(error.line, { takesKeyboard: mayTakeKeyboard() || !canType() });
     return () => editor.setErrors([]);
   }, [editor, error]);
 }

@@ -6,6 +6,7 @@ import { t } from '../../../i18n';
 import type { FolderEntry } from '../../../api';
 import { useReading } from '../../state/use-reading';
 import { downloadFrom } from './downloads';
+import { mayTakeKeyboard } from './editor-focus';
 import { openFile } from './editor-store';
 import { readFolder } from './machine-files';
 
@@ -49,7 +50,7 @@ export function FilePicker({ node }: { readonly node: string }) {
           placeholder={t`New file: app.py`}
           value={name}
           onChange={(event) => setName(event.target.value)}
-          autoFocus
+          autoFocus={mayTakeKeyboard()}
         />
         <button type="submit" disabled={name.trim() === ''}>{t`Open`}</button>
       </form>

@@ -51,7 +51,7 @@ export interface CodeEditor {
   /** Tints the block whose first line starts with a text, and scrolls to it. '' tints nothing. */
   showBlock(start: string): void;
   /** Moves the cursor to a line, starting at 1. */
-  goTo(line: number): void;
+  goTo(line: number, options?: { readonly takesKeyboard: boolean }): void;
   focus(): void;
   destroy(): void;
 }
@@ -137,11 +137,11 @@ export function makeEditor(
       const effects = EditorView.scrollIntoView(first.from, { y: 'start', yMargin: 40 });
       view.dispatch({ selection: { anchor: first.from }, effects });
     },
-    goTo: (line) => {
+    goTo: (line, { takesKeyboard } = { takesKeyboard: true }) => {
       const { doc } = view.state;
       const { from } = doc.line(Math.min(Math.max(line, 1), doc.lines));
       view.dispatch({ selection: { anchor: from }, scrollIntoView: true });
-      view.focus();
+      if (takesKeyboard) view.focus();
     },
     focus: () => view.focus(),
     destroy() {

@@ -1,5 +1,6 @@
 /** Editor state: the open files and their unsaved text. */
 import { create } from 'zustand';
+import { claimKeyboard } from './editor-focus';
 
 export interface OpenFile {
   readonly node: string;
@@ -42,7 +43,8 @@ export const useEditor = create<EditorState>(() => ({
 
 const same = (a: OpenFile, b: OpenFile) => a.node === b.node && a.path === b.path;
 
-export function openFile(node: string, path: string): void {
+export function openFile(node: string, path: string, { takesKeyboard = true } = {}): void {
+  if (takesKeyboard) claimKeyboard();
   const file = { node, path };
   useEditor.setState(({ files }) => {
     const known = files.find((each) => same(each, file));
@@ -57,6 +59,7 @@ export function openFile(node: string, path: string): void {
 
 /** Opens the file browser for a node. */
 export function showFiles(node: string): void {
+  claimKeyboard();
   useEditor.setState({ node, active: undefined, shown: true, lines: Infinity });
 }
 

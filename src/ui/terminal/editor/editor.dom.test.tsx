@@ -1,6 +1,6 @@
 /** The editor and downloads, on a simulated node. */
 import { EditorView } from '@codemirror/view';
-import { cleanup, render, waitFor } from '@testing-library/react';
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { answer, click, downloaded, expectText } from '../../../testing/dom';
@@ -11,6 +11,7 @@ import { followSeeks, seekTo, seekToPresent } from '../../state/seek';
 import { downloadFrom } from './downloads';
 import { openFile, restoreEditor, showFiles, useEditor } from './editor-store';
 import { EditorPane } from './EditorPane';
+import { Editor, EditorBeside } from './EditorPlace';
 
 const EMPTY = useEditor.getState();
 const view = () => EditorView.findFromDOM(document.querySelector('.cm-editor')!)!;
@@ -118,6 +119,28 @@ test('unsaved text is discarded only once that is confirmed', async () => {
   await click('Close without saving');
   await answer('Discard changes');
   expect(Object.values(useEditor.getState().drafts)).not.toContain('one\ntwo\n');
+});
+
+const FILE = { node: 'node1', path: '/root/late' };
+
+test.each([
+  ['was opened', true, () => openFile(FILE.node, FILE.path), false],
+  ['was opened before more typing elsewhere', false, () => openFile(FILE.node, FILE.path), true],
+  ['was restored', false, () => restoreEditor({ files: [FILE], active: FILE, shown: true }), false],
+])('a late editor that %s has the keyboard: %s', async (_how, takes, appear, typesOn) => {
+  await run('echo one >late');
+  render(<textarea aria-label="Terminal" />);
+  const terminal = screen.getByLabelText('Terminal');
+  // The files of the other tests were opened without an `Editor`, which ends a claim when it closes.
+  render(<Editor />).unmount();
+  terminal.focus();
+  appear();
+  render(<Editor />);
+  if (typesOn) fireEvent.keyDown(terminal, { key: 'd' });
+  await waitFor(() => expect(useEditor.getState().lines).toBe(1));
+  render(<EditorBeside />);
+  await expectShown('one\n');
+  expect(document.activeElement).toBe(takes ? view().contentDOM : terminal);
 });
 
 test('a file that isn’t UTF-8 is read-only, and is downloaded unchanged', async () => {
