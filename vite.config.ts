@@ -50,6 +50,7 @@ const MOCKING = [
   'src/ui/guide/break-it/BreakIt.dom.test.tsx',
   'src/ui/guide/lab-editor/recorder.test.ts',
   'src/ui/lab-state/stage-store.test.ts',
+  'src/ui/runs/reload.dom.test.tsx',
   'src/ui/lab-state/why-store.test.ts',
   'src/ui/state/cluster-waits.test.ts',
   'src/ui/state/join-all.test.ts',

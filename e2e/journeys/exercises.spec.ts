@@ -37,6 +37,17 @@ test('the picture hides the cause until the incident is resolved', async ({ page
   await page.getByRole('button', { name: 'Close the explanation' }).click();
   await expect(page.locator('.canvas-view')).toContainText('running');
   await expect(page.getByRole('region', { name: 'Debrief' })).toBeVisible();
+
+  await test.step('typing during the replay leaves a way back to the fix', async () => {
+    await page.getByRole('button', { name: 'Replay the cause' }).click();
+    await expect(page.locator('.why-chain li').last()).toContainText('license-v1');
+    await page.locator('.xterm-helper-textarea').focus();
+    await enter(page, 'docker service ls');
+    await shows(page, /tickets +replicated +0\/1/);
+    await button(page, 'Back to the original').click();
+    await expect(page.locator('.canvas-view')).toContainText('running');
+    await expect(page.getByRole('region', { name: 'Debrief' })).toBeVisible();
+  });
 });
 
 test('a practice task, a missed prediction and a puzzle are solved', async ({ page }) => {

@@ -9,6 +9,8 @@ import { chooseFromMenu, openTool } from '../helpers/menu';
 
 test.beforeEach(skipPreloading);
 
+declare const reloadAtEnd: () => void;
+
 interface TabState {
   readonly drydock?: { readonly id: string };
 }
@@ -245,6 +247,35 @@ test("a reload right after a command's output keeps that command, even the first
     await shows(page, answer);
   }
   await type(page, 'node1', 'xargs < work', '\none two\n');
+});
+
+test('a reload keeps the last Return and the last save, and leaves the keyboard alone', async ({
+  page,
+}) => {
+  /** Reloads in the task of that key, before the cluster can answer. */
+  const reloadAfter = async (key: string) => {
+    await page.evaluate(() => addEventListener('keydown', reloadAtEnd, true));
+    await Promise.all([page.waitForEvent('load'), page.keyboard.press(key)]);
+  };
+  await page.addInitScript(
+    `reloadAtEnd = ({ key }) => key === 'Control' || setTimeout(() => location.reload())`,
+  );
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  for (const count of [1, 2]) {
+    await page.keyboard.insertText('echo one >> work; wc -w work');
+    await reloadAfter('Enter');
+    await shows(page, new RegExp(`\\n${count} work\\n.* # ?$`));
+  }
+  await type(page, 'node1', 'edit work');
+  await expect(page.locator('.cm-content')).toBeFocused();
+  await page.keyboard.insertText('two ');
+  await reloadAfter('Control+s');
+  await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
+  await page.keyboard.type('wc -w');
+  await expect(page.locator('.cm-content')).toHaveText('two oneone');
+  await page.keyboard.type(' work');
+  await shows(page, /# wc -w work$/);
 });
 
 test('the open run keeps the name that this tab or another one gives it', async ({

@@ -109,6 +109,8 @@ async function startPage() {
   const modules = {
     ...cluster,
     ...(await import('../ui/state/seek')),
+    ...(await import('../ui/state/branches')),
+    ...(await import('../ui/state/command-store')),
     ...(await import('../ui/state/cluster-store')),
     ...(await import('../ui/state/cluster-waits')),
     ...(await import('../ui/state/run/tab-run')),
@@ -125,10 +127,12 @@ async function startPage() {
     ...(await import('../ui/runs/open-store')),
     ...(await import('../ui/runs/my-runs')),
     ...(await import('../ui/runs/view')),
+    ...(await import('../ui/terminal/editor/editor-store')),
+    ...(await import('../ui/terminal/editor/machine-files')),
     ...(await import('../ui/app/load-first-run')),
   };
   modules.followSeeks();
-  (await import('../ui/state/branches')).followBranches();
+  modules.followBranches();
   const left = run && modules.viewLeft(run.id);
   if (left !== undefined) modules.showView(left);
   await modules.loadFirstRun(run, left);

@@ -17,6 +17,7 @@ import type {
   Speed,
   TerminalHandlers,
   SeekHandlers,
+  SentAction,
   Topic,
 } from '../protocol/cluster-host';
 import type { Connect, Connection } from '../protocol/connection';
@@ -66,6 +67,7 @@ export class MessageHost implements SimulatedHost {
   private readonly calls = new Map<string, ApiHandlers>();
   private readonly subscribers = new Subscribers();
   private readonly seekHandlers = new Set<SeekHandlers>();
+  private readonly sentListeners = new Set<(action: SentAction) => void>();
   private readonly failureListeners = new Set<(message: string) => void>();
   private readonly noticeListeners = new Set<(text: string, offline: boolean) => void>();
   private failure: string | undefined;
@@ -213,7 +215,11 @@ export class MessageHost implements SimulatedHost {
       this.post({ kind: 'terminal-open', node, terminal, cols, rows, ...(purpose && { purpose }) });
     return {
       id: terminal,
-      write: (data) => this.post({ kind: 'terminal-data', node, terminal, data }),
+      write: (data) => {
+        const input = { kind: 'terminal-data', terminal, data } as const;
+        this.post({ ...input, node });
+        this.noteSent({ kind: 'input', node, input });
+      },
       resize: (width, height) =>
         this.post({ kind: 'terminal-resize', node, terminal, cols: width, rows: height }),
       close: () => this.post({ kind: 'terminal-close', node, terminal }),
@@ -247,7 +253,9 @@ export class MessageHost implements SimulatedHost {
   }
 
   chaos(line: string): Promise<{ readonly text: string; readonly exitCode: number }> {
-    return this.control.chaos(line);
+    const answer = this.control.chaos(line);
+    this.noteSent({ kind: 'chaos', line });
+    return answer;
   }
 
   addNode(): Promise<string> {
@@ -338,7 +346,9 @@ export class MessageHost implements SimulatedHost {
   }
 
   writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void> {
-    return this.control.writeFile(node, path, data, mode);
+    const written = this.control.writeFile(node, path, data, mode);
+    this.noteSent({ kind: 'input', node, input: { kind: 'write-file', path, data, mode } });
+    return written;
   }
 
   clock(): ReturnType<ClusterControl['clock']> {
@@ -408,6 +418,15 @@ export class MessageHost implements SimulatedHost {
   onSeek(handlers: SeekHandlers): () => void {
     this.seekHandlers.add(handlers);
     return () => this.seekHandlers.delete(handlers);
+  }
+
+  onSent(listener: (action: SentAction) => void): () => void {
+    this.sentListeners.add(listener);
+    return () => this.sentListeners.delete(listener);
+  }
+
+  private noteSent(action: SentAction): void {
+    for (const listener of this.sentListeners) listener(action);
   }
 
   private get control(): ClusterControl {

@@ -208,6 +208,8 @@ export interface RunPart {
   readonly run: SavedRun;
 }
 
+export type SentAction = SavedRun['inputs'][number]['action'];
+
 /** Listeners for time travel. */
 export interface SeekHandlers {
   /**
@@ -347,6 +349,8 @@ export interface ClusterHost {
   /** Seeks to a past or future time and pauses there. New input then branches the run. */
   seek(at: number): Promise<void>;
   onSeek(handlers: SeekHandlers): () => void;
+  /** Calls the listener as keys, a file or a fault are sent, before the cluster has logged them. */
+  onSent(listener: (action: SentAction) => void): () => void;
   /** Serializes the seed, scenario and inputs, which reproduce the run here or in another page. */
   saveRun(): Promise<string>;
   /**

@@ -41,8 +41,9 @@ import {
 import { NotOurs, ThrownAway, type RunStore, type WholeRun } from './run-store';
 import { holdRun } from '../state/run/open-runs';
 import { leaveView, setTabRun } from '../state/run/tab-run';
-import { dropUnwritten, leaveUnwritten } from './unwritten';
-import { currentView, followView } from './view';
+import { SentInputs } from './sent-inputs';
+import { dropUnwritten, leaveUnwritten, type Unwritten } from './unwritten';
+import { currentView, followDrafts, followView, hasNewDrafts } from './view';
 
 type Input = RunPiece['inputs'][number];
 
@@ -67,12 +68,17 @@ export class Autosave {
   private reached = 0;
   /** The latest inputs from the cluster that are not in the store yet. */
   private unwritten: RunPart | undefined;
+  private readonly sent = new SentInputs();
+  /** Input has started a branch since the last seek. The page's clock may not show that yet. */
+  private hasForked = false;
+  /** The view of the last record that was written. */
+  private keptView: unknown;
   private writing: Promise<void> = Promise.resolve();
   private gathering = false;
   private linesKept = 0;
   private told = '';
   private stopped = false;
-  /** The run is saved even without inputs of the user's, who has worked in the guide. */
+  /** The run is saved even without inputs of the user's, who has worked in the guide or the editor. */
   private isWanted = false;
   /** The name for this tab's copy of a run that another tab has open. */
   private copyName = '';
@@ -113,6 +119,13 @@ export class Autosave {
     });
     // A command's output can appear before the cluster reports the command.
     followLines(() => this.noteInputs());
+    host().onSent((action) => {
+      this.sent.add(action);
+      if (isWork({ action })) this.want();
+    });
+    followDrafts(() => this.want());
+    // `want` needs an answer of the cluster.
+    this.askRest().catch(() => undefined);
     // A full disk is tried again with the next input only: hashing large files over and over is costly.
     const mustRetry = () => this.isBehind && useRuns.getState().refusal === 'failed';
     everyWhileActive(TIME_MS, () => (mustRetry() ? this.gather() : this.noteTime()), mustRetry);
@@ -126,10 +139,14 @@ export class Autosave {
       // The nodes may have changed.
       rewound: () => {
         this.reached = 0;
+        this.hasForked = false;
+        this.sent.clear();
         this.gather();
       },
       branched: (_run, at) => {
         noteBranch();
+        this.hasForked = true;
+        this.sent.forgetIds();
         this.kept = this.kept.filter((input) => input.at <= at);
         this.reached = 0;
         this.unwritten = undefined;
@@ -160,6 +177,18 @@ export class Autosave {
     return this.run?.id;
   }
 
+  /** Gives the tab its run at once, because a reload may come before the cluster's next answer. */
+  private want(): void {
+    if (this.run || this.stopped || this.before === Infinity) return;
+    this.isWanted = true;
+    if (this.unwritten) this.start(this.unwritten);
+    this.gather();
+  }
+
+  private start({ run: { inputs: _inputs, ...head } }: RunPart): void {
+    this.tellTab((this.run ??= this.standing(this.begin(head))));
+  }
+
   private noteInputs(): void {
     if (this.stopped) return;
     // Ask now, because an unloading page can't. An error here recurs in the write, which reports it.
@@ -171,21 +200,52 @@ export class Autosave {
   private async askRest(): Promise<RunPart | undefined> {
     this.seenInput = newestInput();
     const rest = await host().saveRest(this.kept.length, this.kept.at(-1)?.id ?? 0);
-    const { inputs, ...head } = rest.run;
-    this.reached = head.until;
+    const { inputs, until } = rest.run;
+    this.reached = until;
+    this.unwritten = rest;
+    this.sent.confirm(inputs);
     const isWorth =
       rest.from === 0 && inputs.some((input) => input.id > this.before && isWork(input));
     noteClusterInputs(inputs);
     if (!this.run && !isWorth && !this.isWanted) return undefined;
-    this.tellTab((this.run ??= this.standing(this.begin(head))));
-    return (this.unwritten = rest);
+    this.start(rest);
+    return rest;
   }
 
   private leaveRest(): void {
-    if (!this.run || !this.unwritten || this.stopped || this.branches.isBehind) return;
-    const { kept, piece } = this.withRest(this.run, this.unwritten);
+    const leaves = this.hasForked ? this.branches.soleId : undefined;
+    if (!this.run || this.stopped || (this.branches.isBehind && !leaves)) return;
+    const none = { from: this.kept.length, run: { ...this.run.head, inputs: [] } };
+    const { kept, piece } = this.withRest(this.run, this.unwritten ?? none);
     const lines = [...piece.lines, ...untoldLines(piece.inputs)];
-    leaveUnwritten({ kept, piece: { ...piece, lines } });
+    const confirmed = { kept, piece: { ...piece, lines }, leaves };
+    const all = this.withSent(confirmed);
+    // A large file among them may not fit.
+    if (all && leaveUnwritten(all)) return;
+    if (this.unwritten || hasNewDrafts(this.keptView)) leaveUnwritten(confirmed);
+  }
+
+  /** Adds the unconfirmed inputs, if there are any. In the past they start a branch, as they do in the cluster. */
+  private withSent({ kept, piece, leaves }: Unwritten): Unwritten | undefined {
+    const known = [...this.kept.slice(0, piece.from), ...piece.inputs];
+    const isPast = useCluster.getState().knownUntil !== undefined && !this.hasForked;
+    const stay = isPast ? known.filter((input) => input.at <= kept.at) : known;
+    const at = Math.max(kept.at, stay.at(-1)?.at ?? 0) + 1;
+    const lastId = known.reduce((last, { id }) => Math.max(last, id), 0);
+    const sent = this.sent.asInputs(lastId + 1, at);
+    if (sent.inputs.length === 0) return undefined;
+    const from = Math.min(piece.from, stay.length);
+    const marks = (kept.head.marks ?? []).filter(([time]) => time < at);
+    const inputs = stay.length + sent.inputs.length;
+    return {
+      kept: { ...kept, at, inputs, head: { ...kept.head, marks, until: at } },
+      piece: {
+        from,
+        inputs: [...piece.inputs.slice(0, stay.length - from), ...sent.inputs],
+        lines: [...piece.lines.filter(([id]) => id <= lastId), ...sent.lines],
+      },
+      leaves: stay.length < known.length ? newId() : leaves,
+    };
   }
 
   private withRest(before: KeptRun, { from, run: { inputs, ...head } }: RunPart): WholeRun {
@@ -219,7 +279,7 @@ export class Autosave {
 
   private async write(): Promise<void> {
     const lines = linesTyped();
-    const duplicates = this.branches.duplicates();
+    const { entered } = this.branches;
     const rest = await this.askRest();
     if (!rest || !(await this.saveBranches()) || !this.run) return;
     const { kept, piece } = this.withRest(this.run, rest);
@@ -240,7 +300,7 @@ export class Autosave {
     this.linesKept = lines;
     if (this.unwritten === rest) this.unwritten = undefined;
     if (from > 0 && inputs.some(isWork)) dismissResumed();
-    await this.branches.delete(duplicates, OWNER);
+    await this.branches.merge(entered, kept);
   }
 
   /** Returns false if the write failed. */
@@ -311,6 +371,7 @@ export class Autosave {
     try {
       await this.runStore.write(run, piece);
       this.tellTab(run);
+      this.keptView = run.view;
       if (piece) this.isBehind = false;
       if (!this.isBehind && useRuns.getState().refusal) noteSaved();
       return true;

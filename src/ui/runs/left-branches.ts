@@ -1,4 +1,7 @@
-/** Storage of the branches that the page's run leaves. Each becomes a run of its own, in the same group. */
+/**
+ * Storage of the branches that the page's run leaves. Each becomes a run of its own, in the same group.
+ * A name that the user gave moves with the work: to the branch that is left, and back on a return.
+ */
 import { onBranch, type Branch } from '../state/branches';
 import { typedLines } from '../state/command-store';
 import { isWork } from '../state/run/is-work';
@@ -13,11 +16,16 @@ interface Unsaved {
   readonly branch: Branch;
   /** The page's view when it left the branch. */
   readonly view: unknown;
+  /** The ID that it will be stored under. */
+  readonly id: string;
+  /** The branch that it continues, if the page's run had returned to one and wasn't stored since. */
+  readonly continues: Branch | undefined;
 }
 
 export class LeftBranches {
   private unsaved: Unsaved[] = [];
-  private entered: Branch[] = [];
+  /** The branch that the page's run has returned to. Once the run is stored, that branch's copy is a duplicate. */
+  entered: Branch | undefined;
   private readonly ids = new WeakMap<Branch, string>();
 
   constructor(private readonly runStore: RunStore) {}
@@ -26,11 +34,12 @@ export class LeftBranches {
   follow(changed: () => void): void {
     onBranch({
       left: (branch) => {
-        this.unsaved.push({ branch, view: currentView() });
+        this.unsaved.push({ branch, view: currentView(), id: newId(), continues: this.entered });
+        this.entered = undefined;
         changed();
       },
       entered: (branch) => {
-        this.entered.push(branch);
+        this.entered = branch;
         changed();
       },
     });
@@ -41,6 +50,11 @@ export class LeftBranches {
     return this.unsaved.length > 0;
   }
 
+  /** The ID for the stored run as a branch, if just one branch is waiting for storage. */
+  get soleId(): string | undefined {
+    return this.unsaved.length === 1 ? this.unsaved[0]!.id : undefined;
+  }
+
   /** Stores the new branches beside `run`, and returns their titles. */
   async save(run: KeptRun): Promise<string[]> {
     const titles: string[] = [];
@@ -48,7 +62,9 @@ export class LeftBranches {
       const whole = await asRun(next, run);
       if (whole) {
         await this.runStore.write(whole.kept, whole.piece);
-        this.ids.set(next.branch, whole.kept.id);
+        await this.runStore.moveName(run.id, next.id);
+        await this.merge(next.continues, whole.kept);
+        this.ids.set(next.branch, next.id);
         titles.push(whole.kept.title);
       }
       this.unsaved = this.unsaved.filter((other) => other !== next);
@@ -56,41 +72,39 @@ export class LeftBranches {
     return titles;
   }
 
-  /** The branches that the page's run has returned to. Once it is stored, their copies are duplicates. */
-  duplicates(): readonly Branch[] {
-    return [...this.entered];
-  }
-
-  /** A copy stays if the user has named it, or has opened it in another page. */
-  async delete(duplicates: readonly Branch[], owner: string): Promise<void> {
-    this.entered = this.entered.filter((branch) => !duplicates.includes(branch));
-    for (const branch of duplicates) {
-      const id = this.ids.get(branch);
-      const copy = id === undefined ? undefined : await this.runStore.get(id);
-      if (copy?.owner === owner && copy.name === '') await this.runStore.delete(copy.id);
-    }
+  /**
+   * Deletes the copy of a branch that `run` now contains, and gives its name to `run`. The copy stays if both have
+   * a name, or if the user has opened it in another page.
+   */
+  async merge(branch: Branch | undefined, run: KeptRun): Promise<void> {
+    if (this.entered === branch) this.entered = undefined;
+    const id = branch && this.ids.get(branch);
+    if (id === undefined) return;
+    await this.runStore.moveName(id, run.id);
+    const copy = await this.runStore.get(id);
+    if (copy?.owner === run.owner && copy.name === '') await this.runStore.delete(id);
   }
 
   forget(): void {
     this.unsaved = [];
-    this.entered = [];
+    this.entered = undefined;
   }
 }
 
 /** Undefined if the user did nothing on the branch after the fork. */
-async function asRun({ branch, view }: Unsaved, run: KeptRun) {
+async function asRun({ branch, view, id }: Unsaved, run: KeptRun) {
   // The user may type while a large run is decoded.
   const typed = new Map(typedLines());
   const { inputs, ...head } = (await runOfText(branch.run))!;
   const own = inputs.filter((input) => input.at >= branch.leftAt && isWork(input));
   if (own.length === 0) return undefined;
-  const lineOf = ({ id }: { readonly id: number }) => typed.get(id) ?? '';
+  const lineOf = (input: { readonly id: number }) => typed.get(input.id) ?? '';
   const lines = inputs.filter(lineOf).map((input) => [input.id, lineOf(input)] as const);
   const piece: RunPiece = { from: 0, inputs, lines };
   const until = Math.max(head.until, branch.until);
   const kept: KeptRun = {
     ...run,
-    id: newId(),
+    id,
     group: groupOf(run),
     name: '',
     // The run that goes on stays the most recent one.

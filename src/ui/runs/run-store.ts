@@ -2,7 +2,7 @@
  * The run store: one IndexedDB database for all tabs. Inputs are appended in pieces and never rewritten, so a save
  * costs only the new input.
  *
- * Each field of a record has one writer: `rename` sets the name, from any tab, `claim` sets the owner, the store
+ * Each field of a record has one writer: `rename` and `moveName` set the name, from any tab, `claim` sets the owner, the store
  * maintains `pieces` and `contents`, and the owner writes the rest.
  */
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
@@ -107,6 +107,17 @@ export class RunStore {
 
   rename(id: string, name: string): Promise<void> {
     return this.change(id, { name });
+  }
+
+  /** Gives one run's name to another, unless that has a name too. */
+  moveName(from: string, to: string): Promise<void> {
+    return this.update(async (work) => {
+      const runs = work.objectStore('runs');
+      const [source, target] = await Promise.all([runs.get(from), runs.get(to)]);
+      if (!source?.name || target?.name !== '' || source.owner !== target.owner) return;
+      await runs.put({ ...target, name: source.name });
+      await runs.put({ ...source, name: '' });
+    });
   }
 
   /** Makes a page the run's owner. The previous owner's writes are rejected from then on. */

@@ -3,6 +3,7 @@
  * and the next page moves them to the run store.
  */
 import { fromJson, toJson } from '../../lib/base';
+import { groupOf } from './kept-run';
 import type { RunStore, WholeRun } from './run-store';
 import { ownKey } from '../kit/own-storage';
 
@@ -11,11 +12,18 @@ const UNWRITTEN = ownKey('drydock.unwritten');
 /** Each run has its own key, because several tabs can close at once. */
 const keyOf = (id: string) => `${UNWRITTEN}.${id}`;
 
-export function leaveUnwritten(rest: WholeRun): void {
+export interface Unwritten extends WholeRun {
+  /** The inputs start a branch. The stored run is first copied to this ID, unless that exists. */
+  readonly leaves?: string | undefined;
+}
+
+/** False if storage is blocked or full. */
+export function leaveUnwritten(rest: Unwritten): boolean {
   try {
     localStorage.setItem(keyOf(rest.kept.id), toJson(rest));
+    return true;
   } catch {
-    // Storage is blocked or full. The last few inputs are lost.
+    return false;
   }
 }
 
@@ -32,7 +40,8 @@ export function dropUnwritten(id: string): void {
 export async function shelveUnwritten(runStore: RunStore): Promise<void> {
   for (const [key, text] of readUnwritten()) {
     try {
-      const { kept, piece } = fromJson(text) as WholeRun;
+      const { kept, piece, leaves } = fromJson(text) as Unwritten;
+      if (leaves) await keepAsBranch(runStore, kept, leaves);
       await runStore.write(kept, piece);
     } catch {
       // The stored run is unchanged.
@@ -40,6 +49,15 @@ export async function shelveUnwritten(runStore: RunStore): Promise<void> {
     // Only now, because this page may close before the write ends too.
     if (localStorage.getItem(key) === text) localStorage.removeItem(key);
   }
+}
+
+async function keepAsBranch(runStore: RunStore, run: WholeRun['kept'], id: string): Promise<void> {
+  const stored = await runStore.read(run.id);
+  if (stored?.kept.owner !== run.owner) return;
+  const { kept, piece } = stored;
+  const branch = { ...kept, id, group: groupOf(kept), name: '', at: kept.head.until };
+  if (!(await runStore.get(id))) await runStore.write(branch, piece);
+  await runStore.moveName(run.id, id);
 }
 
 function readUnwritten(): [key: string, text: string][] {

@@ -69,6 +69,20 @@ export function showView(view: unknown): void {
 /** The lab state in a saved view. */
 export const labIn = (view: unknown): unknown => ((view ?? {}) as View).lab;
 
+/** Calls the listener when the user changes a file's unsaved text. */
+export function followDrafts(listener: () => void): void {
+  useEditor.subscribe(({ drafts }, before) => {
+    if (Object.entries(drafts).some(([key, text]) => text !== before.drafts[key])) listener();
+  });
+}
+
+/** Whether the editor's unsaved text has changed since `currentView` gave this view. */
+export function hasNewDrafts(view: unknown): boolean {
+  const { drafts } = useEditor.getState();
+  const { editor } = (view ?? {}) as { editor?: { drafts?: unknown } };
+  return editor ? editor.drafts !== drafts : Object.keys(drafts).length > 0;
+}
+
 /** Call this after the replay, because the editor reads files from the nodes. */
 export function showEditor(view: unknown): void {
   restoreEditor(((view ?? {}) as View).editor);

@@ -5,6 +5,8 @@ import { host } from './cluster';
 import { useCluster } from './cluster-store';
 import type { CommandRecord } from './command-store';
 import { eventsUntil, knownEvents, type KnownEvents } from './known-events';
+import { isWork } from './run/is-work';
+import { runOfText } from './run/large-runs';
 import { forgetFuture, loadKnown, useSeek } from './seek';
 
 /** A branch that the run has left. */
@@ -23,6 +25,8 @@ interface BranchState {
   readonly ways: readonly Branch[];
   /** The branch that the user's input has just left. */
   readonly announced?: Branch | undefined;
+  /** Input in the past has left a branch. The user didn't ask for that, so every screen must offer the way back. */
+  readonly hasForked?: boolean;
 }
 
 export const useBranches = create<BranchState>(() => ({ ways: [] }));
@@ -32,7 +36,7 @@ const MAX_BRANCHES = 8;
 
 interface BranchListener {
   /** Called before the page's run changes, if the page changes it itself. */
-  readonly left: (branch: Branch) => void;
+  readonly left?: (branch: Branch) => void;
   /** The page's run now has all inputs of this branch. */
   readonly entered: (branch: Branch) => void;
 }
@@ -48,7 +52,7 @@ export function followBranches(): void {
     branched(run, leftAt) {
       const branch = leave(run, leftAt, ({ at }) => at >= leftAt);
       forgetFuture();
-      useBranches.setState({ announced: branch });
+      useBranches.setState({ announced: branch, hasForked: true });
       offer(branch);
     },
   });
@@ -63,12 +67,12 @@ function leave(run: string, leftAt: number, isOwn: (command: CommandRecord) => b
   const branch = {
     run,
     name: (own.find(({ changes }) => changes) ?? own[0])?.text ?? '',
-    leftAt: Math.min(leftAt, own[0]?.at ?? leftAt),
+    leftAt,
     until: Math.max(clock.now, knownUntil),
     known,
     model: present?.cluster.model ?? model,
   };
-  for (const { left } of listeners) left(branch);
+  for (const { left } of listeners) left?.(branch);
   return branch;
 }
 
@@ -78,13 +82,20 @@ function offer(branch: Branch, taken?: Branch): void {
   }));
 }
 
+const workIn = async (run: string) => (await runOfText(run))!.inputs.filter(isWork);
+
 /** Switches to the end of a branch. The current branch takes its place in the list. */
 export async function returnTo(branch: Branch): Promise<void> {
-  const shared = new Set(branch.known.commands.map(({ id }) => id));
-  // The page keeps only the latest commands.
-  const from = branch.known.commands[0]?.at ?? 0;
-  const isOwn = ({ id, at }: CommandRecord) => at >= from && !shared.has(id);
-  offer(leave(await host().saveRun(), branch.leftAt, isOwn), branch);
+  // An earlier simulator build may have used an ID on both branches.
+  const shared = new Map((await workIn(branch.run)).map(({ id, at }) => [id, at]));
+  const run = await host().saveRun();
+  const own = (await workIn(run)).filter(({ id, at }) => shared.get(id) !== at);
+  // The first click of a double click has taken it.
+  if (!useBranches.getState().ways.includes(branch)) return;
+  const ids = new Set(own.map(({ id }) => id));
+  const leftAt = Math.min(branch.leftAt, own[0]?.at ?? Infinity);
+  const left = leave(run, leftAt, ({ id, by }) => ids.has(by ?? id));
+  offer(left, branch);
   await loadKnown(branch.run, branch.until, branch.known);
   for (const { entered } of listeners) entered(branch);
 }
@@ -102,5 +113,5 @@ export const dismissBranch = (): void => useBranches.setState({ announced: undef
 
 export function forgetBranches(): void {
   forgetFuture();
-  useBranches.setState({ ways: [], announced: undefined });
+  useBranches.setState({ ways: [], announced: undefined, hasForked: false });
 }

@@ -2,11 +2,15 @@
 import { createHost } from '../../../host/create';
 import { scriptCommand, type LabScript } from '../../../labs';
 import { explain, sourceOn } from '../../../model/why';
-import { showChain } from '../../lab-state/why-store';
+import { closeWhy, showChain, useWhy } from '../../lab-state/why-store';
+import { onBranch } from '../../state/branches';
 import { host } from '../../state/cluster';
 import { currentModel } from '../../state/cluster-store';
 import { seekTo } from '../../state/seek';
 import { showTokens } from '../../state/session';
+
+// The way back from a branch ends the replay, as "Back to now" does.
+onBranch({ entered: () => useWhy.getState().question?.chain && closeWhy() });
 
 /** Rewinds to `at` and explains the symptom. A second cluster provokes it, so that the run doesn't branch. */
 export async function replayCause(at: number, { node, text }: LabScript): Promise<void> {

@@ -4,7 +4,7 @@ import type { RunPart } from '../../../host';
 type Input = RunPart['run']['inputs'][number];
 
 /** Whether an input came from the user, as opposed to a terminal opening or answering a query. */
-export function isWork({ action }: Input): boolean {
+export function isWork({ action }: Pick<Input, 'action'>): boolean {
   if (action.kind !== 'input') return true;
   const { input } = action;
   if (input.kind === 'terminal-data') return !input.data.startsWith('\x1b[');

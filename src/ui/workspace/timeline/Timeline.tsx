@@ -10,6 +10,7 @@ import { observeSize, useSize } from '../../kit/use-size';
 import { useHelp } from '../../lab-state/allowed-help';
 import { isLabFault } from '../../lab-state/lab-faults';
 import { isBusy, useLab } from '../../lab-state/lab-store';
+import { useBranches } from '../../state/branches';
 import { useCluster } from '../../state/cluster-store';
 import { lastChange, useCommands } from '../../state/command-store';
 import { TIME_ACTIONS } from '../../state/page-actions';
@@ -60,7 +61,8 @@ export function Timeline({ first, isFixed }: Props) {
   const isAdjusted = useCluster(
     ({ ready, clock }) => ready && ((clock.paused && !isGuiding) || clock.speed !== 1),
   );
-  const canRewind = (useOffers('rewind') || isAdjusted || isZoomedOut) && !isFixed;
+  const hasForked = useBranches((s) => s.hasForked === true);
+  const canRewind = (useOffers('rewind') || isAdjusted || isZoomedOut || hasForked) && !isFixed;
   const hasClock = (offersClock || canRewind || hasRequests) && !isFixed;
   // A calm screen offers the whole run once the learner pauses or rewinds.
   const isCalm = useIsCalm();
