@@ -8,12 +8,20 @@ interface Call {
   readonly argumentList: readonly { readonly value: unknown }[];
 }
 
-/** Runs in the browser. It asks for the hash as Comlink would, before the page hears that the run has loaded. */
+/** Runs in the browser. It asks for the hash as Comlink would, as soon as the run has loaded. */
 function askAfterLoad(): void {
   // oxlint-disable-next-line typescript/unbound-method -- The proxy passes `this` on.
   MessagePort.prototype.postMessage = new Proxy(MessagePort.prototype.postMessage, {
     apply(post, port: MessagePort, words: [Call | undefined]) {
       const [call] = words;
+      // The page opens and resizes its terminals after a replay, and those inputs would change the hash.
+      if (Array.isArray(call)) {
+        const batch = call as readonly { readonly kind: string }[];
+        return post.call(
+          port,
+          batch.filter(({ kind }) => !/^terminal-(?!drawn)/.test(kind)),
+        );
+      }
       if (call?.path?.[0] !== 'load' || !call.argumentList[0]!.value)
         return void Reflect.apply(post, port, words);
       const hear = ({ data }: MessageEvent<{ id: string; value: unknown }>) => {

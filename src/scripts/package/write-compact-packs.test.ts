@@ -24,7 +24,8 @@ test('the versions of a package share an archive, and come back byte for byte', 
   const { folder, files, names } = await compacted(['a', 'a-4', 'a-b', 'c-1', 'c-2']);
   expect(readdirSync(folder)).toEqual(['a-b.zst', 'a.zst', 'c.zst', 'index.json']);
   const wanted = files.map((file) => new Uint8Array(readFileSync(file)));
-  const [first, second] = [new CompactPacks(folder), new CompactPacks(folder)];
+  const first = new CompactPacks(folder);
+  const second = new CompactPacks(folder);
   expect(first.names()).toEqual(names);
   expect(names.map((name) => first.readSync(name))).toEqual(wanted);
   const twice = await Promise.all([...names, ...names].map((name) => second.read(name)));
