@@ -5,7 +5,6 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import files, { type FastifyStaticOptions } from '@fastify/static';
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import { compactFile } from '../host/node/compact-files';
 
 /** Files that aren't compressed already, as fonts, pictures and packs are. */
 const TEXT = /\.(html|css|js|ts|json|svg|txt|md|webmanifest)$/;
@@ -74,6 +73,8 @@ function serveCompactFiles(server: FastifyInstance): void {
     const isGzipped = isScript && acceptsGzip(headers['accept-encoding']);
     const read = async () => {
       if (isGzipped && compressed.has(path)) return compressed.get(path);
+      // The first page needs no archive, so it doesn't wait for this code.
+      const { compactFile } = await import('../host/node/compact-files');
       const bytes = await compactFile(path);
       if (!bytes || !isGzipped) return bytes;
       if (!compressed.has(path)) compressed.set(path, promisify(gzip)(bytes));
