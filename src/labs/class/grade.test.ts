@@ -328,6 +328,22 @@ it('replays a run on the earlier build that it names', { tags: ['slow'] }, async
   expect([states, rows[0]!.notes]).toEqual([{ Ann: ALL_PASSED }, []]);
 });
 
+it("leaves a run ungraded if its earlier build doesn't load", { tags: ['slow'] }, async () => {
+  installWorkers();
+  const { Worker: Working } = globalThis;
+  onTestFinished(() => void Object.assign(globalThis, { Worker: Working }));
+  globalThis.Worker = class extends Working {
+    constructor(entry: URL | string) {
+      super(String(entry).startsWith('machines/') ? 'machines/damaged.js' : entry);
+    }
+  };
+  const { states, rows } = await gradeAll(PLAIN, {
+    a: handIn(PLAIN, 'Ann', withRun({ machines: '9da35908783a' })),
+  });
+  expect(states['Ann']).toBe('ungraded ungraded ungraded');
+  expect(rows[0]!.notes[0]).toContain('damaged.js');
+});
+
 it('grades the golden files of format 1', async () => {
   const read = (name: string) =>
     readFileSync(new URL(`../../../e2e/golden/class-1/${name}`, import.meta.url), 'utf8');

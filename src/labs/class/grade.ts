@@ -226,12 +226,14 @@ class Grader {
     const examination = new Examination(part, submitted, run, replayer);
     const build = buildOf(submitted.run)!;
     let pack: string | undefined;
+    let isLoadingOlder = build !== buildOf(onCurrentBuild(submitted.run));
     const replay = async () => {
       if (!(await replayer.load(submitted.run))) {
         if (!this.options.usesToday) return false;
         note(english`${title}: replayed on today’s simulator, because build ${build} is missing.`);
         await replayer.load(onCurrentBuild(submitted.run));
       }
+      isLoadingOlder = false;
       await examination.replay();
       pack = await replayer.missingPack();
       return true;
@@ -251,7 +253,13 @@ class Grader {
     } catch (error) {
       this.replayer = undefined;
       found.isOutOfTime ||= error instanceof OutOfTime;
-      note(english`${title}: the replay was stopped, because ${(error as Error).message}.`);
+      const stopped = english`${title}: the replay was stopped, because ${(error as Error).message}.`;
+      // An earlier build that doesn't load, as from a damaged archive, must not cost the student points.
+      if (isLoadingOlder && !(error instanceof OutOfTime)) {
+        found.missingBuilds.push(build);
+        return skip(stopped);
+      }
+      note(stopped);
     }
     return examination.cells(restating(this.assignment, part));
   }
