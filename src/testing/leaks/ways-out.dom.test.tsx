@@ -46,6 +46,7 @@ import { entriesOf } from '../dropped-entries';
 import { inlinePool, planOf } from '../stack-trials';
 import { decoded } from './decode';
 import { LAB, PROJECT, STACK, type Files } from './marked';
+import { expectNoTokens } from './random-project';
 
 type Content = string | Uint8Array;
 type Way = readonly [name: string, send: () => Promise<Content | Iterable<Content>>];
@@ -270,6 +271,24 @@ beforeAll(async () => {
 afterAll(async () => {
   await simulated().stop();
   rmSync(TEMPORARY, { recursive: true });
+});
+
+describe('random tokens', () => {
+  test.each(['image', 'repo'])('stay out of --%s', (option) =>
+    expectNoTokens(10, async (files) =>
+      snapshotFiles(readSnapshots({ [option]: [`owner/app=${onDisk(files)}`] })).values(),
+    ),
+  );
+
+  test('stay out of the link of a drop', async () => {
+    let count = 0;
+    await expectNoTokens(2, async (files) => {
+      await dropProject(entriesOf(below(`random${count++}`, files)));
+      const link = (await RUN_WAYS[0]![1]()) as string;
+      cleanup();
+      return [link];
+    });
+  });
 });
 
 describe.each(SOURCES)('$name', ({ prepare, control, ways, hasSolutions }) => {
