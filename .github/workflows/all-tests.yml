@@ -43,6 +43,8 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          # The test of an upgraded site builds an earlier release.
+          fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
           node-version: 26

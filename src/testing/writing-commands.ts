@@ -174,7 +174,7 @@ export const ROWS: readonly Row[] = [
     name: 'serve --writable',
     run(at, version) {
       const data = Buffer.from(`A container's file, version ${version}`);
-      const known = readTree(at('shared'))!.get('/out.txt')?.stamp;
+      const known = readTree(at('shared'), [], () => {})!.get('/out.txt')?.stamp;
       writeLocal(at('shared'), '/out.txt', known, {
         type: 'file',
         mode: 0o644,

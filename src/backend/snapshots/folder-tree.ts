@@ -57,8 +57,8 @@ function readFromDisk(top: string, paths: readonly string[]) {
 }
 
 /**
- * Unlike the working tree, a commit has no untracked files, and no line endings that Windows converted. The included
- * files that it lacks come from the working tree.
+ * Unlike the working tree, a commit has no untracked files, and no line endings that Windows converted. The
+ * included files that it lacks come from the working tree.
  */
 export function lastCommit(top: string, include: readonly string[]): FolderTree {
   const { files, omitted } = selectFiles(committedFiles(top));

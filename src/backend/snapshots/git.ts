@@ -39,8 +39,8 @@ function isIgnoredFolder(top: string, folder: string): boolean {
 }
 
 /**
- * Returns a test for the paths below a folder, or undefined if it is in no checkout, or git fails. The test's answer
- * is undefined where the ignore files must decide.
+ * Returns a test for the paths below a folder, or undefined if it is in no checkout, or git fails. The test's
+ * answer is undefined where the ignore files must decide.
  */
 export function ignoredByGit(folder: string) {
   const top = checkoutOf(folder);

@@ -1,4 +1,6 @@
-/** The `--include` option. Its paths start at the current folder, so that each names a file of only one project. */
+/**
+ * The `--include` option. Its paths start at the current folder, so that each names a file of only one project.
+ */
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { matchPath } from '../../lib/go-compat';

@@ -1,11 +1,7 @@
 /** The assignments of a live class: the current one, the earlier ones, and each student's progress in them. */
 import { english } from '../../lib/base';
 import { LIMITS, type Assignment, type Status } from '../../labs/class';
-import type { ClassState, Student } from './store';
-
-/** Oldest first. */
-export const assignmentsIn = ({ earlier = [], assignment }: ClassState): Assignment[] =>
-  assignment ? [...earlier, assignment] : earlier;
+import { assignmentsIn, type ClassState, type Student } from './store';
 
 /** Makes an assignment the current one. A correction of an earlier one stays in its place instead. */
 export function addAssignment(state: ClassState, offered: Assignment): void {

@@ -1,6 +1,6 @@
 /**
- * The gradebook in a class's folder. The teacher's browsers send their changes, and get the others'. A change counts
- * only once it is on disk, so a browser sends it again after any failure.
+ * The gradebook in a class's folder. The teacher's browsers send their changes, and get the others'. A change
+ * counts only once it is on disk, so a browser sends it again after any failure.
  */
 import { randomUUID } from 'node:crypto';
 import { statSync } from 'node:fs';

@@ -8,8 +8,7 @@ import { join } from 'node:path';
 import * as z from 'zod/mini';
 import { hideFromGit } from '../../backend/class-folder';
 import { PRIVATE, replaceFile } from '../../host/node/write-file';
-import { ASSIGNMENT, STATUS } from '../../labs/class';
-import { assignmentsIn } from './assignments';
+import { ASSIGNMENT, STATUS, type Assignment } from '../../labs/class';
 import { BookStore } from './book-store';
 import { lockFile, type Lock } from './lock';
 import { WorkStore } from './work-store';
@@ -45,6 +44,10 @@ const STATE = z.object({
 });
 export type ClassState = z.infer<typeof STATE>;
 export type Student = ClassState['students'][number];
+
+/** Oldest first. */
+export const assignmentsIn = ({ earlier = [], assignment }: ClassState): Assignment[] =>
+  assignment ? [...earlier, assignment] : earlier;
 
 const FILE = 'class.json';
 /** The alphabet of the code for joining a class. It omits look-alike characters, such as O and 0. */

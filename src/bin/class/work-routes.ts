@@ -1,4 +1,7 @@
-/** The routes by which a student's page stores and retrieves its own work, and the teacher collects and grades it. */
+/**
+ * The routes by which a student's page stores and retrieves its own work, and the teacher collects and grades
+ * it.
+ */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import {
   BOOK_PATH,
@@ -10,9 +13,8 @@ import {
 } from '../../labs/class';
 import type { ListedCopy } from '../../labs/class';
 import { BOOK_MAX_BYTES, checkedRecord, TO_FOLDER } from '../../labs/gradebook';
-import { assignmentsIn } from './assignments';
 import type { Classroom } from './classroom';
-import type { ClassStore } from './store';
+import { assignmentsIn, type ClassStore } from './store';
 
 export const tokenOf = ({ headers }: FastifyRequest): string =>
   headers.authorization?.replace('Bearer ', '') ?? '';

@@ -1,4 +1,7 @@
-/** Module hooks that load an earlier simulator build's scripts from `releases/`, as if they were among the page's files. */
+/**
+ * Module hooks that load an earlier simulator build's scripts from `releases/`, as if they were among the
+ * page's files.
+ */
 import { registerHooks } from 'node:module';
 import { PAGE } from './page-folder.ts';
 

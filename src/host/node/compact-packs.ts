@@ -51,8 +51,8 @@ export class CompactPacks {
     });
     try {
       // A thread can't start with some of the flags of a user's program, such as --input-type.
-      const options = { workerData: [this.folder, name, place], execArgv: [] };
-      const thread = new Worker(new URL('./pack-thread.ts', import.meta.url), options);
+      const script = new URL('./pack-thread.ts', import.meta.url);
+      const thread = new Worker(script, { workerData: [this.folder, name, place], execArgv: [] });
       const [pack] = (await once(thread, 'message')) as [Uint8Array];
       this.expanded.set(name, pack);
       return pack;

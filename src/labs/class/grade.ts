@@ -4,6 +4,7 @@
  */
 import { english } from '../../i18n';
 import { buildOf, onCurrentBuild, parseRun } from '../../host';
+import type { SavedRun } from '../../sim/loop';
 import type { HostKind } from '../../host/create';
 import { openQuestionIn } from '../lab/lab';
 import { partsOf, variantOf, type Assignment, type Part } from './assignment';
@@ -79,6 +80,25 @@ interface Findings {
   readonly signatures: string[];
   readonly trail: string[];
   isOutOfTime: boolean;
+}
+
+/**
+ * Notes what reveals a copied run. It ignores the inputs that all students share: the saved run that the lab
+ * starts from, and commands typed by "Do it for me".
+ */
+function addFingerprints(
+  part: Part,
+  submitted: SubmittedPart,
+  run: SavedRun,
+  sharedInputs: number,
+  found: Findings,
+): void {
+  const authored = run.inputs[sharedInputs - 1]?.at ?? -1;
+  const isOwn = (at: number) =>
+    at > authored && !submitted.steps[stepAt(submitted.steps, at)]?.isAssisted;
+  const signature = signatureOf(run, isOwn);
+  if (signature !== undefined) found.signatures.push(signature);
+  found.trail.push(...trailOf(part, submitted.steps, run, authored));
 }
 
 class Grader {
@@ -204,14 +224,7 @@ class Grader {
     const run = parseRun(submitted.run);
     if (!run) return skip(english`${title}: the run is damaged.`);
     const { beginning } = this.assignment.labs[part.terms.part]!;
-    // When looking for copied runs, ignore the inputs that all students share: the saved run that the lab
-    // starts from, and commands typed by "Do it for me".
-    const authored = run.inputs[(beginning?.inputs ?? 0) - 1]?.at ?? -1;
-    const isOwn = (at: number) =>
-      at > authored && !submitted.steps[stepAt(submitted.steps, at)]?.isAssisted;
-    const signature = signatureOf(run, isOwn);
-    if (signature !== undefined) found.signatures.push(signature);
-    found.trail.push(...trailOf(part, submitted.steps, run, authored));
+    addFingerprints(part, submitted, run, beginning?.inputs ?? 0, found);
     if (setupTime(run, [stampOf(part.terms)]) === undefined)
       return reject(english`${title}: the run was made for another student or assignment.`);
     const { nodes, seed, containerStartUs } = run.scenario;

@@ -22,6 +22,7 @@ const VENV_MARK = 'pyvenv.cfg';
 /** Files that only keep a folder in git. */
 const PLACEHOLDER = /^(\.(git)?keep|\.gitignore|readme(\.\w+)?)$/i;
 /** The builder gets these even if `.dockerignore` lists them. */
+// untranslated: file names
 const BUILD_FILES = ['Dockerfile', 'dockerfile', '.dockerignore'];
 /** Docker reads these without being told. */
 const STARTING_POINT = /^(Dockerfile|(docker-)?compose(\.override)?\.ya?ml)$/;

@@ -1,4 +1,7 @@
-/** A teacher's own files, which are never taken: they have the class's secret, the students' work or the answers. */
+/**
+ * A teacher's own files, which are never taken: they have the class's secret, the students' work or the
+ * answers.
+ */
 import { decodeTextFile } from '../files';
 import { ask, pathIn, type FolderEntry, type Reading } from './folder';
 

@@ -6,9 +6,9 @@
  *     const safe = withoutSecrets(read(choice.files), { ...choice, standIns, restore });
  *
  * `chooseFiles` decides which files to read. Ignored files stay out, except the env files and secret files that
- * Docker's files name, and `needed` lists those that the project would use. `withoutSecrets` then leaves out private
- * keys, replaces every value that isn't plainly harmless, and names the variables in `replaced`. It needs the
- * choice's `added` and `beside`, with paths in the same form as the files' paths.
+ * Docker's files name, and `needed` lists those that the project would use. `withoutSecrets` then leaves out
+ * private keys, replaces every value that isn't plainly harmless, and names the variables in `replaced`. It
+ * needs the choice's `added` and `beside`, with paths in the same form as the files' paths.
  */
 export {
   bulkiestFolder,

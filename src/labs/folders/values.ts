@@ -1,6 +1,6 @@
 /**
- * The rule for one value: it stays only if it is plainly harmless. Otherwise a stand-in of the same form replaces it,
- * or only its password if the rest is harmless.
+ * The rule for one value: it stays only if it is plainly harmless. Otherwise a stand-in of the same form
+ * replaces it, or only its password if the rest is harmless.
  */
 import { isSecretName, isSetting, looksRandom, replaceSecrets } from '../../model/secrets';
 import { EMAIL, isLocalAddress, isPlain, isRemoteHost, isTimeZone, URL_PARTS } from './harmless';
@@ -85,7 +85,7 @@ class Parts {
 
   /** A token after the prefix of stand-ins is still a token. */
   private isOwn(standIn: string): boolean {
-    const words = this.name.toLowerCase().match(/[a-z\d]+/g) ?? [];
+    const words: readonly string[] = this.name.toLowerCase().match(/[a-z\d]+/g) ?? [];
     return !looksRandom(
       standIn
         .split(/[.-]/)

@@ -185,7 +185,9 @@ export class Gradebook {
     this.removeEarlierCopies(of, id, cells);
   }
 
-  /** A seat's earlier copy stays only if the teacher has graded it, or the latest one has lost some of its work. */
+  /**
+   * A seat's earlier copy stays only if the teacher has graded it, or the latest one has lost some of its work.
+   */
   private removeEarlierCopies(of: string, checksum: string, cells: Graded['cells']): void {
     const uploads = this.all('upload', of);
     const latest = uploads.find(

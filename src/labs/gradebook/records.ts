@@ -131,7 +131,9 @@ export const RECORD = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('namesakes'),
     ...KEY,
-    /** For one student, the row that counts comes first. The second can also be a change of name (`authors.ts`). */
+    /**
+     * For one student, the row that counts comes first. The second can also be a change of name (`authors.ts`).
+     */
     rows: z.tuple([z.string(), z.string()]),
     isSame: z.nullable(z.boolean()),
     /** The checksum of the second row's submission. If that row gets a later one, the teacher is asked again. */

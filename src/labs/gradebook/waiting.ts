@@ -36,7 +36,10 @@ export function beforeNewerCopies(book: Gradebook, all: readonly Upload[]) {
   return { uploads: [...uploads], replaced };
 }
 
-/** A file without a result waits in the only graded row with its name. The replay shows whether it belongs there. */
+/**
+ * A file without a result waits in the only graded row with its name. The replay shows whether it belongs
+ * there.
+ */
 export function withWaitingFiles(all: readonly HandIns[]): HandIns[] {
   const rows = [...groupBy(all, ({ upload }) => nameKey(upload.submission?.name ?? '')).values()];
   return rows.flatMap((same) => {

@@ -14,6 +14,7 @@ export function provideLabArchives(reader: typeof read): void {
 
 export async function downloadLabs(path: string): Promise<unknown> {
   const [, base64] = DATA.exec(await read(path)) ?? [];
+  // untranslated: the cause of a translated error
   if (base64 === undefined) throw new Error(`${path} is missing or damaged`);
   const bytes = Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
   return JSON.parse(strFromU8(gunzipSync(bytes)));

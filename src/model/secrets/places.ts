@@ -1,4 +1,6 @@
-/** The secrets in a text, known by a name before them, by their place in a URL or a command, or by their format. */
+/**
+ * The secrets in a text, known by a name before them, by their place in a URL or a command, or by their format.
+ */
 import { KEY_BEGINS } from './files';
 import { isSecretName } from './names';
 

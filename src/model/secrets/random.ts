@@ -56,7 +56,9 @@ function isLongWord(run: string): boolean {
 
 /** Tokens may have separators, so this adds up the oddities between two real words. */
 function isRandomChunk(chunk: string, isPublic: IsPublic): boolean {
-  let [start, end, odd] = [0, 0, 0];
+  let start = 0;
+  let end = 0;
+  let odd = 0;
   const isToken = (to: number) => to - start >= LONG && odd >= Math.max(2, (to - start) / 12);
   for (const { 0: run, index } of chunk.matchAll(RUN)) {
     const own = run.length > 64 ? Infinity : oddities(run);

@@ -17,6 +17,7 @@ export const ENDING =
 
 /** Terms that settings often have. Many of them don't follow the spelling of English. */
 export const KNOWN_WORDS: ReadonlySet<string> = new Set(
+  // untranslated: words to recognize
   `aarch64 admin alpine amd64 amqp amqps api app application arm64 asgi aspnet aspnetcore asyncpg aws awt backend bin
   bookworm bullseye cache certificates certs cfg cgi cloudflare cmd cnf conf config cpu cpus crt css csv data db
   debug default deploy dev development django docker dotnet elasticsearch entrypoint etc fastcgi fpm frontend gcr

@@ -4,7 +4,9 @@ import { isFlag, isSecretName, isSetting, replaceSecrets } from '../secrets';
 
 export const MASK = 'masked';
 
-/** The start of a block, and the ways in which a shell or a proxy points to a secret instead of spelling it out. */
+/**
+ * The start of a block, and the ways in which a shell or a proxy points to a secret instead of spelling it out.
+ */
 const POINTER = /^([{|>]|\$\$?\(.*|\$\$\{?[A-Z_][A-Z\d_]*\}?|\$http_\w+)$/s;
 
 const isShown = (name: string, value: string) => POINTER.test(value) || isSetting(name, value);

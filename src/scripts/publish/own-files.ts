@@ -11,8 +11,8 @@ export const OPTIONS_FILE = 'options.txt';
 export const OWN_FILES = [SITE_LABS, SITE_SNAPSHOTS, '.gitmodules'];
 
 /**
- * The `--repo`, `--image` and `--include` arguments in a folder's options file, with absolute paths. Throws for any other
- * line, and for a subfolder that no line uses.
+ * The `--repo`, `--image` and `--include` arguments in a folder's options file, with absolute paths. Throws for
+ * any other line, and for a subfolder that no line uses.
  */
 export function snapshotArguments(folder: string): string[] {
   if (!existsSync(folder)) return [];

@@ -2,8 +2,8 @@
  * The run store: one IndexedDB database for all tabs. Inputs are appended in pieces and never rewritten, so a save
  * costs only the new input.
  *
- * Each field of a record has one writer: `rename` and `moveName` set the name, from any tab, `claim` sets the owner, the store
- * maintains `pieces` and `contents`, and the owner writes the rest.
+ * Each field of a record has one writer: `rename` and `moveName` set the name, from any tab, `claim` sets the
+ * owner, the store maintains `pieces` and `contents`, and the owner writes the rest.
  */
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
 import { inBatches } from '../kit/in-slices';

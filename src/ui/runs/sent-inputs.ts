@@ -1,6 +1,6 @@
 /**
- * The inputs that the page has sent, and that the cluster hasn't returned yet. An unloading page can't wait for the
- * cluster, so it gives them IDs and a time itself.
+ * The inputs that the page has sent, and that the cluster hasn't returned yet. An unloading page can't wait for
+ * the cluster, so it gives them IDs and a time itself.
  */
 import { pendingLines } from '../state/command-store';
 import type { RunPiece, TypedLine } from './kept-run';

@@ -25,7 +25,9 @@ interface BranchState {
   readonly ways: readonly Branch[];
   /** The branch that the user's input has just left. */
   readonly announced?: Branch | undefined;
-  /** Input in the past has left a branch. The user didn't ask for that, so every screen must offer the way back. */
+  /**
+   * Input in the past has left a branch. The user didn't ask for that, so every screen must offer the way back.
+   */
   readonly hasForked?: boolean;
 }
 

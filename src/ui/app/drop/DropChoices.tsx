@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { formatNumber, localized, t } from '../../../i18n';
 import { groupBy } from '../../../model';
-import { useDrop, type Held, type Loaded } from './drop-store';
+import { setChosen, useDrop, type Held, type Loaded } from './drop-store';
 
 /** A longer list starts closed, unless the project needs it. */
 const OPEN_MAX = { needed: Infinity, replaced: 12, private: 4, ignored: 4 };
@@ -20,9 +20,7 @@ function Group({ reason, items }: { readonly reason: Held['reason']; readonly it
     items.length <= OPEN_MAX[reason] || items.some((item) => chosen.includes(item)),
   );
   const choose = (item: Held, isChosen: boolean) =>
-    useDrop.setState({
-      chosen: isChosen ? [...chosen, item] : chosen.filter((each) => each !== item),
-    });
+    setChosen(isChosen ? [...chosen, item] : chosen.filter((each) => each !== item));
   return (
     <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>

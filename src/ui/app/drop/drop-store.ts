@@ -47,6 +47,8 @@ export const useDrop = create<DropState>(() => ({ drop: { kind: 'none' }, chosen
 
 export const setDrop = (drop: Drop): void => useDrop.setState({ drop });
 
+export const setChosen = (chosen: readonly Held[]): void => useDrop.setState({ chosen });
+
 // The report would cover the editor.
 useEditor.subscribe(({ shown }, before) => {
   if (shown && !before.shown && useDrop.getState().drop.kind === 'loaded')

@@ -30,7 +30,10 @@ export function heldBackIn({ needed, ignored, replaced, keys, archives }: Outcom
   ];
 }
 
-/** Applies the lines that differ between `before` and `after` to the user's edit. Undefined if both changed a line. */
+/**
+ * Applies the lines that differ between `before` and `after` to the user's edit. Undefined if both changed a
+ * line.
+ */
 export function merged(before: Uint8Array, after: Uint8Array, edited: Uint8Array) {
   const isUtf8 = (data: Uint8Array) => equalBytes(encodeUtf8(decodeUtf8(data)), data);
   if (![before, after, edited].every(isUtf8)) return undefined;

@@ -19,7 +19,7 @@ import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { inBatches, inSlices } from '../../kit/in-slices';
 import { host } from '../../state/cluster';
 import { additionsRecord } from '../../state/run/private-additions';
-import { frontNode, setDrop, useDrop, type Held, type Loaded } from './drop-store';
+import { frontNode, setChosen, setDrop, useDrop, type Held, type Loaded } from './drop-store';
 import { heldBackIn, isPartOf } from './held-back';
 import { checkRunning } from '../../terminal/editor/machine-files';
 import { copyFiles, planCopy, yamlFilesIn, type Planned } from './node-copy';
@@ -180,7 +180,7 @@ async function take(target: Target, earlier?: Taken, chosen: readonly Held[] = [
   if (names !== '')
     lines.push(t`A class’s data and a teacher’s copies are never copied: ${names}.`);
   // Only a drop's first notice checks anything, so a second click on its button adds nothing unseen.
-  useDrop.setState({ chosen: earlier ? [] : held.filter(({ reason }) => reason === 'needed') });
+  setChosen(earlier ? [] : held.filter(({ reason }) => reason === 'needed'));
   announce(target, taken, lines.join('\n'));
 }
 

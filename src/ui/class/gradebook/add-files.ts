@@ -1,4 +1,7 @@
-/** Files that a teacher gives the gradebook. They never leave the browser, but a live class's folder gets their grades. */
+/**
+ * Files that a teacher gives the gradebook. They never leave the browser, but a live class's folder gets their
+ * grades.
+ */
 import { english, t } from '../../../i18n';
 import * as grading from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';

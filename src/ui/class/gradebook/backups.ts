@@ -1,4 +1,7 @@
-/** The gradebook's copies outside the browser: in a live class's folder, and in the files that the teacher saves. */
+/**
+ * The gradebook's copies outside the browser: in a live class's folder, and in the files that the teacher
+ * saves.
+ */
 import { create } from 'zustand';
 import { t, translated } from '../../../i18n';
 import * as gradebook from '../../../labs/gradebook';

@@ -1,4 +1,7 @@
-/** The ways back from a slip. If one takes other work with it, it names that work, says where it stays, and asks first. */
+/**
+ * The ways back from a slip. If one takes other work with it, it names that work, says where it stays, and asks
+ * first.
+ */
 import { t } from '../../../i18n';
 import { confirmLoss } from '../../kit/controls/confirm-loss';
 import { useHelp } from '../../lab-state/allowed-help';

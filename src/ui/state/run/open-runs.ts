@@ -1,4 +1,7 @@
-/** The runs that tabs have open. Web Locks know them exactly, but need a secure context, so tabs also tell each other. */
+/**
+ * The runs that tabs have open. Web Locks know them exactly, but need a secure context, so tabs also tell each
+ * other.
+ */
 import { ownKey } from '../../kit/own-storage';
 
 const LOCK = 'drydock-run-';
