@@ -2,7 +2,7 @@
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '@xterm/xterm/css/xterm.css';
-import { isLarge } from './api';
+import { isLarge } from './api/index.ts';
 import {
   admitLarge,
   adoptLabSettings,
@@ -26,7 +26,7 @@ import {
   resolveOnCall,
   startSession,
   surviveTranslation,
-} from './ui';
+} from './ui/index.ts';
 
 surviveTranslation(window);
 const place = document.getElementById('root')!;

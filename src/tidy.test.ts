@@ -18,7 +18,7 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Visitor, parseSync, type ESTree } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
-import { PURE_GROUPS, moduleOf } from './scripts/layers';
+import { PURE_GROUPS, moduleOf } from './scripts/layers.ts';
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url));
 const MAX_FILE = 600;

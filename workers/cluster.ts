@@ -3,13 +3,19 @@
  * workers that it creates. They share one script, so a browser loads it once. With `?host=inline`, the
  * page imports the same script.
  */
-import type { HashJob } from '../src/api';
-import { serveEither, serveHere, type Ports } from '../src/host/driver/cluster-worker';
-import { jobsOf } from '../src/host/fleet/jobs';
-import type { WorkerScope } from '../src/host/fleet/node-worker';
-import { quickHasher } from '../src/host/platform/quick-hash';
-import { WebHasher } from '../src/host/fleet/web-hash';
-import { createMachine, hashHere, hashLargeWith, loadDeferred, loadPart } from '../src/sim/node';
+import type { HashJob } from '../src/api/index.ts';
+import { serveEither, serveHere, type Ports } from '../src/host/driver/cluster-worker.ts';
+import { jobsOf } from '../src/host/fleet/jobs.ts';
+import type { WorkerScope } from '../src/host/fleet/node-worker.ts';
+import { quickHasher } from '../src/host/platform/quick-hash.ts';
+import { WebHasher } from '../src/host/fleet/web-hash.ts';
+import {
+  createMachine,
+  hashHere,
+  hashLargeWith,
+  loadDeferred,
+  loadPart,
+} from '../src/sim/node/index.ts';
 
 const web = new WebHasher(
   () => new Worker(new URL('hash.ts', import.meta.url), { type: 'module' }),

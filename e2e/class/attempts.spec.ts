@@ -1,10 +1,10 @@
 /** The evidence behind a grade: retried answers, unmet goals and a puzzle's moves. */
 import { expect, test } from '@playwright/test';
-import { readGolden } from '../../src/testing/compatibility/golden';
-import { button, handIn, newPage, run, shot } from '../helpers/class-steps';
-import { openLink } from '../helpers/golden';
-import { addFiles, expectGrades } from '../helpers/gradebook-steps';
-import { skipPreloading } from '../helpers/preloading';
+import { readGolden } from '../../src/testing/compatibility/golden.ts';
+import { button, handIn, newPage, run, shot } from '../helpers/class-steps.ts';
+import { openLink } from '../helpers/golden.ts';
+import { addFiles, expectGrades } from '../helpers/gradebook-steps.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

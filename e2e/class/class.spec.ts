@@ -10,9 +10,9 @@ import {
   readAssignment,
   readSubmission,
   writeSubmission,
-} from '../../src/labs/class';
-import { SMALL_LAB } from '../../src/testing/class/small-lab';
-import { accessible } from '../helpers/accessible';
+} from '../../src/labs/class/index.ts';
+import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
+import { accessible } from '../helpers/accessible.ts';
 import {
   button,
   classTest as test,
@@ -23,8 +23,8 @@ import {
   newPage,
   run,
   shot,
-} from '../helpers/class-steps';
-import { openPage, shows } from '../helpers/terminal';
+} from '../helpers/class-steps.ts';
+import { openPage, shows } from '../helpers/terminal.ts';
 
 const HOST = 'teacher.test';
 const ODD_NAME = '=Di <b>';

@@ -4,9 +4,9 @@
  */
 import { readdirSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { isCluster, readTalk, type Piece } from '../../src/ui/embed/talk/read-talk';
-import type { DrydockCluster } from '../../src/ui/embed/embed-api';
-import { shot } from '../helpers/class-steps';
+import { isCluster, readTalk, type Piece } from '../../src/ui/embed/talk/read-talk.ts';
+import type { DrydockCluster } from '../../src/ui/embed/embed-api.ts';
+import { shot } from '../helpers/class-steps.ts';
 
 const SCREENS = [
   { width: 1366, height: 657, leastFont: 17 },

@@ -1,11 +1,11 @@
 /** Grades that a teacher can explain: answers, rulings, terms, and what Hand in promises. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { button, run, shot } from '../helpers/class-steps';
-import { addFiles, expectGrades } from '../helpers/gradebook-steps';
-import { openPage } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { accessible } from '../helpers/accessible.ts';
+import { button, run, shot } from '../helpers/class-steps.ts';
+import { addFiles, expectGrades } from '../helpers/gradebook-steps.ts';
+import { openPage } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { confirmWith } from '../helpers/confirm';
-import { canvasSheet, moodleWorksheet, moodleZip } from '../../src/testing/class/lms-files';
-import { accessible } from '../helpers/accessible';
+import { confirmWith } from '../helpers/confirm.ts';
+import { canvasSheet, moodleWorksheet, moodleZip } from '../../src/testing/class/lms-files.ts';
+import { accessible } from '../helpers/accessible.ts';
 import {
   addFiles,
   correctLab,
@@ -12,8 +12,8 @@ import {
   filledSheet,
   savedBy,
   selectAssignment,
-} from '../helpers/gradebook-steps';
-import { openPage } from '../helpers/terminal';
+} from '../helpers/gradebook-steps.ts';
+import { openPage } from '../helpers/terminal.ts';
 
 const golden = (name: string) => readFileSync(`e2e/golden/7d17cb3f/class/${name}`, 'utf8');
 const ROSTER = ['Aaron Copy', 'Ana Núñez', 'Dee Stuck', 'Fay Cut', 'Gil Absent'];

@@ -1,10 +1,10 @@
 /** A student who hands in twice, and a teacher with two tabs. */
 import { expect, test, type Page } from '@playwright/test';
-import { readGolden } from '../../src/testing/compatibility/golden';
-import { button, handIn, run, shot } from '../helpers/class-steps';
-import { openLink } from '../helpers/golden';
-import { addFiles, expectGrades, selectAssignment } from '../helpers/gradebook-steps';
-import { skipPreloading } from '../helpers/preloading';
+import { readGolden } from '../../src/testing/compatibility/golden.ts';
+import { button, handIn, run, shot } from '../helpers/class-steps.ts';
+import { openLink } from '../helpers/golden.ts';
+import { addFiles, expectGrades, selectAssignment } from '../helpers/gradebook-steps.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 test.use({ viewport: { width: 1366, height: 657 } });

@@ -1,11 +1,17 @@
 /** A student's work off the direct path: a stray click, a reload, a second tab, and a step that is left early. */
 import { expect, test, type Page } from '@playwright/test';
-import { assignmentHash, partsIn, readSubmission, runsIn, studentCopy } from '../../src/labs/class';
-import type { Assignment } from '../../src/labs/class';
-import { examOf, SMALL_EXAM } from '../../src/testing/class/small-exam';
-import { SMALL_LAB } from '../../src/testing/class/small-lab';
-import { button, handIn, run, shot } from '../helpers/class-steps';
-import { openPage } from '../helpers/terminal';
+import {
+  assignmentHash,
+  partsIn,
+  readSubmission,
+  runsIn,
+  studentCopy,
+} from '../../src/labs/class/index.ts';
+import type { Assignment } from '../../src/labs/class/index.ts';
+import { examOf, SMALL_EXAM } from '../../src/testing/class/small-exam.ts';
+import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
+import { button, handIn, run, shot } from '../helpers/class-steps.ts';
+import { openPage } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

@@ -4,13 +4,13 @@
  */
 import { readFileSync } from 'node:fs';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
-import { goalOf } from '../../src/labs/translation/check-words';
-import type { LabQuestion } from '../../src/labs/lab/lab';
-import { SMALL_LAB } from '../../src/testing/class/small-lab';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { Site } from '../helpers/site';
-import { fillEditor, openPage, prompt, shows, type } from '../helpers/terminal';
+import { goalOf } from '../../src/labs/translation/check-words.ts';
+import type { LabQuestion } from '../../src/labs/lab/lab.ts';
+import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { Site } from '../helpers/site.ts';
+import { fillEditor, openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 const HOST = 'school.test';
 const insecure = (url: string) => url.replace('127.0.0.1', HOST);

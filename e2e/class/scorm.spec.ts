@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { partsIn, type Submission } from '../../src/labs/class';
-import { moodleApi, type MoodleServer } from '../../src/testing/class/moodle-mock';
-import { shot } from '../helpers/class-steps';
-import { Site } from '../helpers/site';
-import { exportPackage, launch, recordOf } from '../helpers/scorm-steps';
+import { partsIn, type Submission } from '../../src/labs/class/index.ts';
+import { moodleApi, type MoodleServer } from '../../src/testing/class/moodle-mock.ts';
+import { shot } from '../helpers/class-steps.ts';
+import { Site } from '../helpers/site.ts';
+import { exportPackage, launch, recordOf } from '../helpers/scorm-steps.ts';
 
 test('a SCORM package reports each student’s own score to an LMS', async ({ page, browser }) => {
   const site = new Site();

@@ -1,10 +1,15 @@
 /** Students who open an assignment's link in one browser. term.spec.ts has the same in a live class. */
 import { expect, test, type Page } from '@playwright/test';
-import { assignmentHash, partsIn, readSubmission, type Assignment } from '../../src/labs/class';
-import { SMALL_LAB } from '../../src/testing/class/small-lab';
-import { button, downloaded, shot } from '../helpers/class-steps';
-import { chooseFromMenu } from '../helpers/menu';
-import { openPage } from '../helpers/terminal';
+import {
+  assignmentHash,
+  partsIn,
+  readSubmission,
+  type Assignment,
+} from '../../src/labs/class/index.ts';
+import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
+import { button, downloaded, shot } from '../helpers/class-steps.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { openPage } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

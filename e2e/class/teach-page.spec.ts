@@ -1,9 +1,9 @@
 /** The teacher's page on a small laptop: the grid of a whole class, and the way through the lab editor. */
 import { expect, test } from '@playwright/test';
-import { NO_CELL, type Assignment, type Cell, type ToTeacher } from '../../src/labs/class';
-import { SMALL_LAB } from '../../src/testing/class/small-lab';
-import { button } from '../helpers/class-steps';
-import { openPage, shows, enter, prompt } from '../helpers/terminal';
+import { NO_CELL, type Assignment, type Cell, type ToTeacher } from '../../src/labs/class/index.ts';
+import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
+import { button } from '../helpers/class-steps.ts';
+import { openPage, shows, enter, prompt } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

@@ -4,10 +4,10 @@ import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Browser, type Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { confirmWith } from '../helpers/confirm';
-import { FILES_PATH, readAssignment } from '../../src/labs/class';
-import { canvasSheet, moodleWorksheet, moodleZip } from '../../src/testing/class/lms-files';
-import { accessible } from '../helpers/accessible';
+import { confirmWith } from '../helpers/confirm.ts';
+import { FILES_PATH, readAssignment } from '../../src/labs/class/index.ts';
+import { canvasSheet, moodleWorksheet, moodleZip } from '../../src/testing/class/lms-files.ts';
+import { accessible } from '../helpers/accessible.ts';
 import {
   button,
   classTest as test,
@@ -18,15 +18,15 @@ import {
   newPage,
   run,
   shot,
-} from '../helpers/class-steps';
+} from '../helpers/class-steps.ts';
 import {
   addFiles,
   correctLab,
   expectGrades,
   filledSheet,
   selectAssignment,
-} from '../helpers/gradebook-steps';
-import { openPage } from '../helpers/terminal';
+} from '../helpers/gradebook-steps.ts';
+import { openPage } from '../helpers/terminal.ts';
 
 const ROSTER = ['Ann Ames', 'Ben Bär', 'Cy Cole', 'Di Díaz', 'Eve Eng', 'Fay Fox'] as const;
 const [ANN, BEN, CY, DI, EVE, FAY] = ROSTER;

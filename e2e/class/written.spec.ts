@@ -1,12 +1,12 @@
 /** A written answer, from the student's first keystroke to the teacher's points. */
 import { expect, test, type Page } from '@playwright/test';
-import { assignmentHash, readAssignment } from '../../src/labs/class';
-import { packText } from '../../src/labs/files';
-import { readGolden } from '../../src/testing/compatibility/golden';
-import { button, handIn, run, shot } from '../helpers/class-steps';
-import { addFiles } from '../helpers/gradebook-steps';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage } from '../helpers/terminal';
+import { assignmentHash, readAssignment } from '../../src/labs/class/index.ts';
+import { packText } from '../../src/labs/files/index.ts';
+import { readGolden } from '../../src/testing/compatibility/golden.ts';
+import { button, handIn, run, shot } from '../helpers/class-steps.ts';
+import { addFiles } from '../helpers/gradebook-steps.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 test.use({ viewport: { width: 1366, height: 657 } });

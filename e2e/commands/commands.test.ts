@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import about from '../../package.json' with { type: 'json' };
 import { root } from '../../src/scripts/install.mjs';
-import { BENCHMARKS } from '../../src/testing/bench/names';
-import { FUZZERS } from '../../src/testing/fuzz/fuzzers';
-import { IS_GATE } from '../../src/testing/sample';
-import { Program } from '../helpers/program';
+import { BENCHMARKS } from '../../src/testing/bench/names.ts';
+import { FUZZERS } from '../../src/testing/fuzz/fuzzers.ts';
+import { IS_GATE } from '../../src/testing/sample.ts';
+import { Program } from '../helpers/program.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'drydock-commands-'));
 const DRYDOCK = 'node src/bin/command.js';

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { startSwarm } from '../../src/bin/testing';
+import { startSwarm } from '../../src/bin/testing.ts';
 
 test('invalid options and commands are rejected with a message', async () => {
   await expect(startSwarm({ managers: 9 })).rejects.toThrow(

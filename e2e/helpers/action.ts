@@ -1,6 +1,6 @@
 /** Checks that a lab's next action is in view, and that Skip doesn't compete with it. */
 import { test, type Locator } from '@playwright/test';
-import { expectNone } from './expect-none';
+import { expectNone } from './expect-none.ts';
 
 /** Runs in the page. */
 function problemsOf(action: Element): string[] {

@@ -1,9 +1,9 @@
 /** Checks that a lab's steps are calm on arrival, and those of a beginner's lab also after a slip. */
 import { expect, test, type Page } from '@playwright/test';
-import type { Lab } from '../../src/labs';
-import { labAddress, ownLab } from '../../src/testing/own-labs';
-import { onScreen } from './on-screen';
-import { enter, openPage, prompt, shows } from './terminal';
+import type { Lab } from '../../src/labs/index.ts';
+import { labAddress, ownLab } from '../../src/testing/own-labs.ts';
+import { onScreen } from './on-screen.ts';
+import { enter, openPage, prompt, shows } from './terminal.ts';
 
 const MAX_WORDS = 120;
 const MAX_CONTROLS = 16;

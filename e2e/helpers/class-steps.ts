@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type Browser, type Page } from '@playwright/test';
-import { Program } from './program';
-import { enter, openPage, prompt } from './terminal';
+import { Program } from './program.ts';
+import { enter, openPage, prompt } from './terminal.ts';
 
 /** `drydock class` on loopback. A restart keeps the port and the class. */
 export class ClassServer {

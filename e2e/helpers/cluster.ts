@@ -3,7 +3,7 @@
  * it.
  */
 import type { FrameLocator, Page } from '@playwright/test';
-import type { DrydockCluster } from '../../src/ui/embed/embed-api';
+import type { DrydockCluster } from '../../src/ui/embed/embed-api.ts';
 
 type Call = Exclude<keyof DrydockCluster, keyof HTMLElement>;
 export type Cluster = Pick<DrydockCluster, Call>;

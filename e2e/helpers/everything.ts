@@ -1,9 +1,9 @@
 /** Test helpers that exercise every lazy-loaded part of the page. */
 import { expect, type Page } from '@playwright/test';
 import about from '../../package.json' with { type: 'json' };
-import { type } from './terminal';
-import { VIEWS, openView } from './views';
-import { chooseFromMenu, chooseTool, openTool } from './menu';
+import { type } from './terminal.ts';
+import { VIEWS, openView } from './views.ts';
+import { chooseFromMenu, chooseTool, openTool } from './menu.ts';
 
 /** Opens every lazy-loaded part of the page. */
 export async function pressEverything(page: Page): Promise<void> {

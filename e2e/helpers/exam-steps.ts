@@ -1,7 +1,7 @@
 /** Steps for browser tests of the exam in `SMALL_EXAM`. */
 import { expect, type Page } from '@playwright/test';
-import { SMALL_EXAM } from '../../src/testing/class/small-exam';
-import { button, downloaded, run, shot } from './class-steps';
+import { SMALL_EXAM } from '../../src/testing/class/small-exam.ts';
+import { button, downloaded, run, shot } from './class-steps.ts';
 
 /** Fills in the form for a new assignment. Returns the students' link and the teacher's copy. */
 export async function makeExam(teacher: Page) {

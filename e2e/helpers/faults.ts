@@ -3,8 +3,8 @@
  * handles them.
  */
 import type { Page } from '@playwright/test';
-import type { FaultRecord } from '../../src/lib/base';
-import type { FromCluster, RawUpdate } from '../../src/host/protocol/messages';
+import type { FaultRecord } from '../../src/lib/base/index.ts';
+import type { FromCluster, RawUpdate } from '../../src/host/protocol/messages.ts';
 
 interface Planted {
   readonly port: MessagePort;

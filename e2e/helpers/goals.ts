@@ -1,6 +1,6 @@
 /** Checks that a lab's unmet goals can be read beside the picture and the terminal. */
 import type { Page } from '@playwright/test';
-import { expectNone } from './expect-none';
+import { expectNone } from './expect-none.ts';
 
 /** Lists what is cut off or covered. Runs in the page. */
 function hiddenParts(): string[] {

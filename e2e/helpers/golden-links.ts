@@ -1,6 +1,11 @@
 /** The link of every saved run in e2e/golden. */
 import { existsSync, readdirSync } from 'node:fs';
-import { expectedOf, goldenPath, readGolden, runsOf } from '../../src/testing/compatibility/golden';
+import {
+  expectedOf,
+  goldenPath,
+  readGolden,
+  runsOf,
+} from '../../src/testing/compatibility/golden.ts';
 
 export const GOLDEN_LINKS = readdirSync(goldenPath(''), { withFileTypes: true })
   .filter((entry) => entry.isDirectory())

@@ -1,7 +1,7 @@
 /** Steps that open the links and the browser storage of earlier releases. */
 import type { Page } from '@playwright/test';
-import { readGolden } from '../../src/testing/compatibility/golden';
-import { openPage } from './terminal';
+import { readGolden } from '../../src/testing/compatibility/golden.ts';
+import { openPage } from './terminal.ts';
 
 interface Database {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Checks that the objects that a lab step highlights are fully visible in the picture. */
 import type { Page } from '@playwright/test';
-import { expectNone } from './expect-none';
-import type { LabStep } from '../../src/labs/lab/lab';
+import { expectNone } from './expect-none.ts';
+import type { LabStep } from '../../src/labs/lab/lab.ts';
 
 const VISIBLE = 'visible';
 const ABSENT = 'not drawn';

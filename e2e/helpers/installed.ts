@@ -6,7 +6,7 @@ import { execFileSync, execSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { Program, USER_ENV } from './program';
+import { Program, USER_ENV } from './program.ts';
 
 export const ROOT = resolve(import.meta.dirname, '../..');
 

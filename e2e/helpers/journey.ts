@@ -1,9 +1,9 @@
 /** The setup of the gate's browser tests, which must be cheap and fail quickly. */
 import { expect, type Page } from '@playwright/test';
-import { serverTest } from './class-steps';
-import { skipPreloading } from './preloading';
-import { Site } from './site';
-import { openPage, prompt } from './terminal';
+import { serverTest } from './class-steps.ts';
+import { skipPreloading } from './preloading.ts';
+import { Site } from './site.ts';
+import { openPage, prompt } from './terminal.ts';
 
 /** A journey skips preloading unless it sets `preloads`, and fails if a page throws an uncaught error. */
 export const test = serverTest.extend<{ preloads: boolean; site: Site }>({

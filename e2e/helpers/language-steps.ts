@@ -1,10 +1,10 @@
 /** Steps of the browser tests of languages. */
 import { readFileSync } from 'node:fs';
 import { expect, type FrameLocator, type Page } from '@playwright/test';
-import { LANGUAGES } from '../../src/i18n';
-import { ownLabFolder } from '../../src/testing/own-labs';
-import { readPo } from '../../src/i18n/po';
-import { LANGUAGE_MENU } from './menu';
+import { LANGUAGES } from '../../src/i18n/index.ts';
+import { ownLabFolder } from '../../src/testing/own-labs.ts';
+import { readPo } from '../../src/i18n/po.ts';
+import { LANGUAGE_MENU } from './menu.ts';
 
 export type Place = Page | FrameLocator;
 

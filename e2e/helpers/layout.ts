@@ -1,6 +1,6 @@
 /** Layout checks for the picture: no overlap, no clipped text, no small labels and no scrolling. */
 import type { Page } from '@playwright/test';
-import { expectNone } from './expect-none';
+import { expectNone } from './expect-none.ts';
 
 export const SIZES = [
   { width: 1366, height: 657 },

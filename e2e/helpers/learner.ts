@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { cardsOf } from '../../src/labs/progress/cards';
-import { isSameCommand } from '../../src/labs/progress/command-attempts';
+import { cardsOf } from '../../src/labs/progress/cards.ts';
+import { isSameCommand } from '../../src/labs/progress/command-attempts.ts';
 import {
   fileOf,
   type Lab,
@@ -15,14 +15,14 @@ import {
   type LabShell,
   type LabStep,
   type SolutionLine,
-} from '../../src/labs/lab/lab';
-import { parseStatement } from '../../src/sim/conditions';
-import { labAddress, ownLabFolder } from '../../src/testing/own-labs';
-import { expectActionInView } from './action';
-import { expectGoalsInView } from './goals';
-import { HighlightWatch } from './highlights';
-import { enter, fillEditor, openPage, prompt, rows } from './terminal';
-import { button, say } from './language-steps';
+} from '../../src/labs/lab/lab.ts';
+import { parseStatement } from '../../src/sim/conditions/index.ts';
+import { labAddress, ownLabFolder } from '../../src/testing/own-labs.ts';
+import { expectActionInView } from './action.ts';
+import { expectGoalsInView } from './goals.ts';
+import { HighlightWatch } from './highlights.ts';
+import { enter, fillEditor, openPage, prompt, rows } from './terminal.ts';
+import { button, say } from './language-steps.ts';
 
 export type Hands = 'clicking' | 'typing';
 

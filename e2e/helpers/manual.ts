@@ -1,6 +1,6 @@
 /** Browser test helper for the manual. */
 import { expect, type Page } from '@playwright/test';
-import { chooseFromMenu } from './menu';
+import { chooseFromMenu } from './menu.ts';
 
 /** Follows Help's link to the teacher's guide, and returns the tab that opens. */
 export async function openTeachersGuide(page: Page): Promise<Page> {

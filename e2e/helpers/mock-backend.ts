@@ -3,9 +3,9 @@
  * exit code 0.
  */
 import type { Page, WebSocketRoute } from '@playwright/test';
-import { fromJson, toJson } from '../../src/lib/base';
-import type { FromCluster, RawUpdate, ToCluster } from '../../src/host/protocol/messages';
-import type { FromBackend, ToBackend } from '../../src/host/connections/socket-connection';
+import { fromJson, toJson } from '../../src/lib/base/index.ts';
+import type { FromCluster, RawUpdate, ToCluster } from '../../src/host/protocol/messages.ts';
+import type { FromBackend, ToBackend } from '../../src/host/connections/socket-connection.ts';
 
 function updateOf(count: number): RawUpdate {
   const nodes = Array.from({ length: count }, (_, i) => ({

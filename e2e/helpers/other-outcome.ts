@@ -1,6 +1,6 @@
 /** A step of a built-in lab, done with a setting that changes its outcome. */
 import { expect, type Page } from '@playwright/test';
-import { speed, type } from './terminal';
+import { speed, type } from './terminal.ts';
 
 export const ROLLING_UPDATE = '/?lab=01-swarm-at-work&step=5';
 

@@ -1,7 +1,7 @@
 /** A player's steps in a puzzle. */
 import { expect, type FrameLocator, type Locator, type Page } from '@playwright/test';
-import { moveLabel, puzzleWords } from '../../src/model/puzzles';
-import { play, puzzleNamed } from '../../src/sim/experiments/puzzles';
+import { moveLabel, puzzleWords } from '../../src/model/puzzles/index.ts';
+import { play, puzzleNamed } from '../../src/sim/experiments/puzzles/index.ts';
 
 export async function win(
   page: Page | FrameLocator,

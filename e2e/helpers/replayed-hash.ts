@@ -1,6 +1,6 @@
 /** A step that opens a saved run's link, and reads the trace hash from the page's own worker. */
 import type { Page } from '@playwright/test';
-import { openPage } from './terminal';
+import { openPage } from './terminal.ts';
 
 interface Call {
   readonly id: string;

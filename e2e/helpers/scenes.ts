@@ -1,6 +1,6 @@
 /** Typical clusters, for layout tests and screenshots. */
 import type { Page } from '@playwright/test';
-import { enter, openPage, prompt, shows } from './terminal';
+import { enter, openPage, prompt, shows } from './terminal.ts';
 
 /** Runs a command line on node1 and waits until it has succeeded. */
 export async function run(page: Page, line: string): Promise<void> {

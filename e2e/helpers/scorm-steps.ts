@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, type Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import type { Site } from './site';
+import type { Site } from './site.ts';
 
 const require = createRequire(import.meta.url);
 

@@ -7,7 +7,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { extname, join, relative } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { releasedFile } from '../../src/host/node/releases';
+import { releasedFile } from '../../src/host/node/releases.ts';
 
 const FOLDER = '/lessons/drydock/';
 const REPORTS = '/violations';

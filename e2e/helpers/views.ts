@@ -1,6 +1,6 @@
 /** Browser test helpers that open the views of the cluster. */
 import { expect, type Page } from '@playwright/test';
-import { chooseFromMenu } from './menu';
+import { chooseFromMenu } from './menu.ts';
 
 const TABS = ['Overview', 'Raft', 'Gossip', 'Layers'];
 export const VIEWS = [

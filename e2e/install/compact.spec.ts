@@ -3,13 +3,13 @@ import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type BrowserContext } from '@playwright/test';
-import { readGolden } from '../../src/testing/compatibility/golden';
-import { GOLDEN_LINKS } from '../helpers/golden-links';
-import { Installed, ROOT } from '../helpers/installed';
-import { skipPreloading } from '../helpers/preloading';
-import { replayedHash } from '../helpers/replayed-hash';
-import { Site } from '../helpers/site';
-import { openPage, type } from '../helpers/terminal';
+import { readGolden } from '../../src/testing/compatibility/golden.ts';
+import { GOLDEN_LINKS } from '../helpers/golden-links.ts';
+import { Installed, ROOT } from '../helpers/installed.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { replayedHash } from '../helpers/replayed-hash.ts';
+import { Site } from '../helpers/site.ts';
+import { openPage, type } from '../helpers/terminal.ts';
 
 const DRYDOCK = 'npm exec --no -- drydock';
 

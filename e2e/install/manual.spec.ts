@@ -1,8 +1,8 @@
 /** Browser tests for the manual in the site. written-site.spec.ts covers the single-file page's manual. */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { findsSection } from '../helpers/manual';
-import { Site } from '../helpers/site';
+import { accessible } from '../helpers/accessible.ts';
+import { findsSection } from '../helpers/manual.ts';
+import { Site } from '../helpers/site.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

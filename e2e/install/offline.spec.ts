@@ -2,10 +2,10 @@
  * Browser tests for offline use: after a first visit, and after the server gets a newer version of the page.
  */
 import { expect, test, type Page } from '@playwright/test';
-import { addMachine, pressEverything } from '../helpers/everything';
-import { Site } from '../helpers/site';
-import { openPage, prompt, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
+import { addMachine, pressEverything } from '../helpers/everything.ts';
+import { Site } from '../helpers/site.ts';
+import { openPage, prompt, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
 
 /**
  * Matches the main script's name after `Site.update` has appended "N" to its hash. The length is checked

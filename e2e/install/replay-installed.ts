@@ -5,11 +5,11 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker as Thread } from 'node:worker_threads';
-import { createHost } from '../../src/host/create';
-import { buildOf } from '../../src/host/older/builds';
-import { readRun } from '../../src/ui/state/run/read-run';
-import type { SharedRun } from '../../src/ui/state/run/run-link';
-import { GOLDEN_LINKS } from '../helpers/golden-links';
+import { createHost } from '../../src/host/create.ts';
+import { buildOf } from '../../src/host/older/builds.ts';
+import { readRun } from '../../src/ui/state/run/read-run.ts';
+import type { SharedRun } from '../../src/ui/state/run/run-link.ts';
+import { GOLDEN_LINKS } from '../helpers/golden-links.ts';
 
 const root = process.argv[2]!;
 

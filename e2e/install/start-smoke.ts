@@ -1,10 +1,10 @@
 /** The smoke test for Windows and macOS: `npm start` builds and serves a page in which a container runs. */
 import { chromium } from '@playwright/test';
 import { root } from '../../src/scripts/install.mjs';
-import { findBrowser } from '../../src/testing/find-browser';
-import { parseCommandLine } from '../../src/testing/usage';
-import { Program } from '../helpers/program';
-import { openPage, type } from '../helpers/terminal';
+import { findBrowser } from '../../src/testing/find-browser.ts';
+import { parseCommandLine } from '../../src/testing/usage.ts';
+import { Program } from '../helpers/program.ts';
+import { openPage, type } from '../helpers/terminal.ts';
 
 parseCommandLine(
   `Usage:  npm run test:start

@@ -5,11 +5,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { GOLDEN_LINKS } from '../helpers/golden-links';
-import { Installed, ROOT } from '../helpers/installed';
-import { replayedHash } from '../helpers/replayed-hash';
-import { Site } from '../helpers/site';
-import { openPage, type } from '../helpers/terminal';
+import { GOLDEN_LINKS } from '../helpers/golden-links.ts';
+import { Installed, ROOT } from '../helpers/installed.ts';
+import { replayedHash } from '../helpers/replayed-hash.ts';
+import { Site } from '../helpers/site.ts';
+import { openPage, type } from '../helpers/terminal.ts';
 
 const RELEASE = '1cfe2aefe';
 

@@ -8,12 +8,12 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
-import { pressEverything } from '../helpers/everything';
-import { choose, expectFirstStep, expectLanguage } from '../helpers/language-steps';
-import { findsSection, openTeachersGuide } from '../helpers/manual';
-import { Site } from '../helpers/site';
-import { openPage, shows, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
+import { pressEverything } from '../helpers/everything.ts';
+import { choose, expectFirstStep, expectLanguage } from '../helpers/language-steps.ts';
+import { findsSection, openTeachersGuide } from '../helpers/manual.ts';
+import { Site } from '../helpers/site.ts';
+import { openPage, shows, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
 
 /** Run the nodes in dedicated Web Workers, as on a computer with many CPUs. */
 const QUERY = '?host=worker';

@@ -1,14 +1,14 @@
 /** Journeys through the first prompt and the workspace. This file sorts first, so that a broken page fails early. */
 import { expect, type Page } from '@playwright/test';
-import { confirmWith } from '../helpers/confirm';
-import { BUDGETS } from '../../src/testing/sizes';
-import { serveSlowly } from '../../src/testing/slow-site';
-import { accessible } from '../helpers/accessible';
-import { button } from '../helpers/class-steps';
-import { start, test } from '../helpers/journey';
-import { chooseFromMenu, chooseTool } from '../helpers/menu';
-import { enter, front, prompt, rows, shows, speed, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
+import { confirmWith } from '../helpers/confirm.ts';
+import { BUDGETS } from '../../src/testing/sizes.ts';
+import { serveSlowly } from '../../src/testing/slow-site.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { button } from '../helpers/class-steps.ts';
+import { start, test } from '../helpers/journey.ts';
+import { chooseFromMenu, chooseTool } from '../helpers/menu.ts';
+import { enter, front, prompt, rows, shows, speed, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
 
 /** A gzipped `docker save` archive of the image `dropped:1`, which has one layer with /etc/greeting. */
 const ARCHIVE =

@@ -1,15 +1,15 @@
 /** Journeys through a teacher's work: a live class, the gradebook, a course, an LMS and real nodes. */
 import { expect } from '@playwright/test';
-import { FILES_PATH } from '../../src/labs/class';
-import { SMALL_LAB } from '../../src/testing/class/small-lab';
-import { button, downloaded, gridOf, handIn, joinClass, run } from '../helpers/class-steps';
-import { restoreStorage } from '../helpers/golden';
-import { addFiles, expectGrades } from '../helpers/gradebook-steps';
-import { test } from '../helpers/journey';
-import { chooseFromMenu } from '../helpers/menu';
-import { mockBackend } from '../helpers/mock-backend';
-import { exportPackage, launch, recordOf } from '../helpers/scorm-steps';
-import { enter, openPage, prompt } from '../helpers/terminal';
+import { FILES_PATH } from '../../src/labs/class/index.ts';
+import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
+import { button, downloaded, gridOf, handIn, joinClass, run } from '../helpers/class-steps.ts';
+import { restoreStorage } from '../helpers/golden.ts';
+import { addFiles, expectGrades } from '../helpers/gradebook-steps.ts';
+import { test } from '../helpers/journey.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { mockBackend } from '../helpers/mock-backend.ts';
+import { exportPackage, launch, recordOf } from '../helpers/scorm-steps.ts';
+import { enter, openPage, prompt } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

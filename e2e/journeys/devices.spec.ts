@@ -2,14 +2,14 @@
 import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
-import { expectActionInView } from '../helpers/action';
-import { liveFigure, pictureOf } from '../helpers/article';
-import { start, test } from '../helpers/journey';
-import { choose, expectFirstStep } from '../helpers/language-steps';
-import { findsSection, openTeachersGuide } from '../helpers/manual';
-import { skipPreloading } from '../helpers/preloading';
-import { type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
+import { expectActionInView } from '../helpers/action.ts';
+import { liveFigure, pictureOf } from '../helpers/article.ts';
+import { start, test } from '../helpers/journey.ts';
+import { choose, expectFirstStep } from '../helpers/language-steps.ts';
+import { findsSection, openTeachersGuide } from '../helpers/manual.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });

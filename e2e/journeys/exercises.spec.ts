@@ -1,10 +1,10 @@
 /** Journeys through an incident, a practice task and a puzzle. */
 import { expect } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { button, run } from '../helpers/class-steps';
-import { start, test } from '../helpers/journey';
-import { win } from '../helpers/puzzle-steps';
-import { enter, openPage, prompt, shows } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { button, run } from '../helpers/class-steps.ts';
+import { start, test } from '../helpers/journey.ts';
+import { win } from '../helpers/puzzle-steps.ts';
+import { enter, openPage, prompt, shows } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

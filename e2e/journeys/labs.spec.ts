@@ -1,16 +1,16 @@
 /** Journeys through labs: the catalog, the guide, the adviser and Markdown lessons. */
 import { expect, type Page } from '@playwright/test';
-import { confirmation, confirmWith } from '../helpers/confirm';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { arriveAt, expectCalmSteps, expectFewControls } from '../helpers/calm';
-import { button, shot } from '../helpers/class-steps';
-import { start, test } from '../helpers/journey';
-import { expectFirstStep } from '../helpers/language-steps';
-import { chooseTool } from '../helpers/menu';
-import { onScreen } from '../helpers/on-screen';
-import { ROLLING_UPDATE, updateAllAtOnce } from '../helpers/other-outcome';
-import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
+import { confirmation, confirmWith } from '../helpers/confirm.ts';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { arriveAt, expectCalmSteps, expectFewControls } from '../helpers/calm.ts';
+import { button, shot } from '../helpers/class-steps.ts';
+import { start, test } from '../helpers/journey.ts';
+import { expectFirstStep } from '../helpers/language-steps.ts';
+import { chooseTool } from '../helpers/menu.ts';
+import { onScreen } from '../helpers/on-screen.ts';
+import { ROLLING_UPDATE, updateAllAtOnce } from '../helpers/other-outcome.ts';
+import { enter, openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 const block = (kind: string, ...lines: string[]) => `~~~${kind}\n${lines.join('\n')}\n~~~`;
 

@@ -1,11 +1,11 @@
 /** Journeys with a user's own files: a Compose project and a stack. */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { dropFolder } from '../helpers/folder-drop';
-import { start, test } from '../helpers/journey';
-import { chooseTool } from '../helpers/menu';
-import { enter, shows, speed } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { dropFolder } from '../helpers/folder-drop.ts';
+import { start, test } from '../helpers/journey.ts';
+import { chooseTool } from '../helpers/menu.ts';
+import { enter, shows, speed } from '../helpers/terminal.ts';
 
 const FILES = {
   'compose.yaml': `services:

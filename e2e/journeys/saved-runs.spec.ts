@@ -1,12 +1,12 @@
 /** Journeys through rewinding, sharing and restoring runs, and through the storage of an earlier release. */
 import { expect } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { button } from '../helpers/class-steps';
-import { openLink, openStorage } from '../helpers/golden';
-import { start, test } from '../helpers/journey';
-import { say } from '../helpers/language-steps';
-import { chooseFromMenu, chooseOnTimeline, openTool } from '../helpers/menu';
-import { openPage, prompt, shows, type } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { button } from '../helpers/class-steps.ts';
+import { openLink, openStorage } from '../helpers/golden.ts';
+import { start, test } from '../helpers/journey.ts';
+import { say } from '../helpers/language-steps.ts';
+import { chooseFromMenu, chooseOnTimeline, openTool } from '../helpers/menu.ts';
+import { openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 const RELEASE = '7b020bd7';
 

@@ -1,15 +1,15 @@
 /** Journeys through demos, the stage, slides, the article and embedded clusters. */
 import { expect, type Page } from '@playwright/test';
-import { DEMOS } from '../../src/sim/loop/demos/catalog';
-import type { DrydockCluster } from '../../src/ui/embed/embed-api';
-import { accessible } from '../helpers/accessible';
-import { liveFigure, pictureOf } from '../helpers/article';
-import { embed } from '../helpers/cluster';
-import { test } from '../helpers/journey';
-import { layoutProblems } from '../helpers/layout';
-import { chooseFromMenu } from '../helpers/menu';
-import { openPage, shows } from '../helpers/terminal';
-import { setScreen } from '../helpers/screen';
+import { DEMOS } from '../../src/sim/loop/demos/catalog.ts';
+import type { DrydockCluster } from '../../src/ui/embed/embed-api.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { liveFigure, pictureOf } from '../helpers/article.ts';
+import { embed } from '../helpers/cluster.ts';
+import { test } from '../helpers/journey.ts';
+import { layoutProblems } from '../helpers/layout.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { openPage, shows } from '../helpers/terminal.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 const TALK = `# One machine
 

@@ -1,13 +1,13 @@
 /** Journeys through the views of a cluster. */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { button } from '../helpers/class-steps';
-import { start, test } from '../helpers/journey';
-import { expectToFit } from '../helpers/layout';
-import { chooseOnTimeline } from '../helpers/menu';
-import { openPage, speed, type } from '../helpers/terminal';
-import { openView, VIEWS } from '../helpers/views';
+import { accessible } from '../helpers/accessible.ts';
+import { button } from '../helpers/class-steps.ts';
+import { start, test } from '../helpers/journey.ts';
+import { expectToFit } from '../helpers/layout.ts';
+import { chooseOnTimeline } from '../helpers/menu.ts';
+import { openPage, speed, type } from '../helpers/terminal.ts';
+import { openView, VIEWS } from '../helpers/views.ts';
 
 /** What each view says about a swarm that runs the service web. */
 const CONTENTS: Readonly<Record<(typeof VIEWS)[number], string | RegExp>> = {

@@ -1,8 +1,8 @@
 /** Browser tests that the page keeps the cause of a challenge or task to itself. */
 import { expect, test, type Page } from '@playwright/test';
-import { button } from '../helpers/class-steps';
-import { skipPreloading } from '../helpers/preloading';
-import { enter, openPage, prompt } from '../helpers/terminal';
+import { button } from '../helpers/class-steps.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { enter, openPage, prompt } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 test.beforeEach(skipPreloading);

@@ -1,11 +1,11 @@
 /** Browser test of Break it on a real store: in a lab's step, on a phone, and in free play. */
 import { expect, test } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { arriveAt, expectFewControls } from '../helpers/calm';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, type } from '../helpers/terminal';
-import { setScreen } from '../helpers/screen';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { arriveAt, expectFewControls } from '../helpers/calm.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, type } from '../helpers/terminal.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,7 +1,7 @@
 /** Browser tests of how much the steps of the containers and Swarm paths show. Journeys check a sample. */
-import { ownLab, pathLabIds } from '../../src/testing/own-labs';
-import { expectCalmArrivals, expectCalmSteps } from '../helpers/calm';
-import { test } from '../helpers/journey';
+import { ownLab, pathLabIds } from '../../src/testing/own-labs.ts';
+import { expectCalmArrivals, expectCalmSteps } from '../helpers/calm.ts';
+import { test } from '../helpers/journey.ts';
 
 for (const id of ['01-environment', '04-volumes'] as const)
   test(`each step of ${id} is calm, also after a slip`, ({ page }) => expectCalmSteps(page, id));

@@ -1,8 +1,8 @@
 /** Browser tests for the guide's cards, and for the room that it leaves to the terminal. */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { chooseStep } from '../helpers/menu';
-import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { chooseStep } from '../helpers/menu.ts';
+import { enter, openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

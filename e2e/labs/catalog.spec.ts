@@ -1,11 +1,11 @@
 /** Browser tests for the lab catalog: entry points, search and progress. */
 import { expect, test, type Page } from '@playwright/test';
-import { confirmWith } from '../helpers/confirm';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { chooseFromMenu, chooseStep } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
-import { setScreen } from '../helpers/screen';
+import { confirmWith } from '../helpers/confirm.ts';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { chooseFromMenu, chooseStep } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 test.beforeEach(skipPreloading);
 

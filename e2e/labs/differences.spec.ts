@@ -1,10 +1,10 @@
 /** Browser tests of a run that differs from the lab's: what the guide says, and how it is undone. */
 import { expect, test, type Page } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { confirmWith } from '../helpers/confirm';
-import { chooseHelp, chooseStep } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
-import { enter, front, openPage, prompt, shows, type } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { confirmWith } from '../helpers/confirm.ts';
+import { chooseHelp, chooseStep } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { enter, front, openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 test.beforeEach(skipPreloading);

@@ -5,13 +5,13 @@
  * `DRYDOCK_SHOTS=FOLDER` also saves a screenshot of each step.
  */
 import { expect, test } from '@playwright/test';
-import { ownLab, pathLabIds } from '../../src/testing/own-labs';
-import { isIncident, type Lab } from '../../src/labs/lab/lab';
-import { SEQUELS } from '../../src/labs/progress/sequels';
-import { expectActionInView } from '../helpers/action';
-import { say } from '../helpers/language-steps';
-import { Learner, type Hands } from '../helpers/learner';
-import { setScreen } from '../helpers/screen';
+import { ownLab, pathLabIds } from '../../src/testing/own-labs.ts';
+import { isIncident, type Lab } from '../../src/labs/lab/lab.ts';
+import { SEQUELS } from '../../src/labs/progress/sequels.ts';
+import { expectActionInView } from '../helpers/action.ts';
+import { say } from '../helpers/language-steps.ts';
+import { Learner, type Hands } from '../helpers/learner.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 /** These labs are played both by clicking and by typing. Challenges have no commands to click. */
 const TYPED = ['01-first-container', '01-process', '01-swarm', '02-images', '05-compose'];

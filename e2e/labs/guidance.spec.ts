@@ -1,11 +1,11 @@
 /** Browser tests for onboarding and for hints about mistakes. */
 import { expect, test } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { drop } from '../helpers/folder-drop';
-import { enter, openPage, prompt, shows } from '../helpers/terminal';
-import { chooseFromMenu, chooseStep } from '../helpers/menu';
-import { setScreen } from '../helpers/screen';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { drop } from '../helpers/folder-drop.ts';
+import { enter, openPage, prompt, shows } from '../helpers/terminal.ts';
+import { chooseFromMenu, chooseStep } from '../helpers/menu.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 const FIRST_LAB = ownLab('01-first-container');
 

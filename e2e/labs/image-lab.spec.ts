@@ -1,8 +1,8 @@
 /** Browser test that writes, builds, runs and pushes an image, using the editor and xterm. */
 import { expect, test } from '@playwright/test';
-import { edit, enter, openPage, prompt, rows, shows, speed, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
-import { skipPreloading } from '../helpers/preloading';
+import { edit, enter, openPage, prompt, rows, shows, speed, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

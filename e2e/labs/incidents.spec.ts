@@ -1,9 +1,9 @@
 /** Browser tests of incidents and on-call mode. */
 import { expect, test } from '@playwright/test';
-import { confirmWith } from '../helpers/confirm';
-import { mockBackend } from '../helpers/mock-backend';
-import { skipPreloading } from '../helpers/preloading';
-import { enter, openPage } from '../helpers/terminal';
+import { confirmWith } from '../helpers/confirm.ts';
+import { mockBackend } from '../helpers/mock-backend.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { enter, openPage } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,7 +1,7 @@
 /** Browser test of a picture that doesn't give away the answer to a prediction. */
 import { expect, test } from '@playwright/test';
-import { enter, openPage, prompt } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { enter, openPage, prompt } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

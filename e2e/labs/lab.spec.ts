@@ -1,7 +1,7 @@
 /** Browser test that types the Swarm lab into xterm, with one worker per node. */
 import { expect, test } from '@playwright/test';
-import { front, openPage, prompt, rows, shows, speed, type } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { front, openPage, prompt, rows, shows, speed, type } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

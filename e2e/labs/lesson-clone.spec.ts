@@ -5,11 +5,11 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { basename } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { button, downloaded } from '../helpers/class-steps';
-import { chooseFromMenu } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, shows, type } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { button, downloaded } from '../helpers/class-steps.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 const DOCKERFILE = 'FROM alpine\nCMD echo from the repository\n';
 const LESSON = `# Week 1

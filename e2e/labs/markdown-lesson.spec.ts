@@ -1,9 +1,9 @@
 /** Browser tests for lessons in ordinary Markdown, which do nothing until the learner asks. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { drop } from '../helpers/folder-drop';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, shows, type } from '../helpers/terminal';
+import { drop } from '../helpers/folder-drop.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,9 +1,9 @@
 /** Browser tests that the next action is in view. `every-lab.spec.ts` checks this on each step of whole labs. */
 import { expect, test, type Page } from '@playwright/test';
-import { expectActionInView } from '../helpers/action';
-import { chooseStep } from '../helpers/menu';
-import { enter, openPage, prompt } from '../helpers/terminal';
-import { setScreen } from '../helpers/screen';
+import { expectActionInView } from '../helpers/action.ts';
+import { chooseStep } from '../helpers/menu.ts';
+import { enter, openPage, prompt } from '../helpers/terminal.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 const LAPTOP = { width: 1366, height: 657 };
 const PHONE = { width: 390, height: 844 };

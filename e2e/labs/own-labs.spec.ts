@@ -3,10 +3,10 @@
  * rendered as text and work like the built-in labs.
  */
 import { expect, test, type Page } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { drop } from '../helpers/folder-drop';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, type } from '../helpers/terminal';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { drop } from '../helpers/folder-drop.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

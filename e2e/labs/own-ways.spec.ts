@@ -1,9 +1,9 @@
 /** Browser tests of a learner who types their own commands, and of the one adviser who answers a mistake. */
 import { expect, test, type Page } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { chooseStep } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, type } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { chooseStep } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, type } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 test.beforeEach(skipPreloading);

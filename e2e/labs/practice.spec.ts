@@ -1,12 +1,12 @@
 /** Browser tests for practice: a lab's ending, the schedule, the placement round, and challenges. */
 import { expect, test, type Page } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { button } from '../helpers/class-steps';
-import { savedBy } from '../helpers/gradebook-steps';
-import { chooseFromMenu, chooseStep } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
-import { enter, openPage, prompt, speed } from '../helpers/terminal';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { button } from '../helpers/class-steps.ts';
+import { savedBy } from '../helpers/gradebook-steps.ts';
+import { chooseFromMenu, chooseStep } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { enter, openPage, prompt, speed } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 test.beforeEach(skipPreloading);

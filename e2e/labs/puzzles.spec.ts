@@ -2,15 +2,15 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type FrameLocator, type Locator, type Page } from '@playwright/test';
-import { debriefText, errorText, puzzleWords } from '../../src/model/puzzles';
-import { debrief, puzzleNamed, PUZZLES } from '../../src/sim/experiments/puzzles';
-import type { DrydockCluster } from '../../src/ui/embed/embed-api';
-import { accessible } from '../helpers/accessible';
-import { button, downloaded, gridOf, handIn, newPage, run, shot } from '../helpers/class-steps';
-import { chooseFromMenu, openTool } from '../helpers/menu';
-import { Site } from '../helpers/site';
-import { openPage } from '../helpers/terminal';
-import { win } from '../helpers/puzzle-steps';
+import { debriefText, errorText, puzzleWords } from '../../src/model/puzzles/index.ts';
+import { debrief, puzzleNamed, PUZZLES } from '../../src/sim/experiments/puzzles/index.ts';
+import type { DrydockCluster } from '../../src/ui/embed/embed-api.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { button, downloaded, gridOf, handIn, newPage, run, shot } from '../helpers/class-steps.ts';
+import { chooseFromMenu, openTool } from '../helpers/menu.ts';
+import { Site } from '../helpers/site.ts';
+import { openPage } from '../helpers/terminal.ts';
+import { win } from '../helpers/puzzle-steps.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

@@ -1,10 +1,10 @@
 /** Browser tests for the stage on real nodes, and for a lost connection to the backend. */
 import { expect, test, type WebSocketRoute } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { mockBackend } from '../helpers/mock-backend';
-import { openPage, prompt } from '../helpers/terminal';
-import { chooseFromMenu } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { mockBackend } from '../helpers/mock-backend.ts';
+import { openPage, prompt } from '../helpers/terminal.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,7 +1,7 @@
 /** Browser tests of how real mode shows the labs that real nodes can't finish. */
 import { expect, test } from '@playwright/test';
-import { mockBackend } from '../helpers/mock-backend';
-import { skipPreloading } from '../helpers/preloading';
+import { mockBackend } from '../helpers/mock-backend.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,11 +1,11 @@
 /** Browser tests for the guide's help: "Do it for me", Reset, unwritten files, held input and shared labs. */
 import { expect, test, type Page } from '@playwright/test';
-import { confirmation, confirmWith } from '../helpers/confirm';
-import { accessible } from '../helpers/accessible';
-import { chooseFromMenu, chooseHelp, openTool } from '../helpers/menu';
-import { mockBackend } from '../helpers/mock-backend';
-import { skipPreloading } from '../helpers/preloading';
-import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
+import { confirmation, confirmWith } from '../helpers/confirm.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { chooseFromMenu, chooseHelp, openTool } from '../helpers/menu.ts';
+import { mockBackend } from '../helpers/mock-backend.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { enter, openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,9 +1,9 @@
 /** The page's offers around a lab's saved run. `ui/app/resume.dom.test.tsx` covers the ways in. */
 import { expect, test, type Page } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { chooseFromMenu } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, shows, type } from '../helpers/terminal';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,9 +1,9 @@
 /** Browser tests of labs that continue in a sequel. */
 import { expect, test } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { replacementOf } from '../helpers/first-edition';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, type } from '../helpers/terminal';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { replacementOf } from '../helpers/first-edition.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,7 +1,7 @@
 /** Browser tests that skip every step of the built-in labs. */
 import { expect, test } from '@playwright/test';
-import { labAddress, ownLab, pathLabIds } from '../../src/testing/own-labs';
-import { skipPreloading } from '../helpers/preloading';
+import { labAddress, ownLab, pathLabIds } from '../../src/testing/own-labs.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

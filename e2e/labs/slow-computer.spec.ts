@@ -3,10 +3,10 @@
  * workers, so the simulator runs inline.
  */
 import { expect, test, type Page } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { drop } from '../helpers/folder-drop';
-import { Learner } from '../helpers/learner';
-import { openPage, prompt } from '../helpers/terminal';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { drop } from '../helpers/folder-drop.ts';
+import { Learner } from '../helpers/learner.ts';
+import { openPage, prompt } from '../helpers/terminal.ts';
 
 const WARNINGS = /doesn’t have everything|timed out|too long|hasn’t responded|couldn’t be checked/;
 const LAB = `---

@@ -1,9 +1,9 @@
 /** Browser tests for what a lab step does to the screen, and for its predictions and questions. */
 import { expect, test, type Page } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { chooseFromMenu, chooseStep } from '../helpers/menu';
-import { enter, openPage, prompt } from '../helpers/terminal';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { chooseFromMenu, chooseStep } from '../helpers/menu.ts';
+import { enter, openPage, prompt } from '../helpers/terminal.ts';
 
 const TAUGHT_IN = ownLab('01-first-container').steps[1]!.title;
 const LAB = `---

@@ -1,10 +1,10 @@
 /** Browser tests of the room that a step gives its subject: the nodes, the chart, the question and the page. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { arriveAt } from '../helpers/calm';
-import { button, shot } from '../helpers/class-steps';
-import { start, test } from '../helpers/journey';
-import { chooseFromMenu } from '../helpers/menu';
-import { enter, prompt, rows, type } from '../helpers/terminal';
+import { arriveAt } from '../helpers/calm.ts';
+import { button, shot } from '../helpers/class-steps.ts';
+import { start, test } from '../helpers/journey.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { enter, prompt, rows, type } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

@@ -1,8 +1,8 @@
 /** Browser tests for slips in a guided lab: the step stays, and Undo leads back. */
 import { expect, test, type Page } from '@playwright/test';
-import { button } from '../helpers/class-steps';
-import { chooseFromMenu, chooseHelp } from '../helpers/menu';
-import { front, openPage, prompt, rows, type } from '../helpers/terminal';
+import { button } from '../helpers/class-steps.ts';
+import { chooseFromMenu, chooseHelp } from '../helpers/menu.ts';
+import { front, openPage, prompt, rows, type } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

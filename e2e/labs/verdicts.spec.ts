@@ -1,7 +1,7 @@
 /** Browser test for the verdicts on a Markdown lesson's commands. */
 import { expect, test } from '@playwright/test';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, type } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -2,9 +2,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type WebSocketRoute } from '@playwright/test';
-import { siteLabFiles } from '../../src/scripts/build/site-lab-files';
-import { SMALL_LAB } from '../../src/testing/class/small-lab';
-import { classTest as test, gridOf, shot } from '../helpers/class-steps';
+import { siteLabFiles } from '../../src/scripts/build/site-lab-files.ts';
+import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
+import { classTest as test, gridOf, shot } from '../helpers/class-steps.ts';
 import {
   button,
   choose,
@@ -12,9 +12,9 @@ import {
   saved,
   say,
   TRANSLATIONS,
-} from '../helpers/language-steps';
-import { mockBackend } from '../helpers/mock-backend';
-import { openPage } from '../helpers/terminal';
+} from '../helpers/language-steps.ts';
+import { mockBackend } from '../helpers/mock-backend.ts';
+import { openPage } from '../helpers/terminal.ts';
 
 const LAB =
   '---\ntitle: Data\nnodes: 1\n---\n\n## Volume\n\n```task\nCreate it.\n```\n\n```solution\nnode1$ docker volume create data\n```\n\n```check\nvolume data exists on node1\n```\n';

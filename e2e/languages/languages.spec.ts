@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { embed } from '../helpers/cluster';
+import { embed } from '../helpers/cluster.ts';
 import {
   button,
   choose,
@@ -12,9 +12,9 @@ import {
   say,
   TRANSLATIONS,
   type Place,
-} from '../helpers/language-steps';
-import { Site } from '../helpers/site';
-import { openPage, prompt, shows, type } from '../helpers/terminal';
+} from '../helpers/language-steps.ts';
+import { Site } from '../helpers/site.ts';
+import { openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 /** Types half of a command in one language, and the rest in another. */
 async function typeAcrossSwitch(page: Page, place: Place, language: string): Promise<void> {

@@ -5,13 +5,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect } from '@playwright/test';
-import { pseudo } from '../../src/i18n/pseudo';
-import { classTest as test } from '../helpers/class-steps';
-import * as classTours from './pseudo/class-tours';
-import * as clusterTours from './pseudo/cluster-tours';
-import * as pageTours from './pseudo/page-tours';
-import { clippedIn, untranslatedIn } from './pseudo/problems';
-import { Tour } from './pseudo/tour';
+import { pseudo } from '../../src/i18n/pseudo.ts';
+import { classTest as test } from '../helpers/class-steps.ts';
+import * as classTours from './pseudo/class-tours.ts';
+import * as clusterTours from './pseudo/cluster-tours.ts';
+import * as pageTours from './pseudo/page-tours.ts';
+import { clippedIn, untranslatedIn } from './pseudo/problems.ts';
+import { Tour } from './pseudo/tour.ts';
 
 const TOURS = [
   ...Object.entries(clusterTours),

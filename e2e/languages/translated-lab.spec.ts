@@ -2,17 +2,17 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { LANGUAGES } from '../../src/i18n';
-import { ownLabFolder } from '../../src/testing/own-labs';
-import { parseLab } from '../../src/labs/format/read-lab';
-import type { LabStep } from '../../src/labs/lab/lab';
-import { demoOverlayOf, overlayOf } from '../../src/labs/translation/overlay';
-import { button, downloaded, shot } from '../helpers/class-steps';
-import { layoutProblems } from '../helpers/layout';
-import { Site } from '../helpers/site';
-import { enter, openPage, prompt } from '../helpers/terminal';
-import { LANGUAGE_MENU } from '../helpers/menu';
-import { setScreen } from '../helpers/screen';
+import { LANGUAGES } from '../../src/i18n/index.ts';
+import { ownLabFolder } from '../../src/testing/own-labs.ts';
+import { parseLab } from '../../src/labs/format/read-lab.ts';
+import type { LabStep } from '../../src/labs/lab/lab.ts';
+import { demoOverlayOf, overlayOf } from '../../src/labs/translation/overlay.ts';
+import { button, downloaded, shot } from '../helpers/class-steps.ts';
+import { layoutProblems } from '../helpers/layout.ts';
+import { Site } from '../helpers/site.ts';
+import { enter, openPage, prompt } from '../helpers/terminal.ts';
+import { LANGUAGE_MENU } from '../helpers/menu.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 const FOLDER = ownLabFolder('01-first-container');

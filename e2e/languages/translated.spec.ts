@@ -1,8 +1,8 @@
 /** Browser test of the page under an imitation of Chrome's translator, which here "translates" into capitals. */
 import { expect, test } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { openPage, shows } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { openPage, shows } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,11 +1,11 @@
 /** Browser test of the way from a dropped folder to a store's failure. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { dropFolder } from '../helpers/folder-drop';
-import { skipPreloading } from '../helpers/preloading';
-import { setScreen } from '../helpers/screen';
-import { openPage, prompt } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { dropFolder } from '../helpers/folder-drop.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { setScreen } from '../helpers/screen.ts';
+import { openPage, prompt } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,8 +1,8 @@
 /** Browser test: a bundled React app runs in the built-in browser, and its requests stay in the cluster. */
 import { expect, test } from '@playwright/test';
-import { dropFolder } from '../helpers/folder-drop';
-import { openPage, speed, type } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { dropFolder } from '../helpers/folder-drop.ts';
+import { openPage, speed, type } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -3,10 +3,10 @@
  * and in the editor.
  */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { dropFolder } from '../helpers/folder-drop';
-import { enter, openPage, prompt } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { accessible } from '../helpers/accessible.ts';
+import { dropFolder } from '../helpers/folder-drop.ts';
+import { enter, openPage, prompt } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -6,13 +6,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { gzipSync, strToU8, zipSync } from 'fflate';
-import { writeTar } from '../../src/lib/go-compat';
-import { accessible } from '../helpers/accessible';
-import { replacementOf } from '../helpers/first-edition';
-import { drop } from '../helpers/folder-drop';
-import { openPage, prompt, speed, type } from '../helpers/terminal';
-import { chooseFromMenu, openTool } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
+import { writeTar } from '../../src/lib/go-compat/index.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { replacementOf } from '../helpers/first-edition.ts';
+import { drop } from '../helpers/folder-drop.ts';
+import { openPage, prompt, speed, type } from '../helpers/terminal.ts';
+import { chooseFromMenu, openTool } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,9 +1,9 @@
 /** Browser test for a dropped React, Spring Boot and PostgreSQL project, whose Java app gets a placeholder. */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { dropFolder } from '../helpers/folder-drop';
-import { enter, openPage, prompt, shows, speed } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { accessible } from '../helpers/accessible.ts';
+import { dropFolder } from '../helpers/folder-drop.ts';
+import { enter, openPage, prompt, shows, speed } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

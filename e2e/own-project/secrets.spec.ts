@@ -1,9 +1,9 @@
 /** Browser test: a dropped project's secrets stay out of the run, and Share lists the files that are in it. */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { drop } from '../helpers/folder-drop';
-import { skipPreloading } from '../helpers/preloading';
-import { enter, openPage, prompt, shows } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { drop } from '../helpers/folder-drop.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { enter, openPage, prompt, shows } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,8 +1,8 @@
 /** Browser test for "What would break my stack?" with a Compose file. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { skipPreloading } from '../helpers/preloading';
+import { accessible } from '../helpers/accessible.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -4,16 +4,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { WebSocket } from 'ws';
-import { cellOf, partsOf, readAssignment, StudentLink } from '../../src/labs/class';
-import { STUDENT_PATH, WORK_PATH } from '../../src/labs/class';
+import { cellOf, partsOf, readAssignment, StudentLink } from '../../src/labs/class/index.ts';
+import { STUDENT_PATH, WORK_PATH } from '../../src/labs/class/index.ts';
 import type {
   Assignment,
   OpenSocket,
   Status,
   SubmittedPart,
   ToStudent,
-} from '../../src/labs/class';
-import { Program } from '../helpers/program';
+} from '../../src/labs/class/index.ts';
+import { Program } from '../helpers/program.ts';
 
 const LAB = 'Volumes and bind mounts: keep your data';
 const STEPS = 5;

@@ -2,13 +2,13 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
-import { STILL_WIDTHS, stillName } from '../../src/ui/embed/figure/stills';
-import { figureIds, liveFigure } from '../helpers/article';
-import { embed } from '../helpers/cluster';
-import { SCENES, emptySwarm, run } from '../helpers/scenes';
-import { enter, openPage, prompt, type } from '../helpers/terminal';
-import { picturesOfClass } from './class';
-import { openView, type VIEWS } from '../helpers/views';
+import { STILL_WIDTHS, stillName } from '../../src/ui/embed/figure/stills.ts';
+import { figureIds, liveFigure } from '../helpers/article.ts';
+import { embed } from '../helpers/cluster.ts';
+import { SCENES, emptySwarm, run } from '../helpers/scenes.ts';
+import { enter, openPage, prompt, type } from '../helpers/terminal.ts';
+import { picturesOfClass } from './class.ts';
+import { openView, type VIEWS } from '../helpers/views.ts';
 
 const FOLDER = new URL('../../docs/pictures/', import.meta.url);
 const STILLS = new URL('../../src/labs/articles/how-it-works/stills/', import.meta.url);

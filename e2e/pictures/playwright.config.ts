@@ -1,7 +1,7 @@
 /** Playwright config for `npm run gen:pictures`, which builds the page and takes the pictures in the docs. */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
-import base from '../../playwright.config';
+import base from '../../playwright.config.ts';
 
 const { command, url } = base.webServer as { command: string; url: string };
 

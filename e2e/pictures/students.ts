@@ -1,8 +1,8 @@
 /** Writes the submissions for class.ts. It is a separate program, because Playwright can't load the simulator. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readAssignment } from '../../src/labs/class';
-import { doAssignment, handIn } from '../../src/testing/class/scripted-student';
+import { readAssignment } from '../../src/labs/class/index.ts';
+import { doAssignment, handIn } from '../../src/testing/class/scripted-student.ts';
 
 /** The typo that each student makes, as the correct text and its misspelling. */
 const SLIPS: readonly (readonly [string, string] | undefined)[] = [

@@ -1,6 +1,6 @@
 /** The address of the browser tests' backend, and the link that a class would get. */
 import { readFileSync } from 'node:fs';
-import { Access } from '../../src/backend/server/access';
+import { Access } from '../../src/backend/server/access.ts';
 
 export const PORT = Number(process.env['DRYDOCK_PROOF_PORT'] ?? 4189);
 export const STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';

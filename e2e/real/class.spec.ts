@@ -3,10 +3,10 @@
  * ends it, and follows the students' progress.
  */
 import { expect, test } from '@playwright/test';
-import { confirmWith } from '../helpers/confirm';
-import { ownLab } from '../../src/testing/own-labs';
-import { openPage, type } from '../helpers/terminal';
-import { joinLink } from './address';
+import { confirmWith } from '../helpers/confirm.ts';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { openPage, type } from '../helpers/terminal.ts';
+import { joinLink } from './address.ts';
 
 test('a teacher and a member', async ({ browser, page }) => {
   await openPage(page, `${joinLink()}&nodes=1`);

@@ -3,12 +3,12 @@
  * the test's output folder, as seen.txt and screenshots.
  */
 import { expect as strict, test } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { openPage, prompt } from '../helpers/terminal';
-import { openView } from '../helpers/views';
-import { joinLink } from './address';
-import { clearNodes } from './play';
-import { Student } from './student';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { openPage, prompt } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
+import { joinLink } from './address.ts';
+import { clearNodes } from './play.ts';
+import { Student } from './student.ts';
 
 const expect = strict.configure({ soft: true, timeout: 10_000 });
 const ELECTION_MS = 90_000;

@@ -3,11 +3,11 @@
  * other things that a user can do with a real cluster.
  */
 import { expect, test, type Page } from '@playwright/test';
-import { openPage, type } from '../helpers/terminal';
-import { joinLink } from './address';
-import { clearNodes, play, playSequel } from './play';
-import { openView } from '../helpers/views';
-import { chooseHelp, chooseOnTimeline } from '../helpers/menu';
+import { openPage, type } from '../helpers/terminal.ts';
+import { joinLink } from './address.ts';
+import { clearNodes, play, playSequel } from './play.ts';
+import { openView } from '../helpers/views.ts';
+import { chooseHelp, chooseOnTimeline } from '../helpers/menu.ts';
 
 test('the Swarm lab on real engines', async ({ page }) => {
   await openPage(page, joinLink());

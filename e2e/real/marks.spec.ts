@@ -1,8 +1,8 @@
 /** The Overview's marks on real engines: it draws what the engines report, and invents no countdown. */
 import { expect, test } from '@playwright/test';
-import { openPage, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
-import { joinLink } from './address';
+import { openPage, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
+import { joinLink } from './address.ts';
 
 test('requests wait and fail at a dead node, and a click on its mark repairs it', async ({
   page,

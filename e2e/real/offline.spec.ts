@@ -1,8 +1,8 @@
 /** An offline server as a student meets it: a lab on more nodes than it needs, and downloads that fail. */
 import { expect, test } from '@playwright/test';
-import { openPage } from '../helpers/terminal';
-import { FLAGS, joinLink } from './address';
-import { Student } from './student';
+import { openPage } from '../helpers/terminal.ts';
+import { FLAGS, joinLink } from './address.ts';
+import { Student } from './student.ts';
 
 test.use({ viewport: { width: 1366, height: 657 }, actionTimeout: 20_000 });
 

@@ -1,8 +1,8 @@
 /** Test helper that plays a lab on real engines, with the guide's "Do it for me" button. */
 import { expect, type Page } from '@playwright/test';
-import { confirmWith } from '../helpers/confirm';
-import { ownLab } from '../../src/testing/own-labs';
-import { chooseHelp } from '../helpers/menu';
+import { confirmWith } from '../helpers/confirm.ts';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { chooseHelp } from '../helpers/menu.ts';
 
 const STEP_MS = 600_000;
 

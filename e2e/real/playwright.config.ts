@@ -4,8 +4,8 @@
  */
 import { defineConfig } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
-import base from '../../playwright.config';
-import { ADDRESS, FLAGS, PORT, STATE } from './address';
+import base from '../../playwright.config.ts';
+import { ADDRESS, FLAGS, PORT, STATE } from './address.ts';
 
 export default defineConfig({
   ...base,

@@ -1,7 +1,7 @@
 /** A student who works through labs by hand. The page's text is kept after each command, and a screenshot after each step. */
 import { appendFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { enter, front, prompt, rows } from '../helpers/terminal';
+import { enter, front, prompt, rows } from '../helpers/terminal.ts';
 
 /** The time that the adviser and the story take to react to a command. */
 const REACTION_MS = 1000;

@@ -5,9 +5,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { MAX_HELD_UPDATES } from '../../src/host/updates/update-gate';
-import { openPage, type } from '../helpers/terminal';
-import { joinLink } from './address';
+import { MAX_HELD_UPDATES } from '../../src/host/updates/update-gate.ts';
+import { openPage, type } from '../helpers/terminal.ts';
+import { joinLink } from './address.ts';
 
 test('an image of 70 MB is saved with the files, and dropped onto the page', async ({ page }) => {
   await openPage(page, `${joinLink()}&nodes=2`);

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { chooseFromMenu, chooseHelp, chooseStep } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, shows, type } from '../helpers/terminal';
+import { chooseFromMenu, chooseHelp, chooseStep } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, shows, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,10 +1,10 @@
 /** The links and the browser storage of `golden/1cfe2aefe`. */
 import { expect, test, type Page } from '@playwright/test';
-import { openLink, openStorage, restoreStorage } from '../helpers/golden';
-import { expectGrades } from '../helpers/gradebook-steps';
-import { chooseFromMenu } from '../helpers/menu';
-import { skipPreloading } from '../helpers/preloading';
-import { shows } from '../helpers/terminal';
+import { openLink, openStorage, restoreStorage } from '../helpers/golden.ts';
+import { expectGrades } from '../helpers/gradebook-steps.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { shows } from '../helpers/terminal.ts';
 
 const RELEASE = '1cfe2aefe';
 const REPLAY = { timeout: 180_000 };

@@ -1,9 +1,9 @@
 /** The rows of the README in `golden/490d5d50` that need a browser. */
 import { expect, test, type Page } from '@playwright/test';
-import { expectedOf, goldenPath, PUZZLE_LINKS } from '../../src/testing/compatibility/golden';
-import { openLink, restoreStorage } from '../helpers/golden';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, shows } from '../helpers/terminal';
+import { expectedOf, goldenPath, PUZZLE_LINKS } from '../../src/testing/compatibility/golden.ts';
+import { openLink, restoreStorage } from '../helpers/golden.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, shows } from '../helpers/terminal.ts';
 
 const RELEASE = '490d5d50';
 

@@ -1,8 +1,8 @@
 /** The links and the browser storage of `golden/4c6615744`. */
 import { expect, test, type Page } from '@playwright/test';
-import { openLink, openStorage } from '../helpers/golden';
-import { skipPreloading } from '../helpers/preloading';
-import { shows, type } from '../helpers/terminal';
+import { openLink, openStorage } from '../helpers/golden.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { shows, type } from '../helpers/terminal.ts';
 
 const RELEASE = '4c6615744';
 const REPLAY = { timeout: 90_000 };

@@ -1,12 +1,12 @@
 /** The rows of the README in `golden/5835c5859` that need a browser. */
 import { basename } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { expectedOf, goldenPath, readGolden } from '../../src/testing/compatibility/golden';
-import { button } from '../helpers/class-steps';
-import { openLink } from '../helpers/golden';
-import { addFiles, expectGrades } from '../helpers/gradebook-steps';
-import { skipPreloading } from '../helpers/preloading';
-import { shows } from '../helpers/terminal';
+import { expectedOf, goldenPath, readGolden } from '../../src/testing/compatibility/golden.ts';
+import { button } from '../helpers/class-steps.ts';
+import { openLink } from '../helpers/golden.ts';
+import { addFiles, expectGrades } from '../helpers/gradebook-steps.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { shows } from '../helpers/terminal.ts';
 
 const RELEASE = '5835c5859';
 

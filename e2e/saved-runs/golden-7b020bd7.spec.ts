@@ -1,14 +1,20 @@
 /** The rows of the READMEs in `golden/7b020bd7` that need a browser. */
 import { cpSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { readAssignment } from '../../src/labs/class';
-import { goldenPath, readGolden } from '../../src/testing/compatibility/golden';
-import { button, classTest as test, downloaded, joinClass, newPage } from '../helpers/class-steps';
-import { openLink, restoreStorage } from '../helpers/golden';
-import { expectGrades } from '../helpers/gradebook-steps';
-import { say } from '../helpers/language-steps';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, shows } from '../helpers/terminal';
+import { readAssignment } from '../../src/labs/class/index.ts';
+import { goldenPath, readGolden } from '../../src/testing/compatibility/golden.ts';
+import {
+  button,
+  classTest as test,
+  downloaded,
+  joinClass,
+  newPage,
+} from '../helpers/class-steps.ts';
+import { openLink, restoreStorage } from '../helpers/golden.ts';
+import { expectGrades } from '../helpers/gradebook-steps.ts';
+import { say } from '../helpers/language-steps.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, shows } from '../helpers/terminal.ts';
 
 const RELEASE = '7b020bd7';
 const REPLAY = { timeout: 180_000 };

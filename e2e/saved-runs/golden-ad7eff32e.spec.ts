@@ -1,9 +1,9 @@
 /** The rows of the README in `golden/ad7eff32e` that need a browser. */
 import { expect, test } from '@playwright/test';
-import { expectedOf } from '../../src/testing/compatibility/golden';
-import { openLink, openStorage } from '../helpers/golden';
-import { skipPreloading } from '../helpers/preloading';
-import { shows } from '../helpers/terminal';
+import { expectedOf } from '../../src/testing/compatibility/golden.ts';
+import { openLink, openStorage } from '../helpers/golden.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { shows } from '../helpers/terminal.ts';
 
 const RELEASE = 'ad7eff32e';
 const REPLAY = { timeout: 90_000 };

@@ -3,14 +3,19 @@
  * of each folder in `golden/` describes its files.
  */
 import { expect, test, type Page } from '@playwright/test';
-import * as grading from '../../src/labs/class';
-import { expectedOf, goldenPath, readGolden, runsOf } from '../../src/testing/compatibility/golden';
-import type { DrydockCluster } from '../../src/ui/embed/embed-api';
-import { replacementOf } from '../helpers/first-edition';
-import { openLink, openStorage } from '../helpers/golden';
-import { skipPreloading } from '../helpers/preloading';
-import { front, openPage, prompt, shows, type } from '../helpers/terminal';
-import { chooseFromMenu } from '../helpers/menu';
+import * as grading from '../../src/labs/class/index.ts';
+import {
+  expectedOf,
+  goldenPath,
+  readGolden,
+  runsOf,
+} from '../../src/testing/compatibility/golden.ts';
+import type { DrydockCluster } from '../../src/ui/embed/embed-api.ts';
+import { replacementOf } from '../helpers/first-edition.ts';
+import { openLink, openStorage } from '../helpers/golden.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { front, openPage, prompt, shows, type } from '../helpers/terminal.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,11 +1,11 @@
 /** Autosave tests: the page resumes its run no matter how the tab was closed. */
 import { expect, test, type Page } from '@playwright/test';
-import { confirmation, confirmWith } from '../helpers/confirm';
-import { accessible } from '../helpers/accessible';
-import { skipPreloading } from '../helpers/preloading';
-import { front, openPage, prompt, shows, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
-import { chooseFromMenu, openTool } from '../helpers/menu';
+import { confirmation, confirmWith } from '../helpers/confirm.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { front, openPage, prompt, shows, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
+import { chooseFromMenu, openTool } from '../helpers/menu.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { startSwarm, type SwarmOptions } from '../../src/bin/testing';
-import { openPage, prompt, type } from '../helpers/terminal';
-import { chooseFromMenu } from '../helpers/menu';
+import { startSwarm, type SwarmOptions } from '../../src/bin/testing.ts';
+import { openPage, prompt, type } from '../helpers/terminal.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'drydock-tests-'));
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));

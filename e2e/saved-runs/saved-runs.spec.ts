@@ -1,11 +1,11 @@
 /** Browser tests for runs that were saved with an earlier release. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { readRun } from '../../src/ui/state/run/read-run';
-import { addressOf, type SharedRun } from '../../src/ui/state/run/run-link';
-import { front, openPage, prompt, rows, shows, type } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { accessible } from '../helpers/accessible.ts';
+import { readRun } from '../../src/ui/state/run/read-run.ts';
+import { addressOf, type SharedRun } from '../../src/ui/state/run/run-link.ts';
+import { front, openPage, prompt, rows, shows, type } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,7 +1,7 @@
 /** Browser test for the way back from a command that never ends. */
 import { expect, test } from '@playwright/test';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, type } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -2,10 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { figureIds, liveFigure, pictureOf } from '../helpers/article';
-import { test } from '../helpers/journey';
-import { Site } from '../helpers/site';
+import { accessible } from '../helpers/accessible.ts';
+import { figureIds, liveFigure, pictureOf } from '../helpers/article.ts';
+import { test } from '../helpers/journey.ts';
+import { Site } from '../helpers/site.ts';
 
 const FIGURE = `
 \`\`\`cluster overview nodes=2 id=web caption="Two nodes"

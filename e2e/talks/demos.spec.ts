@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { DEMOS } from '../../src/sim/loop/demos/catalog';
-import { accessible } from '../helpers/accessible';
-import { drop } from '../helpers/folder-drop';
-import { layoutProblems } from '../helpers/layout';
-import { openPage, prompt, type } from '../helpers/terminal';
+import { DEMOS } from '../../src/sim/loop/demos/catalog.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { drop } from '../helpers/folder-drop.ts';
+import { layoutProblems } from '../helpers/layout.ts';
+import { openPage, prompt, type } from '../helpers/terminal.ts';
 
 const MAX_WORDS = 40;
 /** The minimum font size, as a fraction of the screen's width: 28 px at 1920x1080. */

@@ -1,10 +1,10 @@
 /** Browser tests for clusters embedded in other pages: the example course page and a cross-origin page. */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import type { DrydockCluster } from '../../src/ui/embed/embed-api';
-import { accessible } from '../helpers/accessible';
-import { Site } from '../helpers/site';
-import { skipPreloading } from '../helpers/preloading';
+import type { DrydockCluster } from '../../src/ui/embed/embed-api.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { Site } from '../helpers/site.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

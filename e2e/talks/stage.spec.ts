@@ -1,8 +1,8 @@
 /** Browser tests for the contents of slides, and for demos on the main page's stage. */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { skipPreloading } from '../helpers/preloading';
+import { accessible } from '../helpers/accessible.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

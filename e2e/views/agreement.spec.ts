@@ -1,8 +1,8 @@
 /** Shows the same states on the stage, in the Overview and in the Raft view, and compares what they draw. */
 import { expect, test, type Page } from '@playwright/test';
-import { drop } from '../helpers/folder-drop';
-import { openPage, prompt } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { drop } from '../helpers/folder-drop.ts';
+import { openPage, prompt } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

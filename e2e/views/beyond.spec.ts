@@ -1,8 +1,8 @@
 /** Browser test for a challenge with its goal diagram and best score. */
 import { expect, test } from '@playwright/test';
-import { openPage, type } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
-import { chooseFromMenu } from '../helpers/menu';
+import { openPage, type } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
 
 test.beforeEach(skipPreloading);
 

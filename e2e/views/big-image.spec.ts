@@ -3,9 +3,9 @@
  * took.
  */
 import { expect, test } from '@playwright/test';
-import { dropBigImage } from '../../src/testing/bench/big-image';
-import { layoutProblems } from '../helpers/layout';
-import { openPage, prompt } from '../helpers/terminal';
+import { dropBigImage } from '../../src/testing/bench/big-image.ts';
+import { layoutProblems } from '../helpers/layout.ts';
+import { openPage, prompt } from '../helpers/terminal.ts';
 
 test('a large image opens and only the visible files are rendered', async ({ page }) => {
   await openPage(page);

@@ -1,11 +1,11 @@
 /** Browser tests of a live swarm's messages, timers and nodes, handled by clicks in the Raft and Gossip views. */
 import { expect, test, type Page } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { shot } from '../helpers/class-steps';
-import { expectToFit } from '../helpers/layout';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, shows } from '../helpers/terminal';
-import { openView } from '../helpers/views';
+import { accessible } from '../helpers/accessible.ts';
+import { shot } from '../helpers/class-steps.ts';
+import { expectToFit } from '../helpers/layout.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, shows } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
 
 test.beforeEach(skipPreloading);
 test.use({ viewport: { width: 1366, height: 657 } });

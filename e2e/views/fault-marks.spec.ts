@@ -1,8 +1,8 @@
 /** The marks of faults in the Overview: they cover nothing, and a click repairs what they stand for. */
 import { expect, test } from '@playwright/test';
-import { SIZES, expectToFit } from '../helpers/layout';
-import { run } from '../helpers/scenes';
-import { openPage, prompt } from '../helpers/terminal';
+import { SIZES, expectToFit } from '../helpers/layout.ts';
+import { run } from '../helpers/scenes.ts';
+import { openPage, prompt } from '../helpers/terminal.ts';
 
 test.use({ viewport: SIZES[0] });
 

@@ -3,10 +3,10 @@
  * another.
  */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { openPage, speed, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
-import { skipPreloading } from '../helpers/preloading';
+import { accessible } from '../helpers/accessible.ts';
+import { openPage, speed, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

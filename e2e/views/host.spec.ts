@@ -3,13 +3,13 @@
  * window size.
  */
 import { expect, test, type Page } from '@playwright/test';
-import { composeFile, randomProject } from '../../src/testing/random-project';
-import { accessible } from '../helpers/accessible';
-import { expectToFit } from '../helpers/layout';
-import { run as runToEnd } from '../helpers/scenes';
-import { openPage, prompt, speed, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
-import { setScreen } from '../helpers/screen';
+import { composeFile, randomProject } from '../../src/testing/random-project.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { expectToFit } from '../helpers/layout.ts';
+import { run as runToEnd } from '../helpers/scenes.ts';
+import { openPage, prompt, speed, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 const object = (page: Page, name: string) => page.locator(`[data-object="${name}"]`);
 

@@ -1,10 +1,10 @@
 /** Browser tests of busy views in the room that a laptop leaves above a terminal of twelve rows. */
 import { expect, test, type Page } from '@playwright/test';
-import { shot } from '../helpers/class-steps';
-import { layoutProblems } from '../helpers/layout';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, shows, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
+import { shot } from '../helpers/class-steps.ts';
+import { layoutProblems } from '../helpers/layout.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, shows, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
 
 test.beforeEach(skipPreloading);
 test.use({ viewport: { width: 1366, height: 657 } });

@@ -1,8 +1,8 @@
 /** Browser tests for large clusters. */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { openPage, prompt, speed, type } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { accessible } from '../helpers/accessible.ts';
+import { openPage, prompt, speed, type } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

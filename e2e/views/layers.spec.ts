@@ -1,11 +1,11 @@
 /** Browser tests of the Layers view: touching files, and builds, pushes and pulls in the picture. */
 import { expect, test, type Page } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { expectToFit, SIZES } from '../helpers/layout';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, shows, speed, type } from '../helpers/terminal';
-import { openView, showPicture } from '../helpers/views';
-import { setScreen } from '../helpers/screen';
+import { accessible } from '../helpers/accessible.ts';
+import { expectToFit, SIZES } from '../helpers/layout.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, shows, speed, type } from '../helpers/terminal.ts';
+import { openView, showPicture } from '../helpers/views.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 test.use({ viewport: SIZES[0] });
 test.beforeEach(skipPreloading);

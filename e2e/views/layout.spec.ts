@@ -4,12 +4,12 @@
  * selects views.
  */
 import { test, type Page } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { SIZES, expectToFit } from '../helpers/layout';
-import { chooseFromMenu } from '../helpers/menu';
-import { SCENES } from '../helpers/scenes';
-import { VIEWS, openView, showPicture } from '../helpers/views';
-import { setScreen } from '../helpers/screen';
+import { accessible } from '../helpers/accessible.ts';
+import { SIZES, expectToFit } from '../helpers/layout.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { SCENES } from '../helpers/scenes.ts';
+import { VIEWS, openView, showPicture } from '../helpers/views.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 const { DRYDOCK_SHOTS: folder, DRYDOCK_VIEWS: wanted } = process.env;
 const views = VIEWS.filter((view) => wanted?.includes(view) ?? true);

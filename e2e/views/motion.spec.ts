@@ -1,7 +1,7 @@
 /** Browser test for motion: requests move in a worker, and a picture that nobody can see isn't drawn. */
 import { expect, test, type Page } from '@playwright/test';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, type } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });

@@ -1,9 +1,9 @@
 /** Random stacks on partitioned swarms fit a laptop's window. `DRYDOCK_SHOTS=FOLDER` saves a screenshot of each. */
 import { expect, test } from '@playwright/test';
-import { RandomStream } from '../../src/lib/base';
-import { SIZES, expectToFit } from '../helpers/layout';
-import { run } from '../helpers/scenes';
-import { openPage, prompt, speed } from '../helpers/terminal';
+import { RandomStream } from '../../src/lib/base/index.ts';
+import { SIZES, expectToFit } from '../helpers/layout.ts';
+import { run } from '../helpers/scenes.ts';
+import { openPage, prompt, speed } from '../helpers/terminal.ts';
 
 const SERVICES =
   'web api auth orders search mailer reports db cache queue index payments-api storefront agent cron'.split(

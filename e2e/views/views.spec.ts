@@ -1,11 +1,11 @@
 /** Browser tests for the details of the views, and for preset failures. */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { embed } from '../helpers/cluster';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, speed, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
-import { chooseFromMenu } from '../helpers/menu';
+import { accessible } from '../helpers/accessible.ts';
+import { embed } from '../helpers/cluster.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, prompt, speed, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
 
 test.beforeEach(skipPreloading);
 

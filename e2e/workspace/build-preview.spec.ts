@@ -1,10 +1,10 @@
 /** Browser test of the editor's build preview, and of the adviser's tried improvements. */
 import { expect, test, type Page } from '@playwright/test';
-import { FLASK, writeProject } from '../../src/testing/preview-projects';
-import { accessible } from '../helpers/accessible';
-import { run } from '../helpers/scenes';
-import { enter, openPage, prompt } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { FLASK, writeProject } from '../../src/testing/preview-projects.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { run } from '../helpers/scenes.ts';
+import { enter, openPage, prompt } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,7 +1,7 @@
 /** The page starts with Docker 29, but a user's lab gets it only by asking. */
 import { test } from '@playwright/test';
-import { skipPreloading } from '../helpers/preloading';
-import { openPage, type } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { openPage, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

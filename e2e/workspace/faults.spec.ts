@@ -1,12 +1,12 @@
 /** Browser tests for contained internal errors: how the page reports them, and what keeps working. */
 import { expect, test, type Page } from '@playwright/test';
 import about from '../../package.json' with { type: 'json' };
-import { accessible } from '../helpers/accessible';
-import { listenToCluster, plantFaults, plantScreen } from '../helpers/faults';
-import { enter, front, openPage, prompt, shows } from '../helpers/terminal';
-import { chooseFromMenu } from '../helpers/menu';
-import { openView } from '../helpers/views';
-import { setScreen } from '../helpers/screen';
+import { accessible } from '../helpers/accessible.ts';
+import { listenToCluster, plantFaults, plantScreen } from '../helpers/faults.ts';
+import { enter, front, openPage, prompt, shows } from '../helpers/terminal.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { openView } from '../helpers/views.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 const MYSQL = { scope: 'program', where: 'mysql', message: 'nested too deeply' } as const;
 const MACHINE = { scope: 'machine', where: 'node2', message: 'a route has its device' } as const;

@@ -3,10 +3,10 @@
  * belong to the shell.
  */
 import { expect, test, type Page } from '@playwright/test';
-import type { FromCluster } from '../../src/host/protocol/messages';
-import { accessible } from '../helpers/accessible';
-import { enter, openPage, prompt, rows, shows } from '../helpers/terminal';
-import { chooseTool } from '../helpers/menu';
+import type { FromCluster } from '../../src/host/protocol/messages.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { enter, openPage, prompt, rows, shows } from '../helpers/terminal.ts';
+import { chooseTool } from '../helpers/menu.ts';
 
 declare global {
   interface Window {

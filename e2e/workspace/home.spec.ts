@@ -1,10 +1,10 @@
 /** Browser tests for the first page, and the ways to and from it. The site is served under a sub-path. */
 import { expect, test, type Page } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { button } from '../helpers/class-steps';
-import { Site } from '../helpers/site';
-import { openPage, shows, type } from '../helpers/terminal';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { button } from '../helpers/class-steps.ts';
+import { Site } from '../helpers/site.ts';
+import { openPage, shows, type } from '../helpers/terminal.ts';
 
 let site: Site;
 test.beforeEach(async () => {

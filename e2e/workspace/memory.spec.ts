@@ -3,8 +3,8 @@
  * view.
  */
 import { expect, test } from '@playwright/test';
-import { watchHeaps } from '../helpers/heaps';
-import { openPage, prompt, rows, speed, type } from '../helpers/terminal';
+import { watchHeaps } from '../helpers/heaps.ts';
+import { openPage, prompt, rows, speed, type } from '../helpers/terminal.ts';
 
 const LIMIT_BYTES = 300 * 1024 * 1024;
 const MOUNT = '--mount source=/etc/hostname,target=/usr/share/nginx/html/index.html,type=bind,ro';

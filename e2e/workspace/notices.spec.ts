@@ -1,9 +1,9 @@
 /** Browser tests for the notices about settings whose effect isn't simulated. */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { embed } from '../helpers/cluster';
-import { skipPreloading } from '../helpers/preloading';
-import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
+import { accessible } from '../helpers/accessible.ts';
+import { embed } from '../helpers/cluster.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { enter, openPage, prompt, shows, type } from '../helpers/terminal.ts';
 
 test.beforeEach(skipPreloading);
 

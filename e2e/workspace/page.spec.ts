@@ -1,11 +1,11 @@
 /** Browser tests for the page itself: both themes, a phone and the first clicks, with screenshots for review. */
 import { expect, test } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { openPage, prompt, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
-import { chooseFromMenu } from '../helpers/menu';
-import { setScreen } from '../helpers/screen';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { openPage, prompt, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
+import { chooseFromMenu } from '../helpers/menu.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 const SIZES = [
   ['desk', 1440, 900],

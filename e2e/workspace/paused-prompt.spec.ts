@@ -1,8 +1,8 @@
 /** Browser tests for the `chaos` commands that are typed while the cluster is paused. */
 import { expect, test } from '@playwright/test';
-import { enter, front, openPage, prompt, rows, shows } from '../helpers/terminal';
-import { openView } from '../helpers/views';
-import { skipPreloading } from '../helpers/preloading';
+import { enter, front, openPage, prompt, rows, shows } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

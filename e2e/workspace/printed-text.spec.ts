@@ -1,6 +1,6 @@
 /** Browser tests for links and selections in terminal output. */
 import { expect, test } from '@playwright/test';
-import { openPage, type } from '../helpers/terminal';
+import { openPage, type } from '../helpers/terminal.ts';
 
 test('a URL in a terminal opens inside the cluster', async ({ page, context }) => {
   await openPage(page);

@@ -1,13 +1,13 @@
 /** Browser tests of the workspace on a laptop: the terminal's rows, the controls, and what every view has. */
 import { expect, test, type Page } from '@playwright/test';
-import { ownLab } from '../../src/testing/own-labs';
-import { accessible } from '../helpers/accessible';
-import { shot } from '../helpers/class-steps';
-import { expectToFit } from '../helpers/layout';
-import { skipPreloading } from '../helpers/preloading';
-import { run } from '../helpers/scenes';
-import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
+import { ownLab } from '../../src/testing/own-labs.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { shot } from '../helpers/class-steps.ts';
+import { expectToFit } from '../helpers/layout.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { run } from '../helpers/scenes.ts';
+import { enter, openPage, prompt, shows, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
 
 test.beforeEach(skipPreloading);
 test.use({ viewport: { width: 1366, height: 657 } });

@@ -1,6 +1,6 @@
 /** Browser tests for the terminal on a tablet. */
 import { expect, test } from '@playwright/test';
-import { enter, openPage, prompt, rows, shows, type } from '../helpers/terminal';
+import { enter, openPage, prompt, rows, shows, type } from '../helpers/terminal.ts';
 
 test.use({ hasTouch: true, viewport: { width: 1180, height: 820 } });
 

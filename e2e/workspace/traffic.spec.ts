@@ -1,12 +1,12 @@
 /** Browser test for steady traffic: the button beside a port, the request strip, and rewinding to a failure. */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
-import { SIZES, expectToFit } from '../helpers/layout';
-import { openPage, type } from '../helpers/terminal';
-import { showPicture } from '../helpers/views';
-import { skipPreloading } from '../helpers/preloading';
-import { chooseOnTimeline } from '../helpers/menu';
-import { setScreen } from '../helpers/screen';
+import { accessible } from '../helpers/accessible.ts';
+import { SIZES, expectToFit } from '../helpers/layout.ts';
+import { openPage, type } from '../helpers/terminal.ts';
+import { showPicture } from '../helpers/views.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { chooseOnTimeline } from '../helpers/menu.ts';
+import { setScreen } from '../helpers/screen.ts';
 
 test.beforeEach(skipPreloading);
 

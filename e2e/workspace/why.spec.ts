@@ -1,10 +1,10 @@
 /** Browser test of explanations. */
 import { expect, test } from '@playwright/test';
-import { BROKEN_SHOP } from '../../src/testing/broken-shop';
-import { accessible } from '../helpers/accessible';
-import { run } from '../helpers/scenes';
-import { enter, openPage, prompt, shows } from '../helpers/terminal';
-import { skipPreloading } from '../helpers/preloading';
+import { BROKEN_SHOP } from '../../src/testing/broken-shop.ts';
+import { accessible } from '../helpers/accessible.ts';
+import { run } from '../helpers/scenes.ts';
+import { enter, openPage, prompt, shows } from '../helpers/terminal.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
 
 test.beforeEach(skipPreloading);
 

@@ -1,11 +1,11 @@
 /** Browser tests of the room for the user's work: programs, files, web pages, the divider and narrow windows. */
 import { expect, test, type Page } from '@playwright/test';
-import { confirmWith } from '../helpers/confirm';
-import { skipPreloading } from '../helpers/preloading';
-import { run } from '../helpers/scenes';
-import { setScreen } from '../helpers/screen';
-import { enter, openPage, prompt, rows, shows, type } from '../helpers/terminal';
-import { openView } from '../helpers/views';
+import { confirmWith } from '../helpers/confirm.ts';
+import { skipPreloading } from '../helpers/preloading.ts';
+import { run } from '../helpers/scenes.ts';
+import { setScreen } from '../helpers/screen.ts';
+import { enter, openPage, prompt, rows, shows, type } from '../helpers/terminal.ts';
+import { openView } from '../helpers/views.ts';
 
 test.beforeEach(skipPreloading);
 test.use({ viewport: { width: 1366, height: 657 } });

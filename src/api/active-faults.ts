@@ -1,6 +1,6 @@
 /** The active faults of a cluster as data. `chaos list`, `chaos mend` and the page's marks all read this list. */
-import type { ContainerSummary } from './engine-wire';
-import type { FaultDetail } from './fault-words';
+import type { ContainerSummary } from './engine-wire.ts';
+import type { FaultDetail } from './fault-words.ts';
 
 /** The containers that a fault follows, including those that replace them later. */
 export interface Workload {

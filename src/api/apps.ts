@@ -1,5 +1,5 @@
 /** Placeholders that fail like apps (`chaos placeholder apps` and `chaos app`), and the image versions to test. */
-import { withoutDigest } from './reference';
+import { withoutDigest } from './reference.ts';
 
 /** The `chaos` command that gives every unknown or private image a placeholder, which `chaos app` configures. */
 export const ALLOW_APPS = 'placeholder apps';

@@ -2,7 +2,7 @@
  * Types for `POST /simulated/build-limits`, which lists the parts of a Dockerfile that behave differently
  * here than in real Docker. Called before a build; the real API has no equivalent.
  */
-import { english } from '../lib/base';
+import { english } from '../lib/base/index.ts';
 
 export const BUILD_LIMITS = '/simulated/build-limits';
 

@@ -3,9 +3,9 @@
  * byte of its answer. Its ID is the connection's flow and the offset of the request's first byte, which both ends
  * derive, so packets carry nothing extra. Health checks and Docker's own connections make no calls.
  */
-import type { HopRecord } from './hops';
-import type { RequestOutcome } from './net-evidence';
-import type { FailureReason } from './request-spots';
+import type { HopRecord } from './hops.ts';
+import type { RequestOutcome } from './net-evidence.ts';
+import type { FailureReason } from './request-spots.ts';
 
 /** The number of ended calls that a node keeps, of those that it made and of those that it served. */
 export const CALLS_MAX = 512;

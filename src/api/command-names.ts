@@ -1,5 +1,5 @@
 /** The full names of `docker` subcommands, as command traces have them. */
-import { wordTable } from '../lib/base';
+import { wordTable } from '../lib/base/index.ts';
 
 /** The top-level shortcuts that aren't `docker container` subcommands of the same name. */
 const SHORTCUTS: Readonly<Record<string, string>> = wordTable({

@@ -1,9 +1,9 @@
 /**
  * Command traces: what the shell, the `docker` client, the kernel and the daemon report about a user's command.
  */
-import { decodeComponent, parseQuery } from './http';
-import type { HopRecord } from './hops';
-import type { SwarmRefusal } from './refusals';
+import { decodeComponent, parseQuery } from './http.ts';
+import type { HopRecord } from './hops.ts';
+import type { SwarmRefusal } from './refusals.ts';
 
 /** The reason why the `docker` client didn't run a subcommand. */
 export type DockerUsage =

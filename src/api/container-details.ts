@@ -1,6 +1,6 @@
 /** The fields of `GET /containers/X/json` that explanations read. */
-import type { ContainerState, EndpointSettings, MountPoint } from './engine-wire';
-import type { HealthConfig, Labels } from './swarm-wire';
+import type { ContainerState, EndpointSettings, MountPoint } from './engine-wire.ts';
+import type { HealthConfig, Labels } from './swarm-wire.ts';
 
 type List = readonly string[] | null;
 type Bindings = Readonly<

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { RandomStream } from '../lib/base';
-import { isGeneratedName, randomContainerName } from './container-names';
+import { RandomStream } from '../lib/base/index.ts';
+import { isGeneratedName, randomContainerName } from './container-names.ts';
 
 test('generated names are recognized, also with a retry’s digit or the API’s slash', () => {
   const random = new RandomStream(1, 'names');

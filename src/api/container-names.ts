@@ -1,5 +1,5 @@
 /** Random container names: an adjective and a scientist (moby `pkg/namesgenerator`). */
-import type { RandomStream } from '../lib/base';
+import type { RandomStream } from '../lib/base/index.ts';
 
 const LEFT =
   'admiring adoring affectionate agitated amazing angry awesome beautiful blissful bold boring brave ' +

@@ -1,5 +1,5 @@
 /** The `container-start` setting: how long an engine takes to start one container. */
-import { english } from '../lib/base';
+import { english } from '../lib/base/index.ts';
 
 const MIN_US = 10_000;
 const MAX_US = 60_000_000;

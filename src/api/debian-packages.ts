@@ -2,7 +2,7 @@
  * The Debian 12 packages that are in the base images or commonly installed, with versions and descriptions from
  * Debian's package index as of fall 2026. The simulator has no package list for other Debian releases.
  */
-import INDEX from './debian-12.json';
+import INDEX from './debian-12.json' with { type: 'json' };
 
 export interface DebianPackage {
   readonly name: string;

@@ -12,10 +12,10 @@ import {
   parseMediaType,
   shapeValue,
   type Shape,
-} from '../lib/go-compat';
-import { MISFIT, NOT_JSON, READS_BODIES_ALIKE, DECODES_TYPED_FIELDS } from './versions';
-import type { ApiCall, ApiError } from './http';
-import { shapeTypedValue } from './typed-fields';
+} from '../lib/go-compat/index.ts';
+import { MISFIT, NOT_JSON, READS_BODIES_ALIKE, DECODES_TYPED_FIELDS } from './versions/index.ts';
+import type { ApiCall, ApiError } from './http.ts';
+import { shapeTypedValue } from './typed-fields.ts';
 
 /**
  * The way an endpoint reads its request body. `container`: the body is a container config. `bare`: any other

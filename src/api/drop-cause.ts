@@ -1,5 +1,5 @@
 /** The causes of a dropped packet, and their explanations. */
-import { english } from '../lib/base';
+import { english } from '../lib/base/index.ts';
 
 /** `traffic` is a port such as "4789/udp", or a protocol such as "esp". */
 export type DropCause =

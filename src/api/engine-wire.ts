@@ -1,5 +1,5 @@
 /** Engine API v1.41 wire types for engine objects, as returned by the list endpoints. */
-import type { Labels, SwarmStatus } from './swarm-wire';
+import type { Labels, SwarmStatus } from './swarm-wire.ts';
 
 export interface PortSummary {
   IP?: string;

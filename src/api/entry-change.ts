@@ -1,5 +1,5 @@
 /** The contents of a Raft log entry, as data. Real Docker stores the same changes, but no such summary. */
-import type { NodeRole } from './swarm-wire';
+import type { NodeRole } from './swarm-wire.ts';
 
 /** A write that a client made through the Engine API. An update of one setting has its own kind. */
 export type ClientWrite =

@@ -1,7 +1,7 @@
 /** Evidence: the failures that a node has recorded, as `GET /xray/evidence` returns them, oldest first. */
-import type { LogEntry, Runtime, Witness } from '../lib/base';
-import type { HostEvidence } from './host-evidence';
-import type { NetEvidence } from './net-evidence';
+import type { LogEntry, Runtime, Witness } from '../lib/base/index.ts';
+import type { HostEvidence } from './host-evidence.ts';
+import type { NetEvidence } from './net-evidence.ts';
 
 export type EvidenceFact = HostEvidence | NetEvidence;
 export type Evidence<Fact extends EvidenceFact = EvidenceFact> = LogEntry<Fact>;

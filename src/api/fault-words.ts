@@ -1,5 +1,5 @@
 /** The kinds of lasting faults with their values, and the labels that both `chaos list` and the page show. */
-import { word, type Wording, english } from '../lib/base';
+import { word, type Wording, english } from '../lib/base/index.ts';
 
 /** Values are written as `chaos` accepts them, such as "200ms" and "10mbit". */
 export type FaultDetail =

@@ -2,11 +2,11 @@
  * The `filters` parameter (moby `api/types/filters/parse.go`): a JSON object that maps each filter name to
  * its values, given as a map from value to true or, in the legacy form, as a list.
  */
-import { LinearRegExp } from '../lib/base';
-import { decodeWholeJson, isJsonFailure, shapeValue } from '../lib/go-compat';
-import { FILTER_WORDS, UNREAD_FILTERS } from './versions';
-import type { ApiCall, ApiError } from './http';
-import type { ReferenceReader } from './reference';
+import { LinearRegExp } from '../lib/base/index.ts';
+import { decodeWholeJson, isJsonFailure, shapeValue } from '../lib/go-compat/index.ts';
+import { FILTER_WORDS, UNREAD_FILTERS } from './versions/index.ts';
+import type { ApiCall, ApiError } from './http.ts';
+import type { ReferenceReader } from './reference.ts';
 
 /** Values by filter name, in the order sent. */
 export type Filters = ReadonlyMap<string, readonly string[]>;

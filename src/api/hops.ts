@@ -1,5 +1,5 @@
 /** The hops of a connection, as the nodes report them. */
-import type { DropCause } from './drop-cause';
+import type { DropCause } from './drop-cause.ts';
 
 /**
  * One event in a connection's path through a node. `in` names the network namespace where it happened

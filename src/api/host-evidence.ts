@@ -1,7 +1,7 @@
 /** Evidence about processes, files, servers, containers and builds. Messages and output are only for display. */
-import type { ContainerLoad } from './load';
-import type { CacheMissCause } from './build-xray';
-import type { ContainerDetails } from './container-details';
+import type { ContainerLoad } from './load.ts';
+import type { CacheMissCause } from './build-xray.ts';
+import type { ContainerDetails } from './container-details.ts';
 
 type Words = readonly string[];
 

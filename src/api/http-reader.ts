@@ -2,7 +2,7 @@
  * Incremental parser for one HTTP/1.1 message: the head, then a body that has a length, is chunked, or runs
  * until the connection closes. Models both Go's `net/http` transfer.go and curl's parser.
  */
-import { concatBytes, decodeUtf8, NO_BYTES } from '../lib/base';
+import { concatBytes, decodeUtf8, NO_BYTES } from '../lib/base/index.ts';
 
 export interface HttpHead {
   /** The response's status code; 0 if the first line isn't a status line. */

@@ -1,5 +1,5 @@
 /** Response heads as dockerd's HTTP server writes them (Go `net/http` server.go). */
-import type { ApiHead } from './http';
+import type { ApiHead } from './http.ts';
 
 const STATUS_TEXTS: Readonly<Record<number, string>> = {
   101: 'UPGRADED',

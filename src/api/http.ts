@@ -4,12 +4,12 @@
  * dockerd's Unix socket: a response head, then any number of body chunks, then the end. On a hijacked
  * connection, the client can also keep sending bytes after the head.
  */
-import type { FatalReason } from './host-evidence';
-import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../lib/base';
-import { API, releaseOf, withWording, valueIn, type ByRelease } from './versions';
-import { compareVersions } from './api-version';
-import { jsonBody } from './json-body';
-import type { SwarmRefusal } from './refusals';
+import type { FatalReason } from './host-evidence.ts';
+import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../lib/base/index.ts';
+import { API, releaseOf, withWording, valueIn, type ByRelease } from './versions/index.ts';
+import { compareVersions } from './api-version.ts';
+import { jsonBody } from './json-body.ts';
+import type { SwarmRefusal } from './refusals.ts';
 
 /** Errors are plain text up to and including this version (`firstAPIVersionWithJSONErrors`). */
 const TEXT_ERRORS_UNTIL = '1.23';

@@ -1,6 +1,6 @@
 /** Tests for `.dockerignore` and COPY patterns, against results recorded from Docker 20.10. */
 import { expect, it } from 'vitest';
-import { ignoreRules, IgnoreRules, readIgnoreFile, shellPattern } from './ignore-patterns';
+import { ignoreRules, IgnoreRules, readIgnoreFile, shellPattern } from './ignore-patterns.ts';
 
 function left(text: string, path: string): unknown {
   const rules = ignoreRules(readIgnoreFile(text));

@@ -2,7 +2,7 @@
  * Path patterns shared by the client and the builder: Go's `filepath.Match` and `.dockerignore` (docker
  * `pkg/fileutils`, `builder/dockerignore`). Paths are relative and slash-separated.
  */
-import { LinearRegExp } from '../lib/base';
+import { LinearRegExp } from '../lib/base/index.ts';
 
 /** An error in the patterns themselves. */
 export interface PatternFailure {

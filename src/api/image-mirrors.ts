@@ -5,7 +5,7 @@
  * Known difference: an image for another architecture is really the amd64 image; typical hosts emulate the
  * other architectures.
  */
-import { DEFAULT_DOMAIN, type ImageReference } from './reference';
+import { DEFAULT_DOMAIN, type ImageReference } from './reference.ts';
 
 /** Docker Hub's host names. The client adds `library/` only for the first. */
 export const HUB_DOMAINS = [DEFAULT_DOMAIN, 'registry-1.docker.io', 'registry.hub.docker.com'];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { imageProblem } from './image-problems';
+import { imageProblem } from './image-problems.ts';
 
 test.each([
   ['bitnami/redis:7.2', 'removed', 'bitnamilegacy/redis:7.2'],

@@ -1,9 +1,9 @@
 /** Lookups of images in the table of retired software (retired.ts). */
-import { compareVersions } from './api-version';
-import { originalOf, publicRepository } from './image-mirrors';
-import { isReferenceError, parseReference } from './reference';
-import { PINNED_CLIENTS, REMOVED_IMAGES } from './retired';
-import { API, IS_CURRENT, releaseOf, valueIn } from './versions';
+import { compareVersions } from './api-version.ts';
+import { originalOf, publicRepository } from './image-mirrors.ts';
+import { isReferenceError, parseReference } from './reference.ts';
+import { PINNED_CLIENTS, REMOVED_IMAGES } from './retired.ts';
+import { API, IS_CURRENT, releaseOf, valueIn } from './versions/index.ts';
 
 type ImageProblem = {
   /** The image to use instead. */

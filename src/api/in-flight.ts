@@ -1,7 +1,7 @@
 /** The requests that are under way, as the host reports them for the picture. */
-import { MILLISECOND_US } from '../lib/base';
-import type { ClientCall } from './calls';
-import { spotKey, type FailureReason, type RequestSpot } from './request-spots';
+import { MILLISECOND_US } from '../lib/base/index.ts';
+import type { ClientCall } from './calls.ts';
+import { spotKey, type FailureReason, type RequestSpot } from './request-spots.ts';
 
 /** A request that has been open for this long counts as waiting. */
 export const WAITING_US = 300 * MILLISECOND_US;

@@ -1,5 +1,5 @@
 /** JSON response bodies. A polling client gets the same few again and again, so their bytes are reused. */
-import { encodeUtf8 } from '../lib/base';
+import { encodeUtf8 } from '../lib/base/index.ts';
 
 const MAX_BODIES = 6;
 const MAX_LENGTH = 65_536;

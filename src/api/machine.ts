@@ -2,14 +2,14 @@
  * The inputs and outputs of a simulated node. The simulation loop (sim/) owns time and the network and knows
  * nothing about what a node does. The node (node/) knows only this interface.
  */
-import type { WorkloadDelay } from './active-faults';
-import type { ApiHead, ApiRequest } from './http';
-import type { LookAnswer } from './look';
-import type { MessageContent } from './message-content';
-import type { Glance, MemberQuery } from './outline';
-import type { NodeScreen, ScreenPart } from './screen';
-import type { XrayRecord } from './xray';
-import type { PlaceholderSettings } from './placeholders';
+import type { WorkloadDelay } from './active-faults.ts';
+import type { ApiHead, ApiRequest } from './http.ts';
+import type { LookAnswer } from './look.ts';
+import type { MessageContent } from './message-content.ts';
+import type { Glance, MemberQuery } from './outline.ts';
+import type { NodeScreen, ScreenPart } from './screen.ts';
+import type { XrayRecord } from './xray.ts';
+import type { PlaceholderSettings } from './placeholders.ts';
 
 /** Traffic classes on the LAN. The page colors them; the network model treats them all the same. */
 export type Channel = 'raft' | 'gossip' | 'dispatcher' | 'control' | 'request';

@@ -1,7 +1,7 @@
 /** Evidence about requests, networks and swarms. */
-import type { DropCause } from './drop-cause';
-import type { SwarmRefusal } from './refusals';
-import type { TraefikProblem } from './traefik';
+import type { DropCause } from './drop-cause.ts';
+import type { SwarmRefusal } from './refusals.ts';
+import type { TraefikProblem } from './traefik/index.ts';
 
 /** A client and the address that it asked for. It travels with the first packet, so every node can cite it. */
 export interface Dial {

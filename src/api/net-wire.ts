@@ -2,7 +2,7 @@
  * Types of network traffic: a connection's first packet, which determines the path, and the segments that
  * follow it. Also the payloads that cross the LAN, between two nodes or between a node and an outside client.
  */
-import type { Dial } from './net-evidence';
+import type { Dial } from './net-evidence.ts';
 
 /** The addresses and ports in a packet's headers. */
 export interface Endpoints {

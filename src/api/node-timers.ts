@@ -1,5 +1,5 @@
 /** The timers that a node runs, and that decide what happens to a broken or changing object. */
-import type { CommandCall } from './in-flight';
+import type { CommandCall } from './in-flight.ts';
 
 /**
  * A deadline. `about` is a container's ID, except for these kinds: `heartbeat` has a swarm node's ID, `suspicion`

@@ -1,5 +1,5 @@
 /** The texts of the notices for Docker's options. docs/support.md lists the options that raise each one. */
-import { english } from '../lib/base';
+import { english } from '../lib/base/index.ts';
 export const NOTICES = {
   annotations: english`The image gets no annotations.`,
   apiSocket: english`The socket is mounted, but your registry credentials aren't copied into the container.`,

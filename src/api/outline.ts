@@ -1,5 +1,5 @@
 /** The few facts that are read from every node of a large cluster, where full state would cost too much. */
-import type { GossipScreen } from './screen';
+import type { GossipScreen } from './screen.ts';
 
 /** The most nodes that the page shows in full. It draws a larger cluster as dots. */
 export const MAX_DETAILED_NODES = 50;

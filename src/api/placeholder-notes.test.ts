@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { incomplete, noticeKind, noticeOfNotes } from './placeholder-notes';
-import { withOffer } from './placeholders';
+import { incomplete, noticeKind, noticeOfNotes } from './placeholder-notes.ts';
+import { withOffer } from './placeholders.ts';
 
 test.each([
   ['offer', { subject: 'kafka', text: withOffer('The image is missing.') }],

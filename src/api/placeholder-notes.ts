@@ -3,8 +3,8 @@
  * A build that hides its step output repeats the warnings at the end, so that success isn't mistaken for a
  * real compilation.
  */
-import { english } from '../lib/base';
-import { PLACEHOLDER_OFFER } from './placeholders';
+import { english } from '../lib/base/index.ts';
+import { PLACEHOLDER_OFFER } from './placeholders.ts';
 
 const NOTE = /\b[\w+-]+: not simulated: (?:compiling|type checking)\b[^\n\u001b]*/g;
 

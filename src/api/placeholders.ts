@@ -1,7 +1,7 @@
 /** Types and names for the placeholder server, which runs in place of an app that Drydock can't run. */
-import { withoutDigest } from './reference';
-import { english } from '../lib/base';
-import type { AppBehavior } from './apps';
+import { withoutDigest } from './reference.ts';
+import { english } from '../lib/base/index.ts';
+import type { AppBehavior } from './apps.ts';
 
 /** The `chaos` command that allows placeholders for missing packages, images and downloads. */
 export const ALLOW_PLACEHOLDERS = 'placeholder on';

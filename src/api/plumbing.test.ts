@@ -1,6 +1,6 @@
 /** Tests for the API plumbing, with messages recorded from a real engine. */
 import { describe, expect, it } from 'vitest';
-import { encodeUtf8 } from '../lib/base';
+import { encodeUtf8 } from '../lib/base/index.ts';
 import {
   ApiCall,
   answerBeforeRoutes,
@@ -14,9 +14,9 @@ import {
   parseReference,
   route,
   type ApiHead,
-} from '.';
-import type { Shape } from '../lib/go-compat';
-import { decodeUtf8 } from '../lib/base';
+} from './index.ts';
+import type { Shape } from '../lib/go-compat/index.ts';
+import { decodeUtf8 } from '../lib/base/index.ts';
 
 const CONFIG: Shape = {
   struct: 'runconfig.ContainerConfigWrapper',

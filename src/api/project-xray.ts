@@ -3,7 +3,7 @@
  * them, what its files declare compared with what is running. Without a query, or if the query matches
  * nothing, the first project in the list is used.
  */
-import type { ContainerSummary } from './engine-wire';
+import type { ContainerSummary } from './engine-wire.ts';
 
 export interface ProjectsXray {
   readonly projects: readonly ProjectLocation[];

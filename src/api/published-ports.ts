@@ -2,9 +2,9 @@
  * The ports on which a node is reachable from outside: those of its own containers and those of the swarm's
  * routing mesh.
  */
-import type { ContainerSummary } from './engine-wire';
-import type { NodeScreen } from './screen';
-import type { Service } from './swarm-wire';
+import type { ContainerSummary } from './engine-wire.ts';
+import type { NodeScreen } from './screen.ts';
+import type { Service } from './swarm-wire.ts';
 
 /** The TCP ports published on a node, derived from the state that all nodes report to the page. */
 export function publishedPorts(screens: readonly NodeScreen[], node: string): readonly number[] {

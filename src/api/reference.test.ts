@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { familiarImage, parseReference, registryHost, taggedImage } from './reference';
+import { familiarImage, parseReference, registryHost, taggedImage } from './reference.ts';
 
 test('a long name with an invalid ending is rejected quickly', () => {
   const refused = { referenceError: 'invalid reference format' };

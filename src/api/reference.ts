@@ -2,7 +2,7 @@
  * Image references (docker/distribution `reference`): parsing with the default domain and `library/`, the familiar
  * short form, and the exact errors.
  */
-import { OLDEST, REFERENCES, type ByRelease } from './versions';
+import { OLDEST, REFERENCES, type ByRelease } from './versions/index.ts';
 
 export interface ImageReference {
   /** The registry host, such as `docker.io` or `localhost:5000`. */

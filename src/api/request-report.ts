@@ -1,7 +1,7 @@
 /** The results of `chaos traffic`, as the page, lab checks and `startSwarm` read them. */
-import type { AppCall } from './apps';
-import type { FailureReason, FailureStreak, RequestSpot } from './request-spots';
-import type { TrafficTarget } from './traffic-targets';
+import type { AppCall } from './apps.ts';
+import type { FailureReason, FailureStreak, RequestSpot } from './request-spots.ts';
+import type { TrafficTarget } from './traffic-targets.ts';
 
 /** The time from a request's first attempt to its answer. Failed requests have none. */
 export interface AnswerTime {

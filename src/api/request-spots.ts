@@ -1,5 +1,5 @@
 /** The spots at which requests wait or fail, and the count of the failures at each. */
-import { SECOND_US, deepFreeze } from '../lib/base';
+import { SECOND_US, deepFreeze } from '../lib/base/index.ts';
 
 /**
  * The reason that a request failed. `reset` includes a connection that closed before the response was

@@ -3,10 +3,10 @@
  * without a version prefix, there is no 405, and version errors occur only on existing routes. Routers are
  * module-level values, so clones of a node share them.
  */
-import { cleanPath } from '../lib/go-compat';
-import { API } from './versions';
-import type { ApiCall } from './http';
-import { compareVersions } from './api-version';
+import { cleanPath } from '../lib/go-compat/index.ts';
+import { API } from './versions/index.ts';
+import type { ApiCall } from './http.ts';
+import { compareVersions } from './api-version.ts';
 
 export type RouteParams = Readonly<Record<string, string>>;
 export type Handler<Owner> = (owner: Owner, call: ApiCall, params: RouteParams) => void;

@@ -2,12 +2,12 @@
  * The state that the page shows for each node, from that node's own point of view. Managers may disagree, and
  * that disagreement is what we teach. Records that also exist in Docker use the API's own types.
  */
-import type { ContainerSummary, ImageSummary, NetworkResource, SystemInfo } from './engine-wire';
-import type { Config, Network, Node, Secret, Service, Task } from './swarm-wire';
-import type { CallEdge, CallLogScreen } from './calls';
-import type { EntryChange } from './entry-change';
-import type { LoadScreen } from './load';
-import type { TimersScreen } from './node-timers';
+import type { ContainerSummary, ImageSummary, NetworkResource, SystemInfo } from './engine-wire.ts';
+import type { Config, Network, Node, Secret, Service, Task } from './swarm-wire.ts';
+import type { CallEdge, CallLogScreen } from './calls.ts';
+import type { EntryChange } from './entry-change.ts';
+import type { LoadScreen } from './load.ts';
+import type { TimersScreen } from './node-timers.ts';
 
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 

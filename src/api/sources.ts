@@ -5,8 +5,8 @@
  * files, followed by their contents as one deflate stream.
  */
 import { deflateSync, inflateSync } from 'fflate';
-import { concatBytes, decodeUtf8, encodeUtf8, recordOf } from '../lib/base';
-import type { KeptAnswer, Missing } from './machine';
+import { concatBytes, decodeUtf8, encodeUtf8, recordOf } from '../lib/base/index.ts';
+import type { KeptAnswer, Missing } from './machine.ts';
 
 /** A node's request for source files. The result is a `SourceAnswer`. */
 export interface SourceJob {

@@ -2,9 +2,9 @@
  * Trials of a replicated key-value store: what is played, what is recorded, and what was found.
  * Recorded times are the run's virtual times.
  */
-import type { ContainerSummary } from './engine-wire';
-import type { FailureReason } from './request-spots';
-import type { StoreApi } from './store-api';
+import type { ContainerSummary } from './engine-wire.ts';
+import type { FailureReason } from './request-spots.ts';
+import type { StoreApi } from './store-api.ts';
 
 /** One request that a client sends by itself, with `chaos traffic send`. */
 export interface SingleRequest {

@@ -1,6 +1,6 @@
 /** The targets of `chaos traffic add`, which sends requests to several parts of a stack at once. */
-import { SECOND_US } from '../lib/base';
-import { secondsWord, settingWords } from './apps';
+import { SECOND_US } from '../lib/base/index.ts';
+import { secondsWord, settingWords } from './apps.ts';
 
 export const MAX_BACKOFF_US = 60 * SECOND_US;
 

@@ -1,6 +1,6 @@
 /** Request fields that Docker 29 decodes into Go types with their own parsers: addresses, subnets and ports. */
-import { recordOf, wordTable } from '../lib/base';
-import { addrError, prefixError, shapeValue, type Shape } from '../lib/go-compat';
+import { recordOf, wordTable } from '../lib/base/index.ts';
+import { addrError, prefixError, shapeValue, type Shape } from '../lib/go-compat/index.ts';
 
 type Check = (value: unknown) => string | undefined;
 

@@ -3,11 +3,11 @@
  * that explain Docker's internals. The code calls them X-ray records. They are stamped with virtual time, and
  * the page keeps only the most recent ones.
  */
-import type { ProtocolRecord } from './protocol-xray';
-import type { HopRecord } from './hops';
-import type { FaultRecord } from '../lib/base';
-import type { BuildXrayRecord } from './build-xray';
-import type { CommandReport } from './command-trace';
+import type { ProtocolRecord } from './protocol-xray.ts';
+import type { HopRecord } from './hops.ts';
+import type { FaultRecord } from '../lib/base/index.ts';
+import type { BuildXrayRecord } from './build-xray.ts';
+import type { CommandReport } from './command-trace.ts';
 
 /** A task state change, made on the task's node or decided by the leader. */
 export interface TaskRecord {

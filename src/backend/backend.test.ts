@@ -1,22 +1,22 @@
 import { describe, expect, it, test } from 'vitest';
-import { publishedPorts, type Node, type NodeScreen, type SystemInfo } from '../api';
-import { toJson } from '../lib/base';
-import { DEFAULT_LINK, type LinkSettings } from '../sim/loop';
-import { containerFacts } from './engine/container-facts';
-import { membersOf, readGossipLine } from './engine/gossip-log';
-import { readRaftLine, type RaftState } from './engine/raft-log';
-import { NO_ANSWERS, screenOf } from './engine/screen';
-import { readOptions } from './options';
-import { isAlive, markOf } from './cluster/handover';
+import { publishedPorts, type Node, type NodeScreen, type SystemInfo } from '../api/index.ts';
+import { toJson } from '../lib/base/index.ts';
+import { DEFAULT_LINK, type LinkSettings } from '../sim/loop/index.ts';
+import { containerFacts } from './engine/container-facts.ts';
+import { membersOf, readGossipLine } from './engine/gossip-log.ts';
+import { readRaftLine, type RaftState } from './engine/raft-log.ts';
+import { NO_ANSWERS, screenOf } from './engine/screen.ts';
+import { readOptions } from './options.ts';
+import { isAlive, markOf } from './cluster/handover.ts';
 import {
   hierarchiesOf,
   limitSettings,
   paceSettings,
   weightSetting,
-} from './cluster/control-groups';
-import { filterRules, shapingLines } from './cluster/links';
-import { Access, isOwnOrigin } from './server/access';
-import { readMessage } from './server/messages';
+} from './cluster/control-groups.ts';
+import { filterRules, shapingLines } from './cluster/links.ts';
+import { Access, isOwnOrigin } from './server/access.ts';
+import { readMessage } from './server/messages.ts';
 
 const line = (message: string) =>
   `time="2026-12-17T06:01:12.5Z" level=info msg="${message}" module=raft node.id=x`;

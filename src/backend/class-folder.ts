@@ -1,7 +1,7 @@
 /** The folder of `drydock class`, which git must not offer for a commit. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { replaceFileSync, TEMPORARY_FILE } from '../host/node/write-file';
+import { replaceFileSync, TEMPORARY_FILE } from '../host/node/write-file.ts';
 
 export const CLASS_FOLDER = 'drydock-class';
 /** Everything that the command writes into its folder. */

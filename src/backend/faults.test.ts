@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it, vi } from 'vitest';
-import { takeFaults } from '../lib/base';
-import { Audit } from './server/audit';
+import { takeFaults } from '../lib/base/index.ts';
+import { Audit } from './server/audit.ts';
 
 const faults = fileURLToPath(new URL('faults.ts', import.meta.url));
 const SCRIPT = `

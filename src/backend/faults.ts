@@ -2,7 +2,7 @@
  * Handling of the backend's otherwise unhandled internal errors. A crash would end all clusters, so the
  * backend logs the error and keeps running.
  */
-import { noteFault } from '../lib/base';
+import { noteFault } from '../lib/base/index.ts';
 
 const REPORTED_MAX = 100;
 const reported = new Set<string>();

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkPackages, packagesFor } from './host-check';
+import { checkPackages, packagesFor } from './host-check.ts';
 
 const NEEDS = [
   ['dockerd', 'docker.io'],

@@ -2,10 +2,10 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { LAB_MACHINES, adviceOn, hostLimits } from './host-limits';
-import { attempt } from './cluster/command';
-import { foldersIn } from './cluster/handover';
-import { hasNetem } from './cluster/links';
+import { LAB_MACHINES, adviceOn, hostLimits } from './host-limits.ts';
+import { attempt } from './cluster/command.ts';
+import { foldersIn } from './cluster/handover.ts';
+import { hasNetem } from './cluster/links.ts';
 
 export interface HostCheck {
   /** Missing requirements that prevent real mode from running. */

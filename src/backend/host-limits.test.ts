@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { adviceOn } from './host-limits';
+import { adviceOn } from './host-limits.ts';
 
 const GIB = 2 ** 30;
 const roomy = {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { packageCommands } from './install';
+import { packageCommands } from './install.ts';
 
 it('keeps only the services of newly installed packages from starting', () => {
   expect(packageCommands(['curl', 'docker-registry']).map((words) => words.join(' '))).toEqual([

@@ -1,11 +1,11 @@
 /** `--install`: prepares a Debian or Ubuntu host for a class and installs the backend as a service. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { replaceFileSync } from '../host/node/write-file';
-import { messageOf } from './faults';
-import { checkHost, missingPackages } from './host-check';
-import { LAB_MACHINES, hostLimits, settingsFor } from './host-limits';
-import { SERVICE_FILES, movePassword, writeService, type Call } from './systemd';
+import { replaceFileSync } from '../host/node/write-file.ts';
+import { messageOf } from './faults.ts';
+import { checkHost, missingPackages } from './host-check.ts';
+import { LAB_MACHINES, hostLimits, settingsFor } from './host-limits.ts';
+import { SERVICE_FILES, movePassword, writeService, type Call } from './systemd.ts';
 
 /**
  * The systemd units of each package. Debian starts them when the package is installed, which exposes the

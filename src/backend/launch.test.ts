@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { launch } from './launch';
+import { launch } from './launch.ts';
 
 vi.mock('@lydell/node-pty', () => {
   throw new Error('not installed');

@@ -1,5 +1,5 @@
 /** The start of real mode. Its help needs no native code, so it also works where node-pty isn't installed. */
-import { asksForHelp, usageOf } from './options';
+import { asksForHelp, usageOf } from './options.ts';
 
 export async function launch(
   args: readonly string[],
@@ -7,7 +7,7 @@ export async function launch(
   buildPage?: () => void,
 ): Promise<void> {
   if (asksForHelp(args)) return console.log(usageOf(calledAs));
-  const { real } = await import('./real').catch(tellMissing);
+  const { real } = await import('./real.ts').catch(tellMissing);
   return real(args, calledAs, buildPage);
 }
 

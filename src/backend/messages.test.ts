@@ -3,9 +3,9 @@
  * messages instead of quoting them, because those tests need root and rarely run.
  */
 import { expect, it } from 'vitest';
-import { tooManyNodes } from './cluster/cluster';
-import { ROOT_RISK } from './containers/driver';
-import { missingImage } from './containers/launchers';
+import { tooManyNodes } from './cluster/cluster.ts';
+import { ROOT_RISK } from './containers/driver.ts';
+import { missingImage } from './containers/launchers.ts';
 
 it('names the node quota', () => {
   expect(tooManyNodes(1)).toBe('a cluster can have at most 1 node');

@@ -2,10 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { DEFAULT_DOMAIN, isReferenceError, parseReference } from '../api';
-import { decodeTextFile } from '../host/platform/text-file';
-import { readSnapshots } from './snapshots/read';
-import { isHostName, parseRange } from './online/address-rule';
+import { DEFAULT_DOMAIN, isReferenceError, parseReference } from '../api/index.ts';
+import { decodeTextFile } from '../host/platform/text-file.ts';
+import { readSnapshots } from './snapshots/read.ts';
+import { isHostName, parseRange } from './online/address-rule.ts';
 
 /** Each flag's name, value placeholder, default and one line of help. */
 const FLAGS = [

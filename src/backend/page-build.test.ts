@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { buildPage, sourceDigest, writeStamp } from './page-build';
+import { buildPage, sourceDigest, writeStamp } from './page-build.ts';
 
 /** A fake Vite script. Like the real build, it generates sources and empties `dist`. */
 const VITE = `const fs = require('fs');

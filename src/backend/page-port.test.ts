@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { startPage } from './page-port';
+import { startPage } from './page-port.ts';
 
 const host = '127.0.0.1';
 

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { reachableName } from './reachable-name';
+import { reachableName } from './reachable-name.ts';
 
 const USUAL_PORT = 4173;
 const PORTS_TRIED = 20;

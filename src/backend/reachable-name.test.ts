@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reachableNames } from './reachable-name';
+import { reachableNames } from './reachable-name.ts';
 
 const adapter = (address: string, mac = 'a4:83:e7:00:00:01') => [
   { address, mac, family: 'IPv4' as const, internal: false, netmask: '', cidr: null },

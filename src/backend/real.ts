@@ -2,46 +2,46 @@
  * Real mode, which serves the web page with clusters of real Docker engines. Checks the host, cleans up what
  * an earlier run left behind, builds the nodes' disk if necessary, and starts the server.
  */
-import { readSnapshots } from './snapshots/read';
-import { PRIVATE, replaceFileSync } from '../host/node/write-file';
-import { english } from '../lib/base';
+import { readSnapshots } from './snapshots/read.ts';
+import { PRIVATE, replaceFileSync } from '../host/node/write-file.ts';
+import { english } from '../lib/base/index.ts';
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { attach } from './attach/main';
-import { ROOT_RISK } from './containers/driver';
-import { prepareDockerHost } from './containers/prepare';
-import { logFault, logUncaughtErrors, logged } from './faults';
-import { checkHost, checkVisitor, type HostCheck } from './host-check';
-import { install, upgradeService } from './install';
-import { checkUpstream, openDialer } from './online/check';
-import type { Dialer } from './online/dialer';
-import { Gateway, cacheFolder } from './online/gateway';
-import { PROXY_VARIABLES } from './online/proxy';
-import { readOptions, usageOf, type Options } from './options';
-import { run } from './cluster/command';
+import { attach } from './attach/main.ts';
+import { ROOT_RISK } from './containers/driver.ts';
+import { prepareDockerHost } from './containers/prepare.ts';
+import { logFault, logUncaughtErrors, logged } from './faults.ts';
+import { checkHost, checkVisitor, type HostCheck } from './host-check.ts';
+import { install, upgradeService } from './install.ts';
+import { checkUpstream, openDialer } from './online/check.ts';
+import type { Dialer } from './online/dialer.ts';
+import { Gateway, cacheFolder } from './online/gateway.ts';
+import { PROXY_VARIABLES } from './online/proxy.ts';
+import { readOptions, usageOf, type Options } from './options.ts';
+import { run } from './cluster/command.ts';
 import {
   adviceOnDisk,
   describeQuota,
   diskSpaceAt,
   shareDisk,
   type DiskShare,
-} from './cluster/disk-share';
-import type { SessionRecord } from './cluster/handover';
-import { HostDriver } from './cluster/host-driver';
-import { prepareGround } from './cluster/prepare';
-import { reachableName } from './reachable-name';
-import { selfTest } from './self-test';
-import { Access } from './server/access';
-import { Audit } from './server/audit';
-import type { Clusters } from './server/clusters';
-import { startHttpServer } from './server/http';
-import { Roster } from './server/roster';
-import { Sessions } from './server/sessions';
-import { countOf, ownTerminal, waitForStop, type Ending } from './stop';
-import { SERVICE_FILES, hasLogin, unitOf } from './systemd';
+} from './cluster/disk-share.ts';
+import type { SessionRecord } from './cluster/handover.ts';
+import { HostDriver } from './cluster/host-driver.ts';
+import { prepareGround } from './cluster/prepare.ts';
+import { reachableName } from './reachable-name.ts';
+import { selfTest } from './self-test.ts';
+import { Access } from './server/access.ts';
+import { Audit } from './server/audit.ts';
+import type { Clusters } from './server/clusters.ts';
+import { startHttpServer } from './server/http.ts';
+import { Roster } from './server/roster.ts';
+import { Sessions } from './server/sessions.ts';
+import { countOf, ownTerminal, waitForStop, type Ending } from './stop.ts';
+import { SERVICE_FILES, hasLogin, unitOf } from './systemd.ts';
 
 const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
 

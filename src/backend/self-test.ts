@@ -4,9 +4,9 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { ManagedCluster } from './cluster/cluster';
-import type { Driver } from './cluster/driver';
-import type { Options } from './options';
+import { ManagedCluster } from './cluster/cluster.ts';
+import type { Driver } from './cluster/driver.ts';
+import type { Options } from './options.ts';
 
 const ID = 'self-test';
 const RUN = `docker run --rm busybox true >/dev/null &&

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import fastify from 'fastify';
 import { expect, onTestFinished, test } from 'vitest';
-import { BUILD_NAMES, pathsOfBuild, releasedFile } from '../host/node/releases';
-import { serveStaticFiles } from './static-files';
+import { BUILD_NAMES, pathsOfBuild, releasedFile } from '../host/node/releases.ts';
+import { serveStaticFiles } from './static-files.ts';
 
 const SCRIPT = 'console.log("hello");\n'.repeat(500);
 

@@ -74,7 +74,7 @@ function serveCompactFiles(server: FastifyInstance): void {
     const read = async () => {
       if (isGzipped && compressed.has(path)) return compressed.get(path);
       // The first page needs no archive, so it doesn't wait for this code.
-      const { compactFile } = await import('../host/node/compact-files');
+      const { compactFile } = await import('../host/node/compact-files.ts');
       const bytes = await compactFile(path);
       if (!bytes || !isGzipped) return bytes;
       if (!compressed.has(path)) compressed.set(path, promisify(gzip)(bytes));

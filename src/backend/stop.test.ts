@@ -2,8 +2,8 @@ import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { readOptions } from './options';
-import { waitForStop, type Ending } from './stop';
+import { readOptions } from './options.ts';
+import { waitForStop, type Ending } from './stop.ts';
 
 function backend({ flags = [] as string[], clusters = 2, hasTerminal = true } = {}) {
   const signals = new EventEmitter();

@@ -5,8 +5,8 @@
 import type { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface, type Interface } from 'node:readline';
-import type { Options } from './options';
-import { durationOf } from './server/session';
+import type { Options } from './options.ts';
+import { durationOf } from './server/session.ts';
 
 export type Ending = 'keep' | 'delete';
 

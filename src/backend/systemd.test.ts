@@ -10,7 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { movePassword, unitOf, writeService } from './systemd';
+import { movePassword, unitOf, writeService } from './systemd.ts';
 
 it('starts the backend with the same command line, and leaves its clusters running when it stops', () => {
   const command = [

@@ -3,7 +3,7 @@
  * read a unit's settings, with `systemctl show`, so a proxy's password goes into a file that only root can read.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { PRIVATE, replaceFileSync } from '../host/node/write-file';
+import { PRIVATE, replaceFileSync } from '../host/node/write-file.ts';
 
 export interface Call {
   /** The program and its arguments. */

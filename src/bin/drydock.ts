@@ -1,5 +1,5 @@
 /** The installed package's command: `drydock`, `drydock serve` and so on. */
-import { servePage } from './page';
+import { servePage } from './page.ts';
 
 declare const DRYDOCK_VERSION: string;
 
@@ -33,24 +33,24 @@ Run 'drydock COMMAND --help' for more information on a command.`;
 /** Each subcommand is loaded on demand. */
 async function main([word = '', ...rest]: readonly string[]): Promise<void> {
   if (word === 'serve') {
-    const { serve } = await import('./serve/main');
+    const { serve } = await import('./serve/main.ts');
     return serve(rest, 'drydock serve');
   }
-  if (word === 'real') return (await import('../backend/launch')).launch(rest, 'drydock real');
+  if (word === 'real') return (await import('../backend/launch.ts')).launch(rest, 'drydock real');
   if (word === 'site') {
-    const { writeSite } = await import('./site');
+    const { writeSite } = await import('./site.ts');
     return writeSite(rest);
   }
   if (word === 'labs') {
-    const { verifyLabs } = await import('./labs/main');
+    const { verifyLabs } = await import('./labs/main.ts');
     return verifyLabs(rest, 'drydock labs');
   }
-  if (word === 'compare') return (await import('./compare/main')).runCompare(rest);
-  if (word === 'try') return (await import('./try/main')).runTry(rest);
-  if (word === 'break') return (await import('./break/main')).runBreak(rest);
-  if (word === 'class') return (await import('./class/main')).runClass(rest);
-  if (word === 'grade') return (await import('./class/grade')).runGrade(rest);
-  if (word === 'grades') return (await import('./class/grades')).runGrades(rest);
+  if (word === 'compare') return (await import('./compare/main.ts')).runCompare(rest);
+  if (word === 'try') return (await import('./try/main.ts')).runTry(rest);
+  if (word === 'break') return (await import('./break/main.ts')).runBreak(rest);
+  if (word === 'class') return (await import('./class/main.ts')).runClass(rest);
+  if (word === 'grade') return (await import('./class/grade.ts')).runGrade(rest);
+  if (word === 'grades') return (await import('./class/grades.ts')).runGrades(rest);
   if (word === '--version' || word === '-v') return console.log(DRYDOCK_VERSION);
   if (word === '--help' || word === '-h' || word === 'help') return console.log(USAGE);
   if (word === '' || word.startsWith('-')) return servePage(process.argv.slice(2), USAGE);

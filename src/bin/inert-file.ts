@@ -4,8 +4,8 @@
  */
 import { posix } from 'node:path';
 import { zipSync } from 'fflate';
-import { concatBytes, encodeUtf8 } from '../lib/base';
-import { decodeTextFile } from '../labs/files';
+import { concatBytes, encodeUtf8 } from '../lib/base/index.ts';
+import { decodeTextFile } from '../labs/files/index.ts';
 
 const PICTURES = 'png apng jpg jpeg jfif gif webp avif bmp ico svg';
 /** No web server sends these as a document that can have scripts. */

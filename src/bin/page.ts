@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import fastify from 'fastify';
 import open from 'open';
-import { startPage } from '../backend/page-port';
-import { serveStaticFiles } from '../backend/static-files';
+import { startPage } from '../backend/page-port.ts';
+import { serveStaticFiles } from '../backend/static-files.ts';
 
 /** Folder of the built page. */
 export const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));

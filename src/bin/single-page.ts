@@ -5,11 +5,11 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync, zstdDecompressSync } from 'node:zlib';
-import { readArchive } from '../host/node/archives';
-import { readPackSync } from '../host/node/compact-files';
-import { releasedFile } from '../host/node/releases';
-import { LAB_RELEASES } from '../labs/released/releases';
-import { PAGE, SINGLE_PAGE } from './page';
+import { readArchive } from '../host/node/archives.ts';
+import { readPackSync } from '../host/node/compact-files.ts';
+import { releasedFile } from '../host/node/releases.ts';
+import { LAB_RELEASES } from '../labs/released/releases.ts';
+import { PAGE, SINGLE_PAGE } from './page.ts';
 
 export const SINGLE_PAGE_ARCHIVE = `${SINGLE_PAGE}.zst`;
 

@@ -5,21 +5,21 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
-import { compactFile, compactPaths } from '../host/node/compact-files';
-import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, snapshotFiles } from '../host/node/snapshots';
-import { replaceFileSync } from '../host/node/write-file';
-import { checkedSnapshots } from './snapshots';
-import { SNAPSHOT_INDEX } from '../host/sources/snapshots';
-import type { SnapshotName, SourceSnapshot } from '../host/sources/snapshots';
-import { SITE_LABS } from '../labs/format/collection';
-import { COURSE_INDEX, type CourseEntry } from '../labs/format/course';
-import { NEWEST_LABS } from '../labs/released/releases';
-import { ARTICLES, articlesOf } from './article/published';
-import { printError } from './labs/print';
-import { PAGE } from './page';
-import { singlePage } from './single-page';
-import { isDrydockPage, readIndex } from './site-folder/earlier-release';
-import { planUpdate } from './site-folder/update';
+import { compactFile, compactPaths } from '../host/node/compact-files.ts';
+import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, snapshotFiles } from '../host/node/snapshots.ts';
+import { replaceFileSync } from '../host/node/write-file.ts';
+import { checkedSnapshots } from './snapshots.ts';
+import { SNAPSHOT_INDEX } from '../host/sources/snapshots.ts';
+import type { SnapshotName, SourceSnapshot } from '../host/sources/snapshots.ts';
+import { SITE_LABS } from '../labs/format/collection.ts';
+import { COURSE_INDEX, type CourseEntry } from '../labs/format/course.ts';
+import { NEWEST_LABS } from '../labs/released/releases.ts';
+import { ARTICLES, articlesOf } from './article/published.ts';
+import { printError } from './labs/print.ts';
+import { PAGE } from './page.ts';
+import { singlePage } from './single-page.ts';
+import { isDrydockPage, readIndex } from './site-folder/earlier-release.ts';
+import { planUpdate } from './site-folder/update.ts';
 
 const USAGE = `Usage:  drydock site FOLDER [--course PATH]... [--article FILE]...
         drydock site --single FILE
@@ -102,9 +102,9 @@ async function writeFolder(
       `${inside} is inside the site, where anyone could read all its files. Move it.`,
     );
   // A course or an article with an error must leave the published site as it is.
-  const { courseFiles } = await import('./course/read-course');
-  const { articleFiles } = await import('./article/publish');
-  const { writeTeacherCopies } = await import('./course/teacher-copies');
+  const { courseFiles } = await import('./course/read-course.ts');
+  const { articleFiles } = await import('./article/publish.ts');
+  const { writeTeacherCopies } = await import('./course/teacher-copies.ts');
   const published = await courseFiles(courses, coursesOf(PAGE));
   const added = [...published.files, ...articleFiles(articles)];
   const before = contentsOf(folder);

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { sourceTreeOf, type SourceTree } from '../api';
-import { readSnapshots } from '../backend/snapshots/read';
-import type { SnapshotOptions } from '../host/node/snapshots';
-import { checkedSnapshots } from './snapshots';
+import { sourceTreeOf, type SourceTree } from '../api/index.ts';
+import { readSnapshots } from '../backend/snapshots/read.ts';
+import type { SnapshotOptions } from '../host/node/snapshots.ts';
+import { checkedSnapshots } from './snapshots.ts';
 
 const FOLDER = join(import.meta.dirname, '../../e2e/repositories/images/site');
 const mapped = (name: string) => checkedSnapshots({ image: [`${name}=${FOLDER}`] });

@@ -1,9 +1,9 @@
 /** The `--repo` and `--image` options, checked against the simulated Hub. */
-import { isReferenceError, parseReference, publicRepository } from '../api';
-import { readSnapshots } from '../backend/snapshots/read';
-import { hubNamed, isSimulatedRepository } from '../docker/hub';
-import type { SnapshotOptions } from '../host/node/snapshots';
-import { printError } from './labs/print';
+import { isReferenceError, parseReference, publicRepository } from '../api/index.ts';
+import { readSnapshots } from '../backend/snapshots/read.ts';
+import { hubNamed, isSimulatedRepository } from '../docker/hub/index.ts';
+import type { SnapshotOptions } from '../host/node/snapshots.ts';
+import { printError } from './labs/print.ts';
 
 /** Throws for an image that a pull would never build. Tells the author what students won't get. */
 export function checkedSnapshots(options: SnapshotOptions) {

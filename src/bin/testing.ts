@@ -273,7 +273,7 @@ export class Swarm {
   /** Saves the run so far to a file. To open it in the page, choose "My runs", then "Import". */
   async saveRun(file: string): Promise<void> {
     // Loaded late, so that importing this module doesn't touch the process's signals.
-    const { replaceFileSync } = await import('../host/node/write-file');
+    const { replaceFileSync } = await import('../host/node/write-file.ts');
     replaceFileSync(file, await this.fetch('run'));
   }
 

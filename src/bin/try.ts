@@ -1,4 +1,4 @@
 /** `npm run try -- FILE`: plays failures on a stack (docs/try.md). */
-import { runTry } from './try/main';
+import { runTry } from './try/main.ts';
 
 await runTry(process.argv.slice(2));

@@ -2,36 +2,36 @@
 import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
-import { usageOf } from '../backend/options';
-import { scratchFolder } from '../testing/compatibility/commands';
-import { fillDisk } from '../testing/full-disk';
-import { put, ROWS, type Row } from '../testing/writing-commands';
-import { runBreak } from './break/main';
-import { runGrade } from './class/grade';
-import { runGrades } from './class/grades';
-import { runClass } from './class/main';
-import { runCompare } from './compare/main';
-import { verifyLabs } from './labs/main';
-import { PAGE, SINGLE_PAGE } from './page';
-import { usageOf as serveUsage } from './serve/options';
-import { writeSite } from './site';
-import { runTry } from './try/main';
+import { usageOf } from '../backend/options.ts';
+import { scratchFolder } from '../testing/compatibility/commands.ts';
+import { fillDisk } from '../testing/full-disk.ts';
+import { put, ROWS, type Row } from '../testing/writing-commands.ts';
+import { runBreak } from './break/main.ts';
+import { runGrade } from './class/grade.ts';
+import { runGrades } from './class/grades.ts';
+import { runClass } from './class/main.ts';
+import { runCompare } from './compare/main.ts';
+import { verifyLabs } from './labs/main.ts';
+import { PAGE, SINGLE_PAGE } from './page.ts';
+import { usageOf as serveUsage } from './serve/options.ts';
+import { writeSite } from './site.ts';
+import { runTry } from './try/main.ts';
 
 // A small page takes the built one's place, and a simulated cluster that of real engines.
-vi.mock('./page', async () => {
+vi.mock('./page.ts', async () => {
   const { mkdtempSync } = await import('node:fs');
   const top = mkdtempSync(`${(await import('node:os')).tmpdir()}/drydock-page-`);
   return { PAGE: `${top}/dist`, SINGLE_PAGE: `${top}/single.html` };
 });
-vi.mock('../host/node/compact-files', async (original) => ({
+vi.mock('../host/node/compact-files.ts', async (original) => ({
   ...(await original<object>()),
   compactPaths: () => [],
 }));
-vi.mock('../backend/host-check', () => ({ checkHost: () => ({ missing: [] }) }));
-vi.mock('../backend/cluster/command', () => ({ attempt: () => ({ stdout: '28.0.0' }) }));
-vi.mock('./compare/real-nodes', async () => {
-  const { InlineCluster } = await import('../host/inline');
-  const { inlineMachines } = await import('./labs/inline-machines');
+vi.mock('../backend/host-check.ts', () => ({ checkHost: () => ({ missing: [] }) }));
+vi.mock('../backend/cluster/command.ts', () => ({ attempt: () => ({ stdout: '28.0.0' }) }));
+vi.mock('./compare/real-nodes.ts', async () => {
+  const { InlineCluster } = await import('../host/inline/index.ts');
+  const { inlineMachines } = await import('./labs/inline-machines.ts');
   const start = (nodes: number) => inlineMachines(new InlineCluster({ nodes, seed: 2 }));
   return { withRealNodes: (_: string, work: (each: typeof start) => unknown) => work(start) };
 });

@@ -3,7 +3,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runRandom } from './testdata/random-programs';
+import { runRandom } from './testdata/random-programs.ts';
 
 interface Case {
   readonly code: string | readonly string[];

@@ -1,4 +1,4 @@
 /** Guest programs, which run in containers: interpreters, servers and tutorial applications. */
-export { guestPrograms } from './servers';
-export { loadPart, type PartName } from './parts';
-export * from './limits';
+export { guestPrograms } from './servers/index.ts';
+export { loadPart, type PartName } from './parts.ts';
+export * from './limits.ts';

@@ -1,10 +1,10 @@
 /** What Node 20 and Python 3.11 say to calls that cannot be made; and that none of them is a fault of ours. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { takeFaults } from '../lib/base';
-import { Bench } from '../linux/kernel/harness';
-import { node } from './javascript';
-import { python } from './python';
+import { takeFaults } from '../lib/base/index.ts';
+import { Bench } from '../linux/kernel/harness.ts';
+import { node } from './javascript/index.ts';
+import { python } from './python/index.ts';
 
 interface Mistake {
   readonly code: string;

@@ -1,9 +1,9 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { jsonRequest, type Evidence } from '../api';
-import { InlineCluster } from '../host/inline';
-import { NO_BYTES, decodeUtf8 } from '../lib/base';
+import { jsonRequest, type Evidence } from '../api/index.ts';
+import { InlineCluster } from '../host/inline/index.ts';
+import { NO_BYTES, decodeUtf8 } from '../lib/base/index.ts';
 
 const UDP = 'socket.socket(type=socket.SOCK_DGRAM)';
 const swallowed = (code: string) => `try: ${code}\nexcept Exception: pass\n`;

@@ -3,9 +3,15 @@
  * waits without virtual time advancing. The request is made even if the code is already loaded, to keep runs
  * deterministic.
  */
-import type { LoadAnswer, LoadJob } from '../api';
-import { sized, sys, type Program, type ProgramSize, type ProgramTable } from '../linux/kernel';
-import type { PartName } from './parts';
+import type { LoadAnswer, LoadJob } from '../api/index.ts';
+import {
+  sized,
+  sys,
+  type Program,
+  type ProgramSize,
+  type ProgramTable,
+} from '../linux/kernel/index.ts';
+import type { PartName } from './parts.ts';
 
 /** Code only, which is the same for all machines. */
 const there = new Map<PartName, ProgramTable>();

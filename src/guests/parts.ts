@@ -3,9 +3,9 @@
  * and a file with its programs to parts/. A name may be followed by the program's memory in kilobytes.
  * Start times are in start-costs.ts.
  */
-import type { Program, ProgramTable } from '../linux/kernel';
-import { onDemand, provide } from './on-demand';
-import { START_MS } from './start-costs';
+import type { Program, ProgramTable } from '../linux/kernel/index.ts';
+import { onDemand, provide } from './on-demand.ts';
+import { START_MS } from './start-costs.ts';
 
 const PARTS = {
   javascript: 'node/38912 npm npx yarn yarnpkg pnpm tsc pkg pkg-fetch packed-node/38912',
@@ -36,19 +36,19 @@ const PARTS = {
 export type PartName = keyof typeof PARTS;
 
 const LOADERS = {
-  javascript: () => import('./parts/javascript'),
-  python: () => import('./parts/python'),
-  go: () => import('./parts/go'),
-  php: () => import('./parts/php'),
-  ruby: () => import('./parts/ruby'),
-  web: () => import('./parts/web'),
-  stores: () => import('./parts/stores'),
-  databases: () => import('./parts/databases'),
-  mongo: () => import('./parts/mongo'),
-  packages: () => import('./parts/packages'),
-  placeholder: () => import('./parts/placeholder'),
-  utilities: () => import('./parts/utilities'),
-  lessons: () => import('./parts/lessons'),
+  javascript: () => import('./parts/javascript.ts'),
+  python: () => import('./parts/python.ts'),
+  go: () => import('./parts/go.ts'),
+  php: () => import('./parts/php.ts'),
+  ruby: () => import('./parts/ruby.ts'),
+  web: () => import('./parts/web.ts'),
+  stores: () => import('./parts/stores.ts'),
+  databases: () => import('./parts/databases.ts'),
+  mongo: () => import('./parts/mongo.ts'),
+  packages: () => import('./parts/packages.ts'),
+  placeholder: () => import('./parts/placeholder.ts'),
+  utilities: () => import('./parts/utilities.ts'),
+  lessons: () => import('./parts/lessons.ts'),
 } satisfies Record<PartName, () => unknown>;
 
 /** For hosts: loads a part, and answers when its programs can run. */

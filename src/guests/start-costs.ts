@@ -6,7 +6,7 @@
  * A server is timed until it listens. Node's own start is a low estimate: Node 20 took 55 to 83 ms. Its packages
  * aren't listed, because their real code runs here and pays for its instructions.
  */
-import { wordTable } from '../lib/base';
+import { wordTable } from '../lib/base/index.ts';
 
 const PYTHON_MS = 18;
 const NODE_MS = 40;

@@ -1,5 +1,5 @@
 /** Cluster factory. No simulator code is loaded on the page's main thread unless the cluster runs there. */
-import { nodeAddress, nodeName, scenarioWith, type Scenario } from '../sim/loop/scenario';
+import { nodeAddress, nodeName, scenarioWith, type Scenario } from '../sim/loop/scenario.ts';
 import type {
   Capabilities,
   ClusterHost,
@@ -7,13 +7,13 @@ import type {
   NodeState,
   RealBackend,
   Speed,
-} from './protocol/cluster-host';
-import { CURRENT_BUILD } from './older/builds';
-import type { Connect } from './protocol/connection';
-import { MessageHost } from './client/message-host';
-import type { SimulatedHost } from './protocol/sim-host';
-import type { OpenSocket } from './connections/socket-connection';
-import { connectWorker } from './connections/worker-connection';
+} from './protocol/cluster-host.ts';
+import { CURRENT_BUILD } from './older/builds.ts';
+import type { Connect } from './protocol/connection.ts';
+import { MessageHost } from './client/message-host.ts';
+import type { SimulatedHost } from './protocol/sim-host.ts';
+import type { OpenSocket } from './connections/socket-connection.ts';
+import { connectWorker } from './connections/worker-connection.ts';
 
 /**
  * Where a simulated cluster runs: on the page's thread (`inline`), in one worker, in a pool of workers, or in
@@ -75,7 +75,7 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
 function connectionTo(build: string, kind: HostKind, onWorkerStart?: () => void): Connect {
   if (build === CURRENT_BUILD) return connectionOf(kind, onWorkerStart);
   return async (receive, broke) => {
-    const { connectOlder } = await import('./connections/older-connection');
+    const { connectOlder } = await import('./connections/older-connection.ts');
     return connectOlder(build)(receive, broke);
   };
 }
@@ -100,8 +100,8 @@ export function createRealHost(
 ): ClusterHost {
   const scenario = scenarioWith({ nodes });
   const connect: Connect = async (receive, broke) => {
-    const { connectSocket } = await import('./connections/socket-connection');
-    const { keepConnected } = await import('./connections/steady-connection');
+    const { connectSocket } = await import('./connections/socket-connection.ts');
+    const { keepConnected } = await import('./connections/steady-connection.ts');
     return keepConnected(connectSocket(address, open))(receive, broke);
   };
   return new MessageHost(
@@ -128,7 +128,7 @@ const spawn = () =>
 function connectionOf(kind: HostKind, onWorkerStart?: () => void): Connect {
   if (kind === 'shared') {
     return async (receive, broke) => {
-      const { connectShared } = await import('./connections/shared-connection');
+      const { connectShared } = await import('./connections/shared-connection.ts');
       return connectShared(receive, broke);
     };
   }
@@ -140,7 +140,7 @@ function connectionOf(kind: HostKind, onWorkerStart?: () => void): Connect {
     });
   }
   return async (receive, broke) => {
-    const { connectInline } = await import('./connections/inline-connection');
+    const { connectInline } = await import('./connections/inline-connection.ts');
     return connectInline(receive, broke);
   };
 }
@@ -150,4 +150,4 @@ function poolSize(): number {
   return Math.max(1, (globalThis.navigator?.hardwareConcurrency ?? 2) - 1);
 }
 
-export { runTrace } from './client/trace-run';
+export { runTrace } from './client/trace-run.ts';

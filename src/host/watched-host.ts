@@ -1,9 +1,9 @@
 /** A cluster that reports which simulator code and npm package archives its nodes load. */
-import { scenarioWith, type Scenario } from '../sim/loop';
-import { MessageHost } from './client/message-host';
-import type { Ask } from './sources/questions';
-import type { SimulatedHost } from './protocol/sim-host';
-import { connectWorker } from './connections/worker-connection';
+import { scenarioWith, type Scenario } from '../sim/loop/index.ts';
+import { MessageHost } from './client/message-host.ts';
+import type { Ask } from './sources/questions.ts';
+import type { SimulatedHost } from './protocol/sim-host.ts';
+import { connectWorker } from './connections/worker-connection.ts';
 
 /**
  * Creates a factory for clusters that report each load to `onRequest`, which also answers their other requests.

@@ -2,9 +2,9 @@
  * Translation with a compiled catalog and Lingui. The page loads this file only for a language other than English.
  */
 import { setupI18n, type Messages } from '@lingui/core';
-import { memoized } from '../lib/base';
-import { BETWEEN_FORMS, VALUE } from './keys';
-import type { Translator } from './language';
+import { memoized } from '../lib/base/index.ts';
+import { BETWEEN_FORMS, VALUE } from './keys.ts';
+import type { Translator } from './language.ts';
 
 export interface Catalog {
   readonly language: string;

@@ -1,5 +1,5 @@
 /** Numbers and lists in the active language. */
-import { language } from './language';
+import { language } from './language.ts';
 
 /** Creating a formatter takes far longer than using it. */
 const numberFormats = new Map<string, Intl.NumberFormat>();

@@ -1,6 +1,6 @@
-export { english } from '../lib/base';
-export { dateLocale, formatList, formatNumber } from './formats';
-export { activate, inEnglish, language, localized, onLanguageChange } from './language';
+export { english } from '../lib/base/index.ts';
+export { dateLocale, formatList, formatNumber } from './formats.ts';
+export { activate, inEnglish, language, localized, onLanguageChange } from './language.ts';
 export {
   form,
   inContext,
@@ -10,6 +10,6 @@ export {
   translated,
   translatedClauses,
   translatedSentence,
-} from './messages';
-export { LANGUAGES, PSEUDO } from './languages';
-export { matchLanguage } from './match';
+} from './messages.ts';
+export { LANGUAGES, PSEUDO } from './languages.ts';
+export { matchLanguage } from './match.ts';

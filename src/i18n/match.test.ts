@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { matchLanguage } from './match';
+import { matchLanguage } from './match.ts';
 
 test.each([
   ['es', ['es', 'es-MX', 'ES_419', ' es ']],

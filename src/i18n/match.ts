@@ -1,5 +1,5 @@
 /** Matching of language tags to the languages that Drydock ships. */
-import { LANGUAGES, PSEUDO } from './languages';
+import { LANGUAGES, PSEUDO } from './languages.ts';
 
 const baseOf = (tag: string) => tag.split('-')[0];
 

@@ -2,9 +2,9 @@
  * The tags that mark text for translation. They are plain functions instead of Lingui's macros, so the source runs
  * without a compile step, and English visitors download no library.
  */
-import { english } from '../lib/base';
-import { keyOf, pluralKeyOf } from './keys';
-import { translator } from './language';
+import { english } from '../lib/base/index.ts';
+import { keyOf, pluralKeyOf } from './keys.ts';
+import { translator } from './language.ts';
 
 type Texts = readonly string[];
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { translatorOf } from './catalog';
-import { VALUE } from './keys';
+import { translatorOf } from './catalog.ts';
+import { VALUE } from './keys.ts';
 
 test('a saved cause is translated by its most specific message', () => {
   const translator = translatorOf({

@@ -1,6 +1,6 @@
 /** Translation in classic scripts, which can't load a catalog. Their messages can't have plurals. */
-import { keyOf } from './keys';
-import { matchLanguage } from './match';
+import { keyOf } from './keys.ts';
+import { matchLanguage } from './match.ts';
 
 /** By key and language. A number stands for the value at that position. */
 export type HeldMessages = Record<string, Record<string, (string | number)[]>>;

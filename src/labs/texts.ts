@@ -1,21 +1,21 @@
 /**
  * Entry point for the lab parser. The web page loads this module separately from the rest of this directory.
  */
-export * from './format/check';
-export * from './format/collection';
-export * from './demos/play-sides';
-export * from './demos/play-what-if';
-export * from './demos/read-demo';
-export * from './format/what-if';
-export * from './demos/what-if-choices';
-export * from './format/problems';
-export * from './format/read-lab';
-export { sortOutFiles } from './format/used-files';
-export * from './format/wanted';
-export * from './built-in/library';
-export * from './import/scenario-file';
-export { realVariation } from './built-in/real-limits';
-export { stepToResume } from './progress/released-steps';
-export { SENTENCES } from '../sim/conditions';
-export { parseScript, problemText } from '../sim/script';
-export * from './format/po-files';
+export * from './format/check.ts';
+export * from './format/collection.ts';
+export * from './demos/play-sides.ts';
+export * from './demos/play-what-if.ts';
+export * from './demos/read-demo.ts';
+export * from './format/what-if.ts';
+export * from './demos/what-if-choices.ts';
+export * from './format/problems.ts';
+export * from './format/read-lab.ts';
+export { sortOutFiles } from './format/used-files.ts';
+export * from './format/wanted.ts';
+export * from './built-in/library.ts';
+export * from './import/scenario-file.ts';
+export { realVariation } from './built-in/real-limits.ts';
+export { stepToResume } from './progress/released-steps.ts';
+export { SENTENCES } from '../sim/conditions/index.ts';
+export { parseScript, problemText } from '../sim/script/index.ts';
+export * from './format/po-files.ts';

@@ -1,9 +1,9 @@
 /** Entry point for the lab authoring tools other than the parser. */
-export * from './authoring/verify';
-export { rehearseSteps } from './effects/rehearse';
-export * from './authoring/failed-commands';
-export * from './authoring/proposals';
-export * from './authoring/sentence-forms';
-export { BLOCKS, isBlock } from './format/pieces';
-export { SPLITS } from './format/show';
-export { LATEST_FORMAT, namesOf } from './format/vocabulary';
+export * from './authoring/verify.ts';
+export { rehearseSteps } from './effects/rehearse.ts';
+export * from './authoring/failed-commands.ts';
+export * from './authoring/proposals.ts';
+export * from './authoring/sentence-forms.ts';
+export { BLOCKS, isBlock } from './format/pieces.ts';
+export { SPLITS } from './format/show.ts';
+export { LATEST_FORMAT, namesOf } from './format/vocabulary.ts';

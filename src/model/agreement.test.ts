@@ -1,10 +1,10 @@
 /** Facts that two parts of the page show, and that must agree. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../host/inline';
-import { sample } from '../testing/sample';
-import { modelOf } from '.';
-import { inject, must } from './cluster/testdata/swarm';
-import { managerChanges } from './story/swarm-changes';
+import { InlineCluster } from '../host/inline/index.ts';
+import { sample } from '../testing/sample.ts';
+import { modelOf } from './index.ts';
+import { inject, must } from './cluster/testdata/swarm.ts';
+import { managerChanges } from './story/swarm-changes.ts';
 
 test.each(sample([1, 2, 3], 2))(
   'votes precede the win, and a crashed leader gets nothing, seed %i',

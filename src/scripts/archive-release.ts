@@ -9,13 +9,13 @@ import { mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { build, type Rolldown } from 'vite';
-import { RELEASES } from '../host/node/releases';
-import { archiveBuild, buildsIn } from './simulator-builds/archive-build';
-import { draftLabs, releaseLabs } from './simulator-builds/archive-labs';
-import { PACKER, PACK_LIST } from './simulator-builds/packing';
-import { nameOfCommit } from './simulator-builds/name';
-import { exitOnHelp } from '../testing/usage';
-import { workerEntry } from '../testing/worker-entry';
+import { RELEASES } from '../host/node/releases.ts';
+import { archiveBuild, buildsIn } from './simulator-builds/archive-build.ts';
+import { draftLabs, releaseLabs } from './simulator-builds/archive-labs.ts';
+import { PACKER, PACK_LIST } from './simulator-builds/packing.ts';
+import { nameOfCommit } from './simulator-builds/name.ts';
+import { exitOnHelp } from '../testing/usage.ts';
+import { workerEntry } from '../testing/worker-entry.ts';
 
 const root = join(import.meta.dirname, '../..');
 const USAGE = `Usage:  npm run gen:release -- COMMIT

@@ -2,8 +2,8 @@
  * Checks every import against the layering rule in import-rule.ts, and looks for cycles. `--types` also lists
  * the cycles that exist only through type imports, which some modules still have.
  */
-import { isTest, misplacement, violation } from './import-rule';
-import { TYPE_CYCLES_ALLOWED, moduleOf } from './layers';
+import { isTest, misplacement, violation } from './import-rule.ts';
+import { TYPE_CYCLES_ALLOWED, moduleOf } from './layers.ts';
 import { readModules } from './module-graph.mjs';
 
 /** The check fails if it finds fewer modules or imports than this, so it can't pass merely by reading no files. */

@@ -1,6 +1,6 @@
 /** Lints the page's source for untranslated text. Arguments limit it to the paths that contain one of them. */
-import { ADVICE, lint, LINTED } from './translations/lint';
-import { lineAt, readSources } from './translations/syntax';
+import { ADVICE, lint, LINTED } from './translations/lint.ts';
+import { lineAt, readSources } from './translations/syntax.ts';
 
 const sources = readSources(LINTED, new RegExp(process.argv.slice(2).join('|')));
 const errors = sources.flatMap(({ file, text }) =>

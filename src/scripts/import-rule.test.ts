@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import pure from '../tsconfig.pure.json' with { type: 'json' };
-import { misplacement, violation } from './import-rule';
+import { misplacement, violation } from './import-rule.ts';
 import { root } from './install.mjs';
-import { FOLDER_ORDER, LAYERS, MODULES, PURE_GROUPS, groupOf, layerOf } from './layers';
+import { FOLDER_ORDER, LAYERS, MODULES, PURE_GROUPS, groupOf, layerOf } from './layers.ts';
 
 const ALL = [...new Set([...Object.keys(MODULES), 'backend', 'bin', 'testing', 'scripts'])];
 const indexOf = (module: string) => `src/${module}/index.ts`;

@@ -8,7 +8,7 @@ import {
   groupOf,
   layerOf,
   moduleOf,
-} from './layers';
+} from './layers.ts';
 
 /** Tests and their fixtures may import anything. */
 export const isTest = (file: string): boolean => /[.]test[.]tsx?$|\/testdata\//.test(file);

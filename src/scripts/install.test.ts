@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { expect, onTestFinished, test } from 'vitest';
 import about from '../../package.json' with { type: 'json' };
-import { satisfies } from '../guests/javascript/npm/ranges';
+import { satisfies } from '../guests/javascript/npm/ranges.ts';
 import { missingPackages, root } from './install.mjs';
 
 interface Locked {

@@ -1,11 +1,11 @@
 /** `npm run gen:figures`: runs the benchmarks behind docs/benchmarks.md, and records their results. */
 import { availableParallelism, cpus, totalmem, type } from 'node:os';
 import about from '../../package.json' with { type: 'json' };
-import { ALL } from '../testing/bench/all';
-import { FIGURES } from '../testing/bench/figures';
-import { parseCommandLine } from '../testing/usage';
-import { FIGURE_NAMES, figuresFiles, readResults } from './committed/figures';
-import { writeStale } from './committed/generator';
+import { ALL } from '../testing/bench/all.ts';
+import { FIGURES } from '../testing/bench/figures.ts';
+import { parseCommandLine } from '../testing/usage.ts';
+import { FIGURE_NAMES, figuresFiles, readResults } from './committed/figures.ts';
+import { writeStale } from './committed/generator.ts';
 
 const BENCHMARKS: string[] = [...new Set(FIGURE_NAMES.map((name) => FIGURES[name].benchmark))];
 

@@ -6,9 +6,9 @@
  */
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { officialImages } from '../docker/hub/official/table';
-import { readFamily } from './official/history';
-import { linesFor } from './official/lines';
+import { officialImages } from '../docker/hub/official/table.ts';
+import { readFamily } from './official/history.ts';
+import { linesFor } from './official/lines.ts';
 
 /** The table files and the image families in each. */
 const FILES = {

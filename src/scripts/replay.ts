@@ -6,16 +6,16 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createHost } from '../host/create';
-import { MissingBuild, buildOf, onCurrentBuild } from '../host/older/builds';
-import { installWorkers } from '../host/node/worker-threads';
-import type { SimulatedHost } from '../host/protocol/sim-host';
-import { parseRun } from '../sim/loop';
-import { readRun } from '../ui/state/run/read-run';
-import { makeMissingPacks } from './generate/packs';
-import { decodeTextFile } from '../labs/files';
-import { nameOfFiles } from './simulator-builds/name';
-import { parseCommandLine } from '../testing/usage';
+import { createHost } from '../host/create.ts';
+import { MissingBuild, buildOf, onCurrentBuild } from '../host/older/builds.ts';
+import { installWorkers } from '../host/node/worker-threads.ts';
+import type { SimulatedHost } from '../host/protocol/sim-host.ts';
+import { parseRun } from '../sim/loop/index.ts';
+import { readRun } from '../ui/state/run/read-run.ts';
+import { makeMissingPacks } from './generate/packs.ts';
+import { decodeTextFile } from '../labs/files/index.ts';
+import { nameOfFiles } from './simulator-builds/name.ts';
+import { parseCommandLine } from '../testing/usage.ts';
 
 const USAGE = `Usage:  npm run replay -- [OPTIONS] FILE|LINK
 

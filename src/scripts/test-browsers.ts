@@ -9,22 +9,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { createHost } from '../host/create';
-import { buildOf, onCurrentBuild } from '../host/older/builds';
-import { installWorkers } from '../host/node/worker-threads';
-import { serializeRun } from '../sim/loop';
-import { readRun } from '../ui/state/run/read-run';
-import { addressOf, type SharedRun } from '../ui/state/run/run-link';
-import { BROWSERS, launch } from '../testing/browsers/launch';
-import { observe, type Observation } from '../testing/browsers/observe';
-import type { Report } from '../testing/browsers/page';
-import { serveLink } from '../testing/browsers/site';
-import { workerPlugins } from './build/worker-plugins';
-import { makeMissingPacks } from './generate/packs';
-import { nameOfFiles } from './simulator-builds/name';
-import { readTranscript } from '../testing/transcripts/transcript';
-import { playTranscript } from '../testing/transcripts/play';
-import { exitOnHelp, reportCounts } from '../testing/usage';
+import { createHost } from '../host/create.ts';
+import { buildOf, onCurrentBuild } from '../host/older/builds.ts';
+import { installWorkers } from '../host/node/worker-threads.ts';
+import { serializeRun } from '../sim/loop/index.ts';
+import { readRun } from '../ui/state/run/read-run.ts';
+import { addressOf, type SharedRun } from '../ui/state/run/run-link.ts';
+import { BROWSERS, launch } from '../testing/browsers/launch.ts';
+import { observe, type Observation } from '../testing/browsers/observe.ts';
+import type { Report } from '../testing/browsers/page.ts';
+import { serveLink } from '../testing/browsers/site.ts';
+import { workerPlugins } from './build/worker-plugins.ts';
+import { makeMissingPacks } from './generate/packs.ts';
+import { nameOfFiles } from './simulator-builds/name.ts';
+import { readTranscript } from '../testing/transcripts/transcript.ts';
+import { playTranscript } from '../testing/transcripts/play.ts';
+import { exitOnHelp, reportCounts } from '../testing/usage.ts';
 
 const USAGE = `Usage:  npm run test:browsers -- [--link FILE] [${[...BROWSERS.keys()].join('] [')}]
 

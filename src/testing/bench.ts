@@ -2,9 +2,9 @@
  * `npm run bench [-- NAME... --quick]`: runs the benchmarks and prints a table. Each result is a ratio
  * between measurements taken in the same run.
  */
-import { ALL } from './bench/all';
-import type { Row } from './bench/row';
-import { exitOnHelp } from './usage';
+import { ALL } from './bench/all.ts';
+import type { Row } from './bench/row.ts';
+import { exitOnHelp } from './usage.ts';
 
 const NAMES = new Set(ALL.flatMap(({ group, name }) => [group, name]));
 

@@ -7,7 +7,7 @@ import type { EvaluatedModules } from 'vitest';
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
 // oxlint-disable-next-line import/no-unassigned-import
-import './dom';
+import './dom.ts';
 
 interface Entry {
   url: URL;
@@ -102,34 +102,34 @@ function resetPageModules(): void {
 
 /** The steps of `main.tsx` and `app/draw.tsx` that don't render. */
 async function startPage() {
-  const cluster = await import('../ui/state/cluster');
-  const run = await (await import('../ui/runs/first-run')).firstRun();
+  const cluster = await import('../ui/state/cluster.ts');
+  const run = await (await import('../ui/runs/first-run.ts')).firstRun();
   const options = cluster.optionsFromAddress(location.search, location.hash);
   await cluster.startSession({ ...options, kind: 'inline' }, run?.nodes);
   const modules = {
     ...cluster,
-    ...(await import('../ui/state/seek')),
-    ...(await import('../ui/state/branches')),
-    ...(await import('../ui/state/command-store')),
-    ...(await import('../ui/state/cluster-store')),
-    ...(await import('../ui/state/cluster-waits')),
-    ...(await import('../ui/state/run/tab-run')),
-    ...(await import('../ui/state/run/change-run')),
-    ...(await import('../ui/lab-state/lab-store')),
-    ...(await import('../ui/lab-state/lab-records')),
-    ...(await import('../ui/guide/progress/lab-tie')),
-    ...(await import('../ui/guide/progress/next-lab')),
-    ...(await import('../ui/guide/progress/progress-file')),
-    ...(await import('../ui/guide/setup/open-lab')),
-    ...(await import('../ui/guide/steps/lab-steps')),
-    ...(await import('../ui/guide/steps/move-step')),
-    ...(await import('../ui/runs/go-on')),
-    ...(await import('../ui/runs/open-store')),
-    ...(await import('../ui/runs/my-runs')),
-    ...(await import('../ui/runs/view')),
-    ...(await import('../ui/terminal/editor/editor-store')),
-    ...(await import('../ui/terminal/editor/machine-files')),
-    ...(await import('../ui/app/load-first-run')),
+    ...(await import('../ui/state/seek.ts')),
+    ...(await import('../ui/state/branches.ts')),
+    ...(await import('../ui/state/command-store.ts')),
+    ...(await import('../ui/state/cluster-store.ts')),
+    ...(await import('../ui/state/cluster-waits.ts')),
+    ...(await import('../ui/state/run/tab-run.ts')),
+    ...(await import('../ui/state/run/change-run.ts')),
+    ...(await import('../ui/lab-state/lab-store.ts')),
+    ...(await import('../ui/lab-state/lab-records.ts')),
+    ...(await import('../ui/guide/progress/lab-tie.ts')),
+    ...(await import('../ui/guide/progress/next-lab.ts')),
+    ...(await import('../ui/guide/progress/progress-file.ts')),
+    ...(await import('../ui/guide/setup/open-lab.ts')),
+    ...(await import('../ui/guide/steps/lab-steps.ts')),
+    ...(await import('../ui/guide/steps/move-step.ts')),
+    ...(await import('../ui/runs/go-on.ts')),
+    ...(await import('../ui/runs/open-store.ts')),
+    ...(await import('../ui/runs/my-runs.ts')),
+    ...(await import('../ui/runs/view.ts')),
+    ...(await import('../ui/terminal/editor/editor-store.ts')),
+    ...(await import('../ui/terminal/editor/machine-files.ts')),
+    ...(await import('../ui/app/load-first-run.ts')),
   };
   modules.followSeeks();
   modules.followBranches();

@@ -3,12 +3,12 @@
  * request with its ID, or unknown.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { APP_HEADERS, type CallLogScreen } from '../api';
-import { InlineCluster } from '../host/inline';
-import { SECOND_US, decodeUtf8 } from '../lib/base';
-import { CallRecorder } from '../linux/kernel/net/call-recorder';
-import { CALLERS, type Caller } from './testdata/callers';
-import { sample } from './sample';
+import { APP_HEADERS, type CallLogScreen } from '../api/index.ts';
+import { InlineCluster } from '../host/inline/index.ts';
+import { SECOND_US, decodeUtf8 } from '../lib/base/index.ts';
+import { CallRecorder } from '../linux/kernel/net/call-recorder.ts';
+import { CALLERS, type Caller } from './testdata/callers.ts';
+import { sample } from './sample.ts';
 
 const REQUESTS = 40;
 

@@ -1,7 +1,7 @@
 /**
  * Compares the built page's download sizes with their budgets. e2e/install/installed.spec.ts measures the package.
  */
-import { BUDGETS, downloadSizes } from './sizes';
+import { BUDGETS, downloadSizes } from './sizes.ts';
 
 const sizes = downloadSizes('dist');
 for (const name of ['firstPrompt', 'offline'] as const) {

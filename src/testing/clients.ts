@@ -10,18 +10,18 @@
  */
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';
-import { releaseOf, versionNamed } from '../api/versions';
-import { createHost } from '../host/create';
-import { Bench, type Outcome } from './clients/bench';
-import { ADVICE, find, type ClientName } from './clients/found';
-import { TYPISTS, compareTyped, readerOf } from './clients/fuzz';
-import { compareLab } from './clients/lab';
-import { DOCKER_PY } from './clients/docker-py';
-import { DOCKERODE, TESTCONTAINERS } from './clients/libraries';
-import { BUILDKIT, BUILDX, COMPOSE, DOCKER, type ClientStep } from './clients/steps';
-import { listen } from '../bin/serve/listen';
-import { ThisComputer } from '../bin/serve/this-computer';
-import { parseCommandLine, reportCounts } from './usage';
+import { releaseOf, versionNamed } from '../api/versions/index.ts';
+import { createHost } from '../host/create.ts';
+import { Bench, type Outcome } from './clients/bench.ts';
+import { ADVICE, find, type ClientName } from './clients/found.ts';
+import { TYPISTS, compareTyped, readerOf } from './clients/fuzz.ts';
+import { compareLab } from './clients/lab.ts';
+import { DOCKER_PY } from './clients/docker-py.ts';
+import { DOCKERODE, TESTCONTAINERS } from './clients/libraries.ts';
+import { BUILDKIT, BUILDX, COMPOSE, DOCKER, type ClientStep } from './clients/steps.ts';
+import { listen } from '../bin/serve/listen.ts';
+import { ThisComputer } from '../bin/serve/this-computer.ts';
+import { parseCommandLine, reportCounts } from './usage.ts';
 
 const USAGE = `Usage:  npm run test:clients -- [--engine-version V] [CLIENT...]
         npm run test:clients -- --fuzz [compose] [OPTIONS]

@@ -6,13 +6,13 @@
  *     npm run test:compose -- [--program FILE] [--from N] [--count N] [--record]
  */
 import { execFileSync } from 'node:child_process';
-import { ADVICE, find } from './clients/found';
-import { FOLDER, allCases, generated, keyOf, writeAnswers } from './compose/answers';
-import { answerText, knownDifference } from './compose/compare';
-import { ordinaryCases } from './compose/ordinary';
-import { runRealConfig } from './compose/real-config';
-import { runConfig } from './compose/run-config';
-import { parseCommandLine } from './usage';
+import { ADVICE, find } from './clients/found.ts';
+import { FOLDER, allCases, generated, keyOf, writeAnswers } from './compose/answers.ts';
+import { answerText, knownDifference } from './compose/compare.ts';
+import { ordinaryCases } from './compose/ordinary.ts';
+import { runRealConfig } from './compose/real-config.ts';
+import { runConfig } from './compose/run-config.ts';
+import { parseCommandLine } from './usage.ts';
 
 const USAGE = `Usage:  npm run test:compose -- [OPTIONS]
 

@@ -1,10 +1,10 @@
 /** The container start time, from each place that sets it to the scenario. */
 import { expect, test } from 'vitest';
-import { readServeOptions } from '../bin/serve/options';
-import { scenarioOf } from '../labs/class';
-import { readDemo } from '../labs/demos/read-demo';
-import { readLab } from '../labs/format/read-lab';
-import { clusterFor, DEFAULT_SCENARIO, parseRun, serializeRun } from '../sim/loop';
+import { readServeOptions } from '../bin/serve/options.ts';
+import { scenarioOf } from '../labs/class/index.ts';
+import { readDemo } from '../labs/demos/read-demo.ts';
+import { readLab } from '../labs/format/read-lab.ts';
+import { clusterFor, DEFAULT_SCENARIO, parseRun, serializeRun } from '../sim/loop/index.ts';
 
 const labWith = (settings: string) => readLab('x', `---\n${settings}\n---\n## Step\nText.\n`);
 

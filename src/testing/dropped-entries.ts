@@ -1,5 +1,5 @@
 /** The entries of a browser's drop, for component tests. */
-import { folderOfFiles } from '../labs/folders';
+import { folderOfFiles } from '../labs/folders/index.ts';
 
 export function entriesOf(
   files: Readonly<Record<string, BlobPart>>,

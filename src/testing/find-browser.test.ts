@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { browserCandidates } from './find-browser';
+import { browserCandidates } from './find-browser.ts';
 
 test.each([
   [

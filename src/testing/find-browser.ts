@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { posix, win32 } from 'node:path';
-import { tool } from './tools';
+import { tool } from './tools.ts';
 
 /** The places where Chrome, Chromium or Edge may be installed, most likely first. */
 export function browserCandidates(platform: string, env: NodeJS.ProcessEnv): string[] {

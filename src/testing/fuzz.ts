@@ -13,14 +13,14 @@
  */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { runClusterSeeds } from './fuzz/cluster/main';
-import { runContainSeeds, runContainTexts } from './fuzz/contain/main';
-import { tryPlants } from './fuzz/contain/planted';
-import { runImageSeeds } from './fuzz/images/main';
-import { runPropertySeeds } from './fuzz/properties';
-import { FuzzFailure, FuzzSession, formSwarm, type Given } from './fuzz/session';
-import { FUZZERS } from './fuzz/fuzzers';
-import { parseCommandLine } from './usage';
+import { runClusterSeeds } from './fuzz/cluster/main.ts';
+import { runContainSeeds, runContainTexts } from './fuzz/contain/main.ts';
+import { tryPlants } from './fuzz/contain/planted.ts';
+import { runImageSeeds } from './fuzz/images/main.ts';
+import { runPropertySeeds } from './fuzz/properties.ts';
+import { FuzzFailure, FuzzSession, formSwarm, type Given } from './fuzz/session.ts';
+import { FUZZERS } from './fuzz/fuzzers.ts';
+import { parseCommandLine } from './usage.ts';
 
 const DEFAULT_SEEDS = '1..500';
 /**

@@ -1,8 +1,8 @@
 /** Engine API objects with only the fields that the model of a host reads. */
-import type { ContainerSummary, ImageSummary, NetworkResource, NodeScreen } from '../api';
-import type { EngineFacts } from '../model';
-import { containerOf } from '../model/cluster/nodes';
-import { NO_DETAILS, contentsOf } from '../model/host';
+import type { ContainerSummary, ImageSummary, NetworkResource, NodeScreen } from '../api/index.ts';
+import type { EngineFacts } from '../model/index.ts';
+import { containerOf } from '../model/cluster/nodes.ts';
+import { NO_DETAILS, contentsOf } from '../model/host/index.ts';
 
 export const container = (name: string, more: object = {}) =>
   ({

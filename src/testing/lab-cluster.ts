@@ -1,10 +1,10 @@
 /** A new cluster on this thread, as a lab asks for it. */
-import { versionNamed } from '../api/versions';
-import { inlineMachines } from '../bin/labs/inline-machines';
-import { InlineCluster } from '../host/inline';
-import type { Lab } from '../labs';
-import { enginesOf } from '../labs/authoring/engines';
-import { MAX_NODES_PLAYED } from './own-labs';
+import { versionNamed } from '../api/versions/index.ts';
+import { inlineMachines } from '../bin/labs/inline-machines.ts';
+import { InlineCluster } from '../host/inline/index.ts';
+import type { Lab } from '../labs/index.ts';
+import { enginesOf } from '../labs/authoring/engines.ts';
+import { MAX_NODES_PLAYED } from './own-labs.ts';
 
 export function labCluster(lab: Lab, engine: string | undefined = enginesOf(lab)[0]) {
   const { seed, managers, containerStartUs } = lab;

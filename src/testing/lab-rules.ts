@@ -1,6 +1,6 @@
 /** The rules that every built-in lab follows, beyond being valid (CONTRIBUTING.md#add-a-built-in-lab). */
-import { cardsOf } from '../labs/progress/cards';
-import { allows } from '../labs/progress/help';
+import { cardsOf } from '../labs/progress/cards.ts';
+import { allows } from '../labs/progress/help.ts';
 import {
   isChallenge,
   isExperimentOnly,
@@ -10,8 +10,8 @@ import {
   type Lab,
   type LabPart,
   type LabStep,
-} from '../labs/lab/lab';
-import { untaught } from './taught-commands';
+} from '../labs/lab/lab.ts';
+import { untaught } from './taught-commands.ts';
 
 /** The pace of a careful learner, for estimating a lab's duration: words read and actions done per minute. */
 const WORDS_A_MINUTE = 130;

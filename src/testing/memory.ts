@@ -5,9 +5,9 @@
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { SECOND_US } from '../lib/base';
-import { InlineCluster } from '../host/inline';
-import { parseCommandLine } from './usage';
+import { SECOND_US } from '../lib/base/index.ts';
+import { InlineCluster } from '../host/inline/index.ts';
+import { parseCommandLine } from './usage.ts';
 
 const USAGE = `Usage:  npm run test:memory -- [OPTIONS]
 

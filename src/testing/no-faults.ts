@@ -3,13 +3,13 @@
  * unless the test injected the error and consumed it with `takeFaults`.
  */
 import { afterEach, expect } from 'vitest';
-import { provideLabArchives } from '../labs/released/download';
-import { takeFaults } from '../lib/base';
-import { rehearseReplays } from '../linux/kernel';
+import { provideLabArchives } from '../labs/released/download.ts';
+import { takeFaults } from '../lib/base/index.ts';
+import { rehearseReplays } from '../linux/kernel/index.ts';
 
 rehearseReplays();
 provideLabArchives(async (path) =>
-  String((await import('../host/node/releases')).releasedFile(path)),
+  String((await import('../host/node/releases.ts')).releasedFile(path)),
 );
 // Node 26 has Web Storage, and warns when the page's code reads it. Tests that need it bring their own.
 for (const name of ['localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);

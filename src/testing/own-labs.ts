@@ -1,9 +1,9 @@
 /** Drydock's own labs, read from their folders. */
-import { builtInFolders, labFilesIn } from '../bin/labs/content';
-import type { Lab } from '../labs';
-import { parseLab } from '../labs/format/read-lab';
-import { isPractice } from '../labs/lab/lab';
-import { playsOf, type LabPlay } from '../labs/authoring/plays';
+import { builtInFolders, labFilesIn } from '../bin/labs/content.ts';
+import type { Lab } from '../labs/index.ts';
+import { parseLab } from '../labs/format/read-lab.ts';
+import { isPractice } from '../labs/lab/lab.ts';
+import { playsOf, type LabPlay } from '../labs/authoring/plays.ts';
 
 const FOLDERS = builtInFolders();
 

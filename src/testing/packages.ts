@@ -5,11 +5,11 @@
  * with this computer's own programs instead, and saves their output.
  */
 import { writeFileSync } from 'node:fs';
-import { takeFaults } from '../lib/base';
-import { allExamples, FOLDER, writeExamples } from './packages/example';
-import { Player } from './packages/play';
-import { npmArchive, record } from './packages/real';
-import { exitOnHelp, reportCounts } from './usage';
+import { takeFaults } from '../lib/base/index.ts';
+import { allExamples, FOLDER, writeExamples } from './packages/example.ts';
+import { Player } from './packages/play.ts';
+import { npmArchive, record } from './packages/real.ts';
+import { exitOnHelp, reportCounts } from './usage.ts';
 
 exitOnHelp(`Usage:  npm run test:packages -- [--record] [WORD...]
 

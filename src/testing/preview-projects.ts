@@ -1,5 +1,5 @@
 /** Small projects whose Dockerfiles copy the code too early, for the tests and the benchmark of build previews. */
-import { singleQuote } from '../lib/base';
+import { singleQuote } from '../lib/base/index.ts';
 
 export type ProjectFiles = Readonly<Record<string, string>> & { readonly Dockerfile: string };
 

@@ -1,9 +1,9 @@
 /** The time that servers need to start, and the requests that an update loses because of it. */
 import { beforeAll, expect, test } from 'vitest';
-import { jsonRequest, sumOfCounts, type SandboxXray } from '../api';
-import { InlineCluster } from '../host/inline';
-import { SECOND_US, decodeUtf8 } from '../lib/base';
-import { sample } from './sample';
+import { jsonRequest, sumOfCounts, type SandboxXray } from '../api/index.ts';
+import { InlineCluster } from '../host/inline/index.ts';
+import { SECOND_US, decodeUtf8 } from '../lib/base/index.ts';
+import { sample } from './sample.ts';
 
 const FILES = {
   'python/flask_app.py': `from flask import Flask

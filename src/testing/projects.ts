@@ -3,8 +3,8 @@
  *   npm run test:projects -- [WORD]
  * Runs the projects whose name contains the word, or all of them.
  */
-import { ALL_PROJECTS, mistakes, newMachine } from './projects/play';
-import { exitOnHelp, reportCounts } from './usage';
+import { ALL_PROJECTS, mistakes, newMachine } from './projects/play.ts';
+import { exitOnHelp, reportCounts } from './usage.ts';
 
 exitOnHelp(`Usage:  npm run test:projects -- [WORD]
 

@@ -8,11 +8,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { findProjects } from './public-projects/find';
-import LIST from './public-projects/list.json';
-import { failed, type Verdict } from './public-projects/probe';
-import { runProject, type Trial } from './public-projects/run';
-import { parseCommandLine } from './usage';
+import { findProjects } from './public-projects/find.ts';
+import LIST from './public-projects/list.json' with { type: 'json' };
+import { failed, type Verdict } from './public-projects/probe.ts';
+import { runProject, type Trial } from './public-projects/run.ts';
+import { parseCommandLine } from './usage.ts';
 
 const USAGE = `Usage:  npm run test:public-projects -- [OPTIONS] FOLDER [WORD...]
 

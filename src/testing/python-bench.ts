@@ -1,7 +1,7 @@
 /** A test kernel that runs Python, and can load the archive of CPython's library modules. */
-import { computeHere } from '../host/node/beside';
-import { Bench } from '../linux/kernel/harness';
-import { python } from '../guests/python/python';
+import { computeHere } from '../host/node/beside.ts';
+import { Bench } from '../linux/kernel/harness.ts';
+import { python } from '../guests/python/python.ts';
 
 export function pythonBench(compute = computeHere): Bench {
   const bench = new Bench({ python, python3: python });

@@ -1,5 +1,5 @@
 /** Random Compose projects of up to 15 services and 4 networks, for layout tests. */
-import { RandomStream } from '../lib/base';
+import { RandomStream } from '../lib/base/index.ts';
 
 const SERVICES =
   'proxy web admin api auth orders search mailer worker reports migrate queue index cache db'.split(

@@ -6,11 +6,11 @@
  * N failed`.
  */
 import { existsSync } from 'node:fs';
-import { differences, listArchive } from './roundtrip/listing';
-import { BASE, RECIPES, busyboxRoot, contextOf, type Recipe } from './roundtrip/images';
-import { RealEngine, type Answer } from './roundtrip/real-engine';
-import { SimulatedEngine } from './roundtrip/simulated-engine';
-import { exitOnHelp } from './usage';
+import { differences, listArchive } from './roundtrip/listing.ts';
+import { BASE, RECIPES, busyboxRoot, contextOf, type Recipe } from './roundtrip/images.ts';
+import { RealEngine, type Answer } from './roundtrip/real-engine.ts';
+import { SimulatedEngine } from './roundtrip/simulated-engine.ts';
+import { exitOnHelp } from './usage.ts';
 
 exitOnHelp(`Usage:  npm run real:roundtrip
 

@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { afterAll, expect, test } from 'vitest';
-import { readRun } from '../ui/state/run/read-run';
-import type { SharedRun } from '../ui/state/run/run-link';
-import { findLabs } from '../bin/labs/find';
-import { readServeOptions } from '../bin/serve/options';
+import { readRun } from '../ui/state/run/read-run.ts';
+import type { SharedRun } from '../ui/state/run/run-link.ts';
+import { findLabs } from '../bin/labs/find.ts';
+import { readServeOptions } from '../bin/serve/options.ts';
 
 const GOLDEN = join(import.meta.dirname, '../../e2e/golden/332bc3f9/own-lab/folder');
 const link = readFileSync(join(GOLDEN, 'start.txt'), 'utf8').trim();

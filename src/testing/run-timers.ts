@@ -1,5 +1,5 @@
 /** Virtual time for unit tests of components that use a `Runtime` without a node around it. */
-import type { Runtime } from '../lib/base';
+import type { Runtime } from '../lib/base/index.ts';
 
 /** Advances the clock, and fires each timer that comes due, including those due at the end. */
 export function runFor(runtime: Runtime, durationUs: number): void {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sample } from './sample';
+import { sample } from './sample.ts';
 
 const CASES = [0, 1, 2, 3, 4, 5, 6];
 

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { downloadSizes } from './sizes';
+import { downloadSizes } from './sizes.ts';
 
 test("a site's own labs don't count against the offline budget", () => {
   const dist = mkdtempSync(join(tmpdir(), 'sizes-'));

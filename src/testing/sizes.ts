@@ -3,8 +3,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Manifest } from 'vite';
-import { SITE_LABS } from '../labs/format/collection';
-import { workerEntry } from './worker-entry';
+import { SITE_LABS } from '../labs/format/collection.ts';
+import { workerEntry } from './worker-entry.ts';
 
 export const BUDGETS = {
   /** Everything before the first prompt, including styles and fonts. */

@@ -4,17 +4,17 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { sourceTreeOf, writeSnapshot } from '../api';
-import { installRepositories } from '../backend/cluster/repositories';
-import { readSnapshots } from '../backend/snapshots/read';
-import { startClass } from '../bin/class/server';
-import { ClassStore } from '../bin/class/store';
-import { createHost } from '../host/create';
-import { InlineCluster } from '../host/inline';
-import { snapshotFiles, type SourceSnapshot } from '../host/node/snapshots';
-import { answerFrom, findSnapshot } from '../host/sources/snapshots';
-import { Replayer } from '../labs/class/replayer';
-import { sample } from './sample';
+import { sourceTreeOf, writeSnapshot } from '../api/index.ts';
+import { installRepositories } from '../backend/cluster/repositories.ts';
+import { readSnapshots } from '../backend/snapshots/read.ts';
+import { startClass } from '../bin/class/server.ts';
+import { ClassStore } from '../bin/class/store.ts';
+import { createHost } from '../host/create.ts';
+import { InlineCluster } from '../host/inline/index.ts';
+import { snapshotFiles, type SourceSnapshot } from '../host/node/snapshots.ts';
+import { answerFrom, findSnapshot } from '../host/sources/snapshots.ts';
+import { Replayer } from '../labs/class/replayer.ts';
+import { sample } from './sample.ts';
 
 const URL = 'https://git.invalid/Ann/app.git';
 const GOLDEN = readFileSync('e2e/golden/snapshot-1/c487f29b70c8cd04.pack');

@@ -1,8 +1,8 @@
 /** Helpers for tests and benchmarks that play failures on a stack. */
 import { readFileSync } from 'node:fs';
-import { InlineCluster } from '../host/inline';
-import { readStack, type StackInput, type StackPlan } from '../model/stack';
-import type { Pool } from '../model/try';
+import { InlineCluster } from '../host/inline/index.ts';
+import { readStack, type StackInput, type StackPlan } from '../model/stack/index.ts';
+import type { Pool } from '../model/try/index.ts';
 
 export const exampleStack = (name: string): string =>
   readFileSync(new URL(`../../docs/stacks/${name}.yml`, import.meta.url), 'utf8');

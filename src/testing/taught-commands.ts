@@ -1,7 +1,7 @@
 /** The `docker` commands and flags that a lab's exercises need, but that no text has taught by then. */
-import { readDockerLine } from '../docker/cli';
-import { callsIn } from '../labs/commands/command-calls';
-import { textOf, type Lab, type LabPart, type LabStep } from '../labs/lab/lab';
+import { readDockerLine } from '../docker/cli/index.ts';
+import { callsIn } from '../labs/commands/command-calls.ts';
+import { textOf, type Lab, type LabPart, type LabStep } from '../labs/lab/lab.ts';
 
 /** A command and its flags, as long names. Flags that a text names on their own are kept as written. */
 interface Mention {

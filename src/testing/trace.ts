@@ -3,10 +3,10 @@
  * [--engine-version V]`: forms a swarm with a service, runs for the given time, and prints the run's hash as
  * the last line.
  */
-import { versionNamed } from '../api/versions';
-import { createHost, runTrace } from '../host/create';
-import { installWorkers } from '../host/node/worker-threads';
-import { parseCommandLine } from './usage';
+import { versionNamed } from '../api/versions/index.ts';
+import { createHost, runTrace } from '../host/create.ts';
+import { installWorkers } from '../host/node/worker-threads.ts';
+import { parseCommandLine } from './usage.ts';
 
 const USAGE = `Usage:  npm run trace -- [OPTIONS]
 

@@ -11,10 +11,10 @@ import {
   settingOf,
   SETTING_NAMES,
   type Settings,
-} from './transcripts/transcript';
-import { playTranscript } from './transcripts/play';
-import { SYNTAX } from './transcripts/syntax';
-import { exitOnHelp } from './usage';
+} from './transcripts/transcript.ts';
+import { playTranscript } from './transcripts/play.ts';
+import { SYNTAX } from './transcripts/syntax.ts';
+import { exitOnHelp } from './usage.ts';
 
 const USAGE = `Usage:  npm run test:transcript -- [OPTIONS] [FILE...]
 

@@ -1,7 +1,7 @@
 /** The examples of the rules in `model/why`, played as tests. `WHY_SHOW=1` prints each chain. */
 import { expect, test } from 'vitest';
-import { InlineCluster, type InlineOptions } from '../host/inline';
-import { commandFacts, modelOf } from '../model';
+import { InlineCluster, type InlineOptions } from '../host/inline/index.ts';
+import { commandFacts, modelOf } from '../model/index.ts';
 import {
   costTexts,
   explain,
@@ -10,11 +10,11 @@ import {
   parseSubject,
   type Chain,
   type Source,
-} from '../model/why';
-import { tryFixes } from '../model/why/try-fix';
-import type { Fact } from '../model/why/words';
-import { versionNamed } from '../api/versions';
-import { sample } from './sample';
+} from '../model/why/index.ts';
+import { tryFixes } from '../model/why/try-fix.ts';
+import type { Fact } from '../model/why/words.ts';
+import { versionNamed } from '../api/versions/index.ts';
+import { sample } from './sample.ts';
 
 export interface WhyCase {
   readonly name: string;

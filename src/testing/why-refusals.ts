@@ -1,13 +1,13 @@
 /** The examples of `model/why/refusals`: each is provoked, explained as simulated and as real, and cured. */
 import { expect, test } from 'vitest';
-import type { RefusalRule } from '../api';
-import { InlineCluster } from '../host/inline';
-import { explain, linkText, tryFixes, warningOf, type Source } from '../model/why';
-import { Inquiry } from '../model/why/inquiry';
-import { refusalIn } from '../model/why/refusals/recognize';
-import type { Fact } from '../model/why/words';
-import { sample } from './sample';
-import { sourceOf } from './why-cases';
+import type { RefusalRule } from '../api/index.ts';
+import { InlineCluster } from '../host/inline/index.ts';
+import { explain, linkText, tryFixes, warningOf, type Source } from '../model/why/index.ts';
+import { Inquiry } from '../model/why/inquiry.ts';
+import { refusalIn } from '../model/why/refusals/recognize.ts';
+import type { Fact } from '../model/why/words.ts';
+import { sample } from './sample.ts';
+import { sourceOf } from './why-cases.ts';
 
 export const INIT = 'docker swarm init --advertise-addr eth0';
 export const token = (role = 'worker') => `$(ssh node1 docker swarm join-token -q ${role})`;

@@ -1,5 +1,5 @@
 /** Builders for the examples that several areas of `model/why` have. */
-import type { WhyCase } from './why-cases';
+import type { WhyCase } from './why-cases.ts';
 
 /** Each service is a list of its keys. */
 export const compose = (services: Record<string, string[]>, rest = '') =>

@@ -1,26 +1,26 @@
 /** Every way in which a command writes files, as a row of the table that bin/written-files.test.ts runs. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { writeRecord } from '../backend/cluster/handover';
-import { Accounts } from '../backend/hub/accounts';
-import { Roster } from '../backend/server/roster';
-import { runBreak } from '../bin/break/main';
-import { readBook } from '../bin/class/book-on-disk';
-import { runGrade } from '../bin/class/grade';
-import { runGrades } from '../bin/class/grades';
-import { ClassStore } from '../bin/class/store';
-import { runCompare } from '../bin/compare/main';
-import { verifyLabs } from '../bin/labs/main';
-import { readTree, writeLocal } from '../bin/serve/local-files';
-import { writeSite } from '../bin/site';
-import { Swarm } from '../bin/testing';
-import { runTry } from '../bin/try/main';
-import { writeAssignment, writeSubmission } from '../labs/class';
-import { Gradebook } from '../labs/gradebook';
-import { canvasSheet } from './class/lms-files';
-import { assignmentOf } from './class/scripted-student';
-import { SMALL_LAB } from './class/small-lab';
-import { inlinePool } from './stack-trials';
+import { writeRecord } from '../backend/cluster/handover.ts';
+import { Accounts } from '../backend/hub/accounts.ts';
+import { Roster } from '../backend/server/roster.ts';
+import { runBreak } from '../bin/break/main.ts';
+import { readBook } from '../bin/class/book-on-disk.ts';
+import { runGrade } from '../bin/class/grade.ts';
+import { runGrades } from '../bin/class/grades.ts';
+import { ClassStore } from '../bin/class/store.ts';
+import { runCompare } from '../bin/compare/main.ts';
+import { verifyLabs } from '../bin/labs/main.ts';
+import { readTree, writeLocal } from '../bin/serve/local-files.ts';
+import { writeSite } from '../bin/site.ts';
+import { Swarm } from '../bin/testing.ts';
+import { runTry } from '../bin/try/main.ts';
+import { writeAssignment, writeSubmission } from '../labs/class/index.ts';
+import { Gradebook } from '../labs/gradebook/index.ts';
+import { canvasSheet } from './class/lms-files.ts';
+import { assignmentOf } from './class/scripted-student.ts';
+import { SMALL_LAB } from './class/small-lab.ts';
+import { inlinePool } from './stack-trials.ts';
 
 /** Returns a path in the row's folder. */
 type At = (path: string) => string;

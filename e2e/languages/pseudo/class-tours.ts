@@ -2,16 +2,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { unzipSync } from 'fflate';
-import type { ClassList, ClassRoster } from '../../../src/host';
-import { PSEUDO } from '../../../src/i18n/languages';
-import { pseudo } from '../../../src/i18n/pseudo';
-import { JOIN_HASH } from '../../../src/labs/class';
-import { canvasSheet, moodleZip } from '../../../src/testing/class/lms-files';
-import { downloaded, joinClass, type ClassServer } from '../../helpers/class-steps';
-import { addFiles } from '../../helpers/gradebook-steps';
-import { mockBackend } from '../../helpers/mock-backend';
-import { Site } from '../../helpers/site';
-import { LANGUAGE, Tour } from './tour';
+import type { ClassList, ClassRoster } from '../../../src/host/index.ts';
+import { PSEUDO } from '../../../src/i18n/languages.ts';
+import { pseudo } from '../../../src/i18n/pseudo.ts';
+import { JOIN_HASH } from '../../../src/labs/class/index.ts';
+import { canvasSheet, moodleZip } from '../../../src/testing/class/lms-files.ts';
+import { downloaded, joinClass, type ClassServer } from '../../helpers/class-steps.ts';
+import { addFiles } from '../../helpers/gradebook-steps.ts';
+import { mockBackend } from '../../helpers/mock-backend.ts';
+import { Site } from '../../helpers/site.ts';
+import { LANGUAGE, Tour } from './tour.ts';
 
 /** The page shows a teacher's text as it is, so this teacher writes in the pseudo-language. */
 const TITLE = pseudo('A web server');

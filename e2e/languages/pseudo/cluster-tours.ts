@@ -1,12 +1,12 @@
 /** Tours of the main page: its views, dialogs and menus. */
-import { drop } from '../../helpers/folder-drop';
-import { chooseFromMenu, chooseOnTimeline, chooseTool, LANGUAGE_MENU } from '../../helpers/menu';
-import { ROLLING_UPDATE, updateAllAtOnce } from '../../helpers/other-outcome';
-import { run } from '../../helpers/scenes';
-import { enter, prompt } from '../../helpers/terminal';
-import { openView, showPicture, VIEWS } from '../../helpers/views';
-import { LANGUAGE, LAPTOP, PHONE, type Tour } from './tour';
-import { setScreen } from '../../helpers/screen';
+import { drop } from '../../helpers/folder-drop.ts';
+import { chooseFromMenu, chooseOnTimeline, chooseTool, LANGUAGE_MENU } from '../../helpers/menu.ts';
+import { ROLLING_UPDATE, updateAllAtOnce } from '../../helpers/other-outcome.ts';
+import { run } from '../../helpers/scenes.ts';
+import { enter, prompt } from '../../helpers/terminal.ts';
+import { openView, showPicture, VIEWS } from '../../helpers/views.ts';
+import { LANGUAGE, LAPTOP, PHONE, type Tour } from './tour.ts';
+import { setScreen } from '../../helpers/screen.ts';
 
 type View = (typeof VIEWS)[number];
 const OF_SWARM: readonly View[] = ['Overview', 'Services', 'Request', 'Raft', 'Gossip'];

@@ -1,6 +1,6 @@
 /** Tours of the landing page, labs, demos and the stack report. */
-import { LANGUAGE, type Tour } from './tour';
-import { chooseFromMenu, LANGUAGE_MENU } from '../../helpers/menu';
+import { LANGUAGE, type Tour } from './tour.ts';
+import { chooseFromMenu, LANGUAGE_MENU } from '../../helpers/menu.ts';
 
 const LAB_READY = '.guide-next[aria-disabled="false"]';
 const STACK = `services:

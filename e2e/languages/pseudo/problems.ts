@@ -1,7 +1,7 @@
 /** Detection of untranslated, clipped and overlapping text on a whole page, where parts may scroll. */
 import type { Locator } from '@playwright/test';
-import { common, contains, hasArea, type Box } from '../../helpers/layout';
-import { englishIn } from './names';
+import { common, contains, hasArea, type Box } from '../../helpers/layout.ts';
+import { englishIn } from './names.ts';
 
 /** Terminals, editors and code aren't translated, and may scroll sideways. */
 const VERBATIM =

@@ -3,13 +3,13 @@
  * switches back, so it also finds text that doesn't follow a switch.
  */
 import { expect, type Frame, type Page } from '@playwright/test';
-import { PSEUDO } from '../../../src/i18n/languages';
-import { shot } from '../../helpers/class-steps';
-import { SIZES } from '../../helpers/layout';
-import { openPage } from '../../helpers/terminal';
-import { clippedIn, pushedOutIn, untranslatedIn } from './problems';
-import { LANGUAGE_MENU } from '../../helpers/menu';
-import { setScreen } from '../../helpers/screen';
+import { PSEUDO } from '../../../src/i18n/languages.ts';
+import { shot } from '../../helpers/class-steps.ts';
+import { SIZES } from '../../helpers/layout.ts';
+import { openPage } from '../../helpers/terminal.ts';
+import { clippedIn, pushedOutIn, untranslatedIn } from './problems.ts';
+import { LANGUAGE_MENU } from '../../helpers/menu.ts';
+import { setScreen } from '../../helpers/screen.ts';
 
 export const LANGUAGE = process.env['DRYDOCK_LANG'] ?? PSEUDO;
 export const [LAPTOP, , PHONE] = SIZES;

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, test } from '@playwright/test';
-import { publishSmall } from './content';
+import { publishSmall } from './content.ts';
 import {
   BACKEND,
   ON_INTERNET,
@@ -14,9 +14,9 @@ import {
   start,
   stop,
   withInternet,
-} from './harness';
-import { FAULT, REQUESTS } from './places';
-import { newStudent, runAs } from './student';
+} from './harness.ts';
+import { FAULT, REQUESTS } from './places.ts';
+import { newStudent, runAs } from './student.ts';
 
 const ONLINE = ['--online', 'images'];
 /** The second image also has a built-in version, which must not take its place. */

@@ -1,13 +1,13 @@
 /** Tests of a student's messages with `--online images`, on real engines. They run only inside sandbox.sh. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { expect as patient, test } from '@playwright/test';
-import { openPage } from '../../helpers/terminal';
-import { openView } from '../../helpers/views';
-import { play, playSequel } from '../play';
-import { Student } from '../student';
-import { publishSmall } from './content';
-import { linkOf, requests, start, withInternet } from './harness';
-import { FAULT } from './places';
+import { openPage } from '../../helpers/terminal.ts';
+import { openView } from '../../helpers/views.ts';
+import { play, playSequel } from '../play.ts';
+import { Student } from '../student.ts';
+import { publishSmall } from './content.ts';
+import { linkOf, requests, start, withInternet } from './harness.ts';
+import { FAULT } from './places.ts';
 
 const expect = patient.configure({ timeout: 15_000 });
 

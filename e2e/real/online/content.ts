@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { linkSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { BIG, CERTIFICATE, PREPARED, SERVERS } from './places';
+import { BIG, CERTIFICATE, PREPARED, SERVERS } from './places.ts';
 
 const OCI = 'application/vnd.oci.image';
 const STORAGE = `${SERVERS}/cdn.test/docker/registry/v2`;

@@ -6,10 +6,14 @@ import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { Access } from '../../../src/backend/server/access';
-import { endBackend, startProgram, type OwnBackend } from '../../../src/testing/real/own-backend';
-import { openPage, prompt, rows, type } from '../../helpers/terminal';
-import { CERTIFICATE, FAULT, REQUESTS, STATE } from './places';
+import { Access } from '../../../src/backend/server/access.ts';
+import {
+  endBackend,
+  startProgram,
+  type OwnBackend,
+} from '../../../src/testing/real/own-backend.ts';
+import { openPage, prompt, rows, type } from '../../helpers/terminal.ts';
+import { CERTIFICATE, FAULT, REQUESTS, STATE } from './places.ts';
 
 export const NODE = [process.execPath, '--import', 'tsx'];
 export const BACKEND = [...NODE, 'src/backend/main.ts', '--state', STATE, '--sessions', '3'];

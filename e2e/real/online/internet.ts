@@ -19,9 +19,9 @@ import {
 } from 'node:fs';
 import { createServer, request, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
-import { answerName } from '../../../src/backend/cluster/names';
-import { happens } from '../../../src/testing/real/checks';
-import { CERTIFICATE, FAULT, REQUESTS, SERVERS } from './places';
+import { answerName } from '../../../src/backend/cluster/names.ts';
+import { happens } from '../../../src/testing/real/checks.ts';
+import { CERTIFICATE, FAULT, REQUESTS, SERVERS } from './places.ts';
 
 const ADDRESS = '198.51.100.2';
 const REGISTRIES = ['registry-1.docker.io', 'registry.test'];

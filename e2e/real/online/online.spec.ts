@@ -6,8 +6,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { prompt } from '../../helpers/terminal';
-import { makeContent } from './content';
+import { prompt } from '../../helpers/terminal.ts';
+import { makeContent } from './content.ts';
 import {
   BACKEND,
   COMMAND_MS,
@@ -21,8 +21,8 @@ import {
   start,
   stop,
   withInternet,
-} from './harness';
-import { BIG, CERTIFICATE, FAULT, PREPARED, REQUESTS, STATE } from './places';
+} from './harness.ts';
+import { BIG, CERTIFICATE, FAULT, PREPARED, REQUESTS, STATE } from './places.ts';
 
 const WEB = '--online web --allow packages.test --allow git.test --allow registry.test'.split(' ');
 const DEBIAN_13 = '/var/lib/drydock-kernel/13/tree';

@@ -1,6 +1,6 @@
 /** Playwright config for `npm run real:test -- online`. The tests start their own servers and backends. */
 import { defineConfig } from '@playwright/test';
-import base from '../../../playwright.config';
+import base from '../../../playwright.config.ts';
 
 const { webServer: _, ...rest } = base;
 

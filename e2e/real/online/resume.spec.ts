@@ -5,15 +5,15 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { confirmWith } from '../../helpers/confirm';
-import { diskSpaceAt, shareDisk } from '../../../src/backend/cluster/disk-share';
-import { readRecords } from '../../../src/backend/cluster/handover';
-import { NO_ROOM } from '../../../src/backend/server/sessions';
-import { openPage, prompt, type } from '../../helpers/terminal';
-import { publishSmall } from './content';
-import { BACKEND, downloads, join, linkOf, run, start, stop, withInternet } from './harness';
-import { FAULT, REQUESTS, STATE } from './places';
-import { newStudent, runAs } from './student';
+import { confirmWith } from '../../helpers/confirm.ts';
+import { diskSpaceAt, shareDisk } from '../../../src/backend/cluster/disk-share.ts';
+import { readRecords } from '../../../src/backend/cluster/handover.ts';
+import { NO_ROOM } from '../../../src/backend/server/sessions.ts';
+import { openPage, prompt, type } from '../../helpers/terminal.ts';
+import { publishSmall } from './content.ts';
+import { BACKEND, downloads, join, linkOf, run, start, stop, withInternet } from './harness.ts';
+import { FAULT, REQUESTS, STATE } from './places.ts';
+import { newStudent, runAs } from './student.ts';
 
 const ONLINE = ['--online', 'images'];
 /** A built checkout of an earlier release. */

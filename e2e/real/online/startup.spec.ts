@@ -1,9 +1,9 @@
 /** `--pull`, and the addresses of public names, on real engines. It runs only inside sandbox.sh. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { publishSmall } from './content';
-import { join, run, said, start, withInternet } from './harness';
-import { FAULT, SERVERS, STATE } from './places';
+import { publishSmall } from './content.ts';
+import { join, run, said, start, withInternet } from './harness.ts';
+import { FAULT, SERVERS, STATE } from './places.ts';
 
 withInternet();
 

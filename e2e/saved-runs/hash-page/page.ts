@@ -1,5 +1,5 @@
 /** A test page that runs the same simulation as `npm run trace` in a browser and returns its trace hash. */
-import { createHost, runTrace, type HostKind } from '../../../src/host/create';
+import { createHost, runTrace, type HostKind } from '../../../src/host/create.ts';
 
 export interface TraceRequest {
   readonly kind: HostKind;

@@ -1,7 +1,7 @@
 /** BuildKit's messages, for the client and the daemon. */
-export * from './packets';
-export * from './source';
-export * from './status';
+export * from './packets.ts';
+export * from './source.ts';
+export * from './status.ts';
 
 /** The gRPC methods that the client serves on a BuildKit session. */
 export const DIFF_COPY = '/moby.filesync.v1.FileSync/DiffCopy';

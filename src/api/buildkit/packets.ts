@@ -2,8 +2,8 @@
  * File sync messages between client and daemon (tonistiigi/fsutil `types/wire.proto` and `stat.proto`). The
  * sender lists its files, the receiver requests the ones it lacks, and both signal that they are done.
  */
-import { NO_BYTES, encodeUtf8 } from '../../lib/base';
-import { ProtoWriter, readProto, textOf } from '../grpc';
+import { NO_BYTES, encodeUtf8 } from '../../lib/base/index.ts';
+import { ProtoWriter, readProto, textOf } from '../grpc/index.ts';
 
 /** A file's attributes. `mode` uses the bits of Go's `os.FileMode`. */
 export interface SyncStat {

@@ -2,8 +2,8 @@
  * Source locations in a build file (moby/buildkit `solver/pb/ops.proto`, `solver/errdefs`). Warnings and
  * errors point to them, and clients print them.
  */
-import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
-import { ProtoWriter, readProto, textOf } from '../grpc';
+import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base/index.ts';
+import { ProtoWriter, readProto, textOf } from '../grpc/index.ts';
 
 export interface SourceLocation {
   readonly filename: string;

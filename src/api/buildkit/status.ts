@@ -2,9 +2,9 @@
  * BuildKit's build status messages (moby/buildkit `api/services/control/control.proto`: `StatusResponse`):
  * steps (vertices) with their timing, progress bars and log output.
  */
-import { NO_BYTES, SECOND_US } from '../../lib/base';
-import { ProtoWriter, readProto, textOf } from '../grpc';
-import { readRange, readSource, writeRange, writeSource, type SourceLocation } from './source';
+import { NO_BYTES, SECOND_US } from '../../lib/base/index.ts';
+import { ProtoWriter, readProto, textOf } from '../grpc/index.ts';
+import { readRange, readSource, writeRange, writeSource, type SourceLocation } from './source.ts';
 
 export interface BuildVertex {
   readonly digest: string;

@@ -1,9 +1,9 @@
 import { connect, createServer, type IncomingHttpHeaders } from 'node:http2';
 import { Duplex } from 'node:stream';
 import { describe, expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { GrpcConnection, type GrpcEvent } from './grpc';
-import { ProtoWriter, readProto, textOf, varint } from './protobuf';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { GrpcConnection, type GrpcEvent } from './grpc.ts';
+import { ProtoWriter, readProto, textOf, varint } from './protobuf.ts';
 
 /** Passes data back and forth until neither side has anything to send. */
 function exchange(a: GrpcConnection, b: GrpcConnection): { a: GrpcEvent[]; b: GrpcEvent[] } {

@@ -2,9 +2,9 @@
  * gRPC over an HTTP/2 connection: calls with messages in both directions and a final status. Both sides of
  * BuildKit's session use it: the daemon makes the calls and the client program serves them.
  */
-import { NO_BYTES, concatBytes, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
-import type { Header } from './hpack';
-import { Http2Connection, type Http2Event } from './http2';
+import { NO_BYTES, concatBytes, encodeUtf8, fromBase64, toBase64 } from '../../lib/base/index.ts';
+import type { Header } from './hpack.ts';
+import { Http2Connection, type Http2Event } from './http2.ts';
 
 const PREFIX = 5;
 const DETAILS = 'grpc-status-details-bin';

@@ -2,8 +2,8 @@
  * HPACK (RFC 7541), the header compression of HTTP/2. The decoder is complete. The encoder emits only
  * non-indexed literals, which every decoder understands.
  */
-import { concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { huffmanDecode } from './huffman';
+import { concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { huffmanDecode } from './huffman.ts';
 
 export type Header = readonly [name: string, value: string];
 

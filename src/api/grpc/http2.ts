@@ -5,8 +5,8 @@
  *
  * Differences from real HTTP/2: no priorities or server push, and the receive window is replenished immediately.
  */
-import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base';
-import { HpackReader, hpackWrite, type Header } from './hpack';
+import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base/index.ts';
+import { HpackReader, hpackWrite, type Header } from './hpack.ts';
 
 const PREFACE = encodeUtf8('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 const FRAME_HEAD = 9;

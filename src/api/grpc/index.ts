@@ -1,4 +1,4 @@
 /** HTTP/2, gRPC and Protocol Buffers, for BuildKit's session and status stream. */
-export * from './grpc';
-export type { Header } from './hpack';
-export { ProtoWriter, readProto, textOf, type ProtoField } from './protobuf';
+export * from './grpc.ts';
+export type { Header } from './hpack.ts';
+export { ProtoWriter, readProto, textOf, type ProtoField } from './protobuf.ts';

@@ -2,7 +2,7 @@
  * The subset of the Protocol Buffers wire format that BuildKit's messages need (proto3: varints and
  * length-delimited fields). Zero-valued fields are omitted, as in Go's gogo/protobuf.
  */
-import { NO_BYTES, concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
+import { NO_BYTES, concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
 
 const VARINT = 0;
 const FIXED64 = 1;

@@ -1,7 +1,7 @@
 /** The errors are those that Traefik 2.11.2 and 3.7.1 log for the same labels. */
 import { expect, test } from 'vitest';
-import { traefikConfig } from './config';
-import type { TraefikSetup } from './workload';
+import { traefikConfig } from './config.ts';
+import type { TraefikSetup } from './workload.ts';
 
 const SETUP: TraefikSetup = {
   version: '3.7.1',

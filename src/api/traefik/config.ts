@@ -4,9 +4,9 @@
  *
  * Known differences: the messages are those of 2.11 and 3.7, and entry points match in any case.
  */
-import { memoized } from '../../lib/base';
-import type { Settings } from './labels';
-import { parseTraefikRule } from './rule';
+import { memoized } from '../../lib/base/index.ts';
+import type { Settings } from './labels.ts';
+import { parseTraefikRule } from './rule.ts';
 import {
   PORT_OPTION,
   traefikMajor,
@@ -16,7 +16,7 @@ import {
   type TraefikSetup,
   type TraefikWorkload,
   type WorkloadConfig,
-} from './workload';
+} from './workload.ts';
 
 export interface TraefikRouter {
   readonly name: string;

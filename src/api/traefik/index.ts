@@ -1,7 +1,7 @@
 /** Traefik's reading of labels. */
-export * from './config';
-export { namedIn } from './labels';
-export { isInRange } from './matchers';
+export * from './config.ts';
+export { namedIn } from './labels.ts';
+export { isInRange } from './matchers.ts';
 export {
   PORT_OPTION,
   normalName,
@@ -12,4 +12,4 @@ export {
   type TraefikProblem,
   type TraefikSetup,
   type TraefikWorkload,
-} from './workload';
+} from './workload.ts';

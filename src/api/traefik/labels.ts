@@ -4,7 +4,7 @@
  * Known differences: each major version accepts the fields of its latest release, and TCP and UDP labels aren't
  * checked.
  */
-import { parseBoolean, parseInteger } from '../../lib/go-compat';
+import { parseBoolean, parseInteger } from '../../lib/go-compat/index.ts';
 
 /**
  * Each line has a struct's path and its fields. `*` is a name that the user chooses, `?` allows the struct as a

@@ -4,8 +4,8 @@
  * Known differences: regular expressions have JavaScript's syntax, `ClientIP` matches only IPv4, and `Host` takes
  * the wildcards of 3.7 in every version 3.
  */
-import { LinearRegExp } from '../../lib/base';
-import { addrError, prefixError } from '../../lib/go-compat';
+import { LinearRegExp } from '../../lib/base/index.ts';
+import { addrError, prefixError } from '../../lib/go-compat/index.ts';
 
 interface RoutedRequest {
   readonly method: string;

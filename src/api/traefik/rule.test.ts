@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseTraefikRule } from './rule';
+import { parseTraefikRule } from './rule.ts';
 
 const request = {
   method: 'GET',

@@ -3,7 +3,7 @@
  *
  * Known difference: Traefik uses Go's parser, of whose messages only the common ones are reproduced.
  */
-import { MATCHERS, type RequestTest } from './matchers';
+import { MATCHERS, type RequestTest } from './matchers.ts';
 
 /** The deepest nesting of parentheses and `!`. */
 const DEPTH_MAX = 100;

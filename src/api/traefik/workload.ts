@@ -1,6 +1,6 @@
 /** The routers and services that Traefik derives from one container or swarm service (`pkg/provider/docker`). */
-import { compareVersions } from '../api-version';
-import { isTrue, labelError, namedIn, type Settings } from './labels';
+import { compareVersions } from '../api-version.ts';
+import { isTrue, labelError, namedIn, type Settings } from './labels.ts';
 
 /** A container, or a service of a swarm. */
 export interface TraefikWorkload {

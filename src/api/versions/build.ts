@@ -1,6 +1,6 @@
 /** Version differences in BuildKit, its Dockerfile frontend and the client's build progress output. */
-import { goQuote } from '../../lib/go-compat';
-import type { ByRelease } from './release';
+import { goQuote } from '../../lib/go-compat/index.ts';
+import type { ByRelease } from './release.ts';
 
 /** The Dockerfile frontend that comes with the engine. */
 export const DOCKERFILE_FRONTEND: ByRelease<{

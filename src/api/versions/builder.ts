@@ -1,5 +1,5 @@
 /** Version differences in the classic builder's output. */
-import type { ByRelease } from './release';
+import type { ByRelease } from './release.ts';
 
 /** The message that is printed when a step's intermediate container is removed. */
 export const INTERMEDIATE_REMOVED: ByRelease<(id: string) => string> = {

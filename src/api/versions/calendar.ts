@@ -1,5 +1,5 @@
 /** The date of a cluster's world, which depends on the Docker release that the cluster starts with. */
-import type { ByRelease } from './release';
+import type { ByRelease } from './release.ts';
 
 /**
  * Whether the cluster has the image tags and Docker packages of August 22, 2026. The others keep those of

@@ -1,7 +1,7 @@
 /** Version differences in the client's error messages. */
-import { wordTable } from '../../lib/base';
-import { goQuote } from '../../lib/go-compat';
-import type { ByRelease } from './release';
+import { wordTable } from '../../lib/base/index.ts';
+import { goQuote } from '../../lib/go-compat/index.ts';
+import type { ByRelease } from './release.ts';
 
 /** The details of a CLI command that its usage errors include. */
 interface Called {

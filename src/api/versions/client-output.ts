@@ -1,5 +1,5 @@
 /** Version differences in the client's output, other than errors and help. */
-import type { ByRelease } from './release';
+import type { ByRelease } from './release.ts';
 
 /**
  * The last line of a service's progress output. `name` is the service name that was passed to the command or,

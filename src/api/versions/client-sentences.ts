@@ -2,7 +2,7 @@
  * Client error messages that a later release rewords. They are written in the wording of 20.10 where they are
  * raised, and translated where they are printed.
  */
-import { valueIn, type ByRelease, type Release } from './release';
+import { valueIn, type ByRelease, type Release } from './release.ts';
 
 const CLIENT_SENTENCES: ByRelease<readonly (readonly [was: string, is: string])[]> = {
   '20.10': [],

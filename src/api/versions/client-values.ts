@@ -1,6 +1,6 @@
 /** Version differences in how the client validates flag values. */
-import { goQuote } from '../../lib/go-compat';
-import type { ByRelease } from './release';
+import { goQuote } from '../../lib/go-compat/index.ts';
+import type { ByRelease } from './release.ts';
 
 /** Whether the `--orchestrator` flag of `docker stack` has any effect. */
 export const HAS_ORCHESTRATORS: ByRelease<boolean> = { '20.10': true, '28': false };

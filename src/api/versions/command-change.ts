@@ -1,5 +1,5 @@
 /** Descriptions of how a release changes a command's flags and help text. */
-import { wordTable } from '../../lib/base';
+import { wordTable } from '../../lib/base/index.ts';
 
 /** A flag added in a release. */
 export interface AddedFlag {

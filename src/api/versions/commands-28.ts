@@ -1,7 +1,7 @@
 /** Differences between the CLI commands of Docker 28 and 20.10, taken from their help output. */
-import { wordTable } from '../../lib/base';
-import type { AddedFlag, CommandChange } from './command-change';
-import { CLUSTER_VOLUME_FLAGS } from './volumes-28';
+import { wordTable } from '../../lib/base/index.ts';
+import type { AddedFlag, CommandChange } from './command-change.ts';
+import { CLUSTER_VOLUME_FLAGS } from './volumes-28.ts';
 
 const REFER =
   'Refer to https://docs.docker.com/go/formatting/ for more information about formatting output with templates';

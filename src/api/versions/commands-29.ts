@@ -1,7 +1,7 @@
 /** Differences between the CLI commands of Docker 29 and 28. */
-import { amended, type AddedFlag } from './command-change';
-import { CHANGES_28 } from './commands-28';
-import { PLUGIN_CHANGES_29 } from './plugins-29';
+import { amended, type AddedFlag } from './command-change.ts';
+import { CHANGES_28 } from './commands-28.ts';
+import { PLUGIN_CHANGES_29 } from './plugins-29.ts';
 
 const NO_TRUST = { 'disable-content-trust': 'support for docker content trust was removed' };
 const NO_KERNEL_MEMORY = { 'kernel-memory': 'and no longer supported by the kernel' };

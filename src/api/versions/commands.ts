@@ -1,8 +1,8 @@
 /** Version differences in the client's commands, flags and help layout. */
-import type { CommandChange } from './command-change';
-import { CHANGES_28 } from './commands-28';
-import { CHANGES_29 } from './commands-29';
-import type { ByRelease } from './release';
+import type { CommandChange } from './command-change.ts';
+import { CHANGES_28 } from './commands-28.ts';
+import { CHANGES_29 } from './commands-29.ts';
+import type { ByRelease } from './release.ts';
 
 /** Each release's command changes, keyed by the words after `docker`; '' is `docker` itself. */
 export const COMMAND_CHANGES: ByRelease<Readonly<Record<string, CommandChange>>> = {

@@ -1,5 +1,5 @@
 /** Differences between Compose 2, which comes with Docker 28, and Compose 5. Docker 20.10 has no Compose. */
-import type { ByRelease } from './release';
+import type { ByRelease } from './release.ts';
 
 interface ComposeBehavior {
   readonly version: string;

@@ -1,5 +1,5 @@
 /** Differences in the engine that began with Docker 29. */
-import type { ByRelease } from './release';
+import type { ByRelease } from './release.ts';
 
 const SINCE_29: ByRelease<boolean> = { '20.10': false, '29': true };
 

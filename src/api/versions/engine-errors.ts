@@ -2,8 +2,8 @@
  * Version differences in the engine's error messages. They are written in the wording of 20.10 where they are
  * raised, and some are reworded for later releases.
  */
-import { goQuote } from '../../lib/go-compat';
-import { valueIn, type ByRelease, type Release } from './release';
+import { goQuote } from '../../lib/go-compat/index.ts';
+import { valueIn, type ByRelease, type Release } from './release.ts';
 
 /**
  * A rule that rewrites the error messages matching a pattern. The HTTP status stays the same unless the rule

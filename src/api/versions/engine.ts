@@ -1,5 +1,5 @@
 /** Version differences in the engine's responses. */
-import type { ByRelease } from './release';
+import type { ByRelease } from './release.ts';
 
 /** Engine API versions: the current one, and the oldest supported one. */
 export const API: ByRelease<{ readonly version: string; readonly minimum: string }> = {

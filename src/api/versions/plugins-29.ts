@@ -1,6 +1,6 @@
 /** Differences in the commands and flags of buildx 0.34 and Compose 5.5, the plugins of Docker 29. */
-import type { CommandChange } from './command-change';
-import { LIST_FORMAT } from './commands-28';
+import type { CommandChange } from './command-change.ts';
+import { LIST_FORMAT } from './commands-28.ts';
 
 /** Simulated builders report their status at once, so they never reach this timeout. */
 const TIMEOUT: CommandChange = {

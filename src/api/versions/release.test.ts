@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { releaseOf, valueIn, versionNamed, type ByRelease } from './release';
-import { withWording } from './engine-errors';
+import { releaseOf, valueIn, versionNamed, type ByRelease } from './release.ts';
+import { withWording } from './engine-errors.ts';
 
 test('a version behaves like the nearest older release', () => {
   const cases = { '19.03.15': '20.10', '20.10.24+dfsg1': '20.10', '27.5.1': '20.10', '28': '28' };

@@ -1,6 +1,6 @@
 /** Version differences in how the engine parses requests and rejects malformed ones. */
-import { wordTable } from '../../lib/base';
-import type { ByRelease } from './release';
+import { wordTable } from '../../lib/base/index.ts';
+import type { ByRelease } from './release.ts';
 
 /**
  * The error for a body whose content type isn't JSON. `flaw` is the parse error of the header itself, if any.

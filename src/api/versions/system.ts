@@ -1,5 +1,5 @@
 /** Version differences in the system information that an engine reports. */
-import type { ByRelease } from './release';
+import type { ByRelease } from './release.ts';
 
 const INFO_28 = {
   DriverStatus: [

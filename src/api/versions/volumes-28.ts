@@ -1,5 +1,5 @@
 /** The cluster volume options of `docker volume create` in Docker 28. */
-import type { AddedFlag } from './command-change';
+import type { AddedFlag } from './command-change.ts';
 
 const flag = (name: string, type: AddedFlag['type'], help: string): AddedFlag => ({
   name,

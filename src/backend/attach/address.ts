@@ -8,7 +8,7 @@ import { connect, type Socket } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
-import type { SystemInfo } from '../../api';
+import type { SystemInfo } from '../../api/index.ts';
 
 export interface EngineAddress {
   /** The host as the user typed it. */

@@ -4,15 +4,15 @@ import { connect, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, test } from 'vitest';
-import type { SystemInfo } from '../../api';
-import type { ControlGroups } from '../cluster/control-groups';
-import { NODE_ROOT } from '../cluster/user-namespace';
-import { openGuardedProxy } from '../engine/engine-proxy';
-import { factsOf, type Inspected } from '../engine/facts-by-api';
-import { greet, readAddress } from './address';
-import { errorAbout } from './one-swarm';
-import { refusalOf } from './permitted';
-import { openBench } from './workbench';
+import type { SystemInfo } from '../../api/index.ts';
+import type { ControlGroups } from '../cluster/control-groups.ts';
+import { NODE_ROOT } from '../cluster/user-namespace.ts';
+import { openGuardedProxy } from '../engine/engine-proxy.ts';
+import { factsOf, type Inspected } from '../engine/facts-by-api.ts';
+import { greet, readAddress } from './address.ts';
+import { errorAbout } from './one-swarm.ts';
+import { refusalOf } from './permitted.ts';
+import { openBench } from './workbench.ts';
 
 describe('a read-only viewer', () => {
   it('may send the queries that the page and the docker client send', () => {

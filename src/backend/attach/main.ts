@@ -1,15 +1,15 @@
 /** Entry point for `npm run real -- --attach HOST...`, which serves the web page for an existing swarm. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Options } from '../options';
-import { ControlGroups } from '../cluster/control-groups';
-import { groupOf } from '../cluster/prepare';
-import { holdLock, takeOver, watchOver } from '../cluster/reaper';
-import type { Audit } from '../server/audit';
-import { readAddress } from './address';
-import { AttachedSwarm } from './swarm';
-import { Visits } from './visits';
-import { makeSocketFolder } from './workbench';
+import type { Options } from '../options.ts';
+import { ControlGroups } from '../cluster/control-groups.ts';
+import { groupOf } from '../cluster/prepare.ts';
+import { holdLock, takeOver, watchOver } from '../cluster/reaper.ts';
+import type { Audit } from '../server/audit.ts';
+import { readAddress } from './address.ts';
+import { AttachedSwarm } from './swarm.ts';
+import { Visits } from './visits.ts';
+import { makeSocketFolder } from './workbench.ts';
 
 /**
  * The folder for the proxy sockets. They can't be in the state folder, because other Unix users need to reach

@@ -1,6 +1,6 @@
 /** Checks that the given engines are reachable and belong to the same swarm. */
-import type { SystemInfo } from '../../api';
-import { greet, type EngineAddress } from './address';
+import type { SystemInfo } from '../../api/index.ts';
+import { greet, type EngineAddress } from './address.ts';
 
 /**
  * Returns each engine's system info. If any hosts cannot be used, throws an error that lists them, one per

@@ -6,18 +6,18 @@
 import { rmSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
-import type { Node, NodeScreen, SystemInfo } from '../../api';
-import type { LinkState, NodeState } from '../../host';
-import type { RealCluster, RealMachine } from '../engine/cluster';
-import { giveSocket, openProxy, openGuardedProxy } from '../engine/engine-proxy';
-import { NO_ANSWERS, screenOf, type Cluster } from '../engine/screen';
-import { EngineWatch } from '../engine/watch';
-import { ControlGroups } from '../cluster/control-groups';
-import { NODE_ROOT } from '../cluster/user-namespace';
-import type { EngineAddress } from './address';
-import { greetAll } from './one-swarm';
-import { refusalOf } from './permitted';
-import { makeSocketFolder, openBench, prepareBenches, printAndExit } from './workbench';
+import type { Node, NodeScreen, SystemInfo } from '../../api/index.ts';
+import type { LinkState, NodeState } from '../../host/index.ts';
+import type { RealCluster, RealMachine } from '../engine/cluster.ts';
+import { giveSocket, openProxy, openGuardedProxy } from '../engine/engine-proxy.ts';
+import { NO_ANSWERS, screenOf, type Cluster } from '../engine/screen.ts';
+import { EngineWatch } from '../engine/watch.ts';
+import { ControlGroups } from '../cluster/control-groups.ts';
+import { NODE_ROOT } from '../cluster/user-namespace.ts';
+import type { EngineAddress } from './address.ts';
+import { greetAll } from './one-swarm.ts';
+import { refusalOf } from './permitted.ts';
+import { makeSocketFolder, openBench, prepareBenches, printAndExit } from './workbench.ts';
 
 interface Engine {
   readonly plan: { readonly name: string; readonly address: string };

@@ -2,10 +2,10 @@
  * Sessions on an attached swarm: all users see the same swarm, and nobody has to wait in a queue. Only the
  * teacher may change the swarm.
  */
-import type { Audit } from '../server/audit';
-import type { Role } from '../server/access';
-import type { Clusters, Listener } from '../server/clusters';
-import type { AttachedSwarm } from './swarm';
+import type { Audit } from '../server/audit.ts';
+import type { Role } from '../server/access.ts';
+import type { Clusters, Listener } from '../server/clusters.ts';
+import type { AttachedSwarm } from './swarm.ts';
 
 export class Visits implements Clusters {
   readonly open = new Set<Listener>();

@@ -7,10 +7,10 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { IPty } from '@lydell/node-pty';
-import { HOST_ENVIRONMENT } from '../cluster/command';
-import type { ControlGroups } from '../cluster/control-groups';
-import { openPty } from '../cluster/pty';
-import { NODE_ROOT } from '../cluster/user-namespace';
+import { HOST_ENVIRONMENT } from '../cluster/command.ts';
+import type { ControlGroups } from '../cluster/control-groups.ts';
+import { openPty } from '../cluster/pty.ts';
+import { NODE_ROOT } from '../cluster/user-namespace.ts';
 
 export interface Bench {
   readonly name: string;

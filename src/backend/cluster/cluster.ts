@@ -4,9 +4,9 @@
  */
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import { jsonRequest, type ActiveFault, type ContainerSummary } from '../../api';
-import type { InFlightReport, NodeScreen, RequestReport } from '../../api';
-import type { LinkState, NodeState, Refusals } from '../../host';
+import { jsonRequest, type ActiveFault, type ContainerSummary } from '../../api/index.ts';
+import type { InFlightReport, NodeScreen, RequestReport } from '../../api/index.ts';
+import type { LinkState, NodeState, Refusals } from '../../host/index.ts';
 import {
   Chaos,
   DEFAULT_DISK_DELAY_US,
@@ -18,23 +18,23 @@ import {
   type ChaosMemory,
   type ChaosNode,
   type Look,
-} from '../../sim/loop';
-import type { ChaosAnswer, ConnectionTables, Talk } from '../engine/cluster';
-import { ask, getJson } from '../engine/exchange';
-import { isIdle } from '../engine/idleness';
-import { EngineWatch } from '../engine/watch';
-import { logged } from '../faults';
-import { Hub, hubAfter, type HubState } from '../hub/hub';
-import type { Uplink } from '../online/uplink';
-import { RealTraffic } from '../traffic/traffic';
-import type { Driver, SiteRecord } from './driver';
-import { HUB_PART, allotments } from './disk-share';
-import { BRIDGE_ADDRESS, type Lan } from './lan';
-import { NETEM_VERBS, filterRules, shapingLines } from './links';
-import { Machine, type MachineLimits, type MachineRecord } from './machine';
-import { Mesh, leavingOf, type LeavingTask, type MeshKnowledge } from './mesh';
-import { PacketCounter } from './packets';
-import { PAGE_PORT, PageProxy } from './page-proxy';
+} from '../../sim/loop/index.ts';
+import type { ChaosAnswer, ConnectionTables, Talk } from '../engine/cluster.ts';
+import { ask, getJson } from '../engine/exchange.ts';
+import { isIdle } from '../engine/idleness.ts';
+import { EngineWatch } from '../engine/watch.ts';
+import { logged } from '../faults.ts';
+import { Hub, hubAfter, type HubState } from '../hub/hub.ts';
+import type { Uplink } from '../online/uplink.ts';
+import { RealTraffic } from '../traffic/traffic.ts';
+import type { Driver, SiteRecord } from './driver.ts';
+import { HUB_PART, allotments } from './disk-share.ts';
+import { BRIDGE_ADDRESS, type Lan } from './lan.ts';
+import { NETEM_VERBS, filterRules, shapingLines } from './links.ts';
+import { Machine, type MachineLimits, type MachineRecord } from './machine.ts';
+import { Mesh, leavingOf, type LeavingTask, type MeshKnowledge } from './mesh.ts';
+import { PacketCounter } from './packets.ts';
+import { PAGE_PORT, PageProxy } from './page-proxy.ts';
 
 export interface ClusterPlan {
   /** The cluster's ID, used as the name of its folder and its cgroup. */

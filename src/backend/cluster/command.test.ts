@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { attempt } from './command';
+import { attempt } from './command.ts';
 
 afterEach(() => vi.useRealTimers());
 

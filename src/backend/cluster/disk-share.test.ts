@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { adviceOnDisk, allotments, describeQuota, shareDisk } from './disk-share';
+import { adviceOnDisk, allotments, describeQuota, shareDisk } from './disk-share.ts';
 
 const GIB = 2 ** 30;
 

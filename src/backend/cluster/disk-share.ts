@@ -3,7 +3,7 @@
  * divided among the allowed clusters, so a full cluster affects only its owner.
  */
 import { statfsSync } from 'node:fs';
-import { LAB_MACHINES } from '../host-limits';
+import { LAB_MACHINES } from '../host-limits.ts';
 
 export interface DiskSpace {
   readonly freeBytes: number;

@@ -2,10 +2,10 @@
  * The driver interface, which decides where nodes run: in namespaces on this host (host-driver.ts), or in
  * containers on a Docker host (../containers). Clusters, faults, terminals and views work the same with both.
  */
-import type { Refusals } from '../../host';
-import type { ProcessMark } from './handover';
-import type { Lan } from './lan';
-import type { MachinePlan } from './machine';
+import type { Refusals } from '../../host/index.ts';
+import type { ProcessMark } from './handover.ts';
+import type { Lan } from './lan.ts';
+import type { MachinePlan } from './machine.ts';
 
 /** The path of services.sh on a node. It is copied there before each `Body.startEngine`. */
 export const SERVICES = '/run/docker.service/services';

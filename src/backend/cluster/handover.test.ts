@@ -9,7 +9,7 @@ import {
   readRecords,
   writeRecord,
   type SessionRecord,
-} from './handover';
+} from './handover.ts';
 
 const sessions = mkdtempSync(join(tmpdir(), 'handover-'));
 afterAll(() => rmSync(sessions, { recursive: true }));

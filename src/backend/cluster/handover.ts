@@ -6,9 +6,9 @@
  */
 import { accessSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
-import type { SiteRecord } from './driver';
-import type { ClusterRecord } from './cluster';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file.ts';
+import type { SiteRecord } from './driver.ts';
+import type { ClusterRecord } from './cluster.ts';
 
 export interface ProcessMark {
   readonly pid: number;

@@ -11,13 +11,13 @@ import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { DETACHED, childrenOf, run } from './command';
-import type { ControlGroups } from './control-groups';
-import { SERVICES, type Body, type BodyRecord } from './driver';
-import { isAlive, markOf } from './handover';
-import type { Lan } from './lan';
-import type { MachinePlan } from './machine';
-import type { UserNamespace } from './user-namespace';
+import { DETACHED, childrenOf, run } from './command.ts';
+import type { ControlGroups } from './control-groups.ts';
+import { SERVICES, type Body, type BodyRecord } from './driver.ts';
+import { isAlive, markOf } from './handover.ts';
+import type { Lan } from './lan.ts';
+import type { MachinePlan } from './machine.ts';
+import type { UserNamespace } from './user-namespace.ts';
 
 /** The resources that all nodes on this host share. */
 export interface Ground {

@@ -1,12 +1,12 @@
 /** The driver for nodes in namespaces on this host. Each session gets its own LAN and its own UID range. */
-import type { Refusals } from '../../host';
-import type { BodyRecord, Driver, HostSite } from './driver';
-import { markOf, isRunningLocally } from './handover';
-import { HostBody, type Ground, type Site } from './host-body';
-import { createLan, reachIn } from './host-lan';
-import { Lan } from './lan';
-import type { MachinePlan } from './machine';
-import { UserNamespace, freeRoot } from './user-namespace';
+import type { Refusals } from '../../host/index.ts';
+import type { BodyRecord, Driver, HostSite } from './driver.ts';
+import { markOf, isRunningLocally } from './handover.ts';
+import { HostBody, type Ground, type Site } from './host-body.ts';
+import { createLan, reachIn } from './host-lan.ts';
+import { Lan } from './lan.ts';
+import type { MachinePlan } from './machine.ts';
+import { UserNamespace, freeRoot } from './user-namespace.ts';
 
 export class HostDriver implements Driver {
   readonly refuses: Refusals = {};

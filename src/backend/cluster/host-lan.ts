@@ -4,9 +4,9 @@ import type { Socket } from 'node:dgram';
 import { readlinkSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { DETACHED } from './command';
-import type { ControlGroups } from './control-groups';
-import { Lan, type Reach } from './lan';
+import { DETACHED } from './command.ts';
+import type { ControlGroups } from './control-groups.ts';
+import { Lan, type Reach } from './lan.ts';
 
 const TRIES = 500;
 /** A script that listens on a port in its network namespace and passes the socket to its parent process. */

@@ -4,9 +4,9 @@
  */
 import type { Socket } from 'node:dgram';
 import type { Duplex } from 'node:stream';
-import { logged } from '../faults';
-import { bothEnds, run } from './command';
-import { answerName, type AddressOf } from './names';
+import { logged } from '../faults.ts';
+import { bothEnds, run } from './command.ts';
+import { answerName, type AddressOf } from './names.ts';
 
 /**
  * The IP address at which a cluster's nodes reach the services that the backend itself provides, such as DNS.

@@ -3,8 +3,8 @@
  * loss are packet filter rules. Delay, duplication, reordering and rate limits use netem on the receiver's
  * port, separately for each sender. Some kernels lack netem.
  */
-import { DEFAULT_LINK, type LinkSettings } from '../../sim/loop';
-import { attempt } from './command';
+import { DEFAULT_LINK, type LinkSettings } from '../../sim/loop/index.ts';
+import { attempt } from './command.ts';
 
 /** One direction of a link between two nodes, identified by their numbers. */
 export interface BrokenLink {

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import type { Body } from './driver';
-import { Machine, type MachinePlan } from './machine';
+import type { Body } from './driver.ts';
+import { Machine, type MachinePlan } from './machine.ts';
 
 it("boots a used node whose engine doesn't start, so that its user can repair it", async () => {
   const powerOn = vi.fn<Body['powerOn']>().mockResolvedValue();

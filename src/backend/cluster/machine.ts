@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { IPty } from '@lydell/node-pty';
-import { logged } from '../faults';
-import { get } from '../engine/exchange';
-import { attempt, type CommandAnswer, type CommandOptions } from './command';
-import type { Limits } from './control-groups';
-import { SERVICES, type Body, type BodyRecord } from './driver';
-import { openPty } from './pty';
+import { logged } from '../faults.ts';
+import { get } from '../engine/exchange.ts';
+import { attempt, type CommandAnswer, type CommandOptions } from './command.ts';
+import type { Limits } from './control-groups.ts';
+import { SERVICES, type Body, type BodyRecord } from './driver.ts';
+import { openPty } from './pty.ts';
 
 export interface MachineLimits extends Limits {
   /** The disk throughput limit, applied separately to reads and writes; 0 means no limit. */

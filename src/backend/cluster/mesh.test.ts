@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Service } from '../../api';
-import { leavingOf, meshOrder, without, type MeshNetwork } from './mesh';
+import type { Service } from '../../api/index.ts';
+import { leavingOf, meshOrder, without, type MeshNetwork } from './mesh.ts';
 
 const task = (EndpointIP: string) => ({ Name: `web.1.at${EndpointIP}`, EndpointIP });
 const web = { VIP: '10.0.0.4', Ports: ['Target: 80, Publish: 8080'] };

@@ -9,11 +9,11 @@ import { readFileSync } from 'node:fs';
 import { isIPv4 } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import { jsonRequest, type PortProtocol, type Service } from '../../api';
-import { ask } from '../engine/exchange';
-import { IDLE_POLL_MS } from '../engine/idleness';
-import type { Cluster } from '../engine/screen';
-import type { Machine } from './machine';
+import { jsonRequest, type PortProtocol, type Service } from '../../api/index.ts';
+import { ask } from '../engine/exchange.ts';
+import { IDLE_POLL_MS } from '../engine/idleness.ts';
+import type { Cluster } from '../engine/screen.ts';
+import type { Machine } from './machine.ts';
 
 /** A network as `docker network inspect --verbose` reports it. */
 export interface MeshNetwork {

@@ -2,7 +2,7 @@ import { createSocket } from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import { expect, it, onTestFinished } from 'vitest';
-import { answerName } from './names';
+import { answerName } from './names.ts';
 
 const asked: string[] = [];
 

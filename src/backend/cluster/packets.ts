@@ -2,9 +2,9 @@
  * Traffic between engines, counted at the LAN's bridge: packets by sender, receiver and port. The contents
  * aren't visible, because both Raft connections and gossip are encrypted.
  */
-import type { Talk } from '../engine/cluster';
-import type { Lan } from './lan';
-import { RepeatedCommand } from './repeated-command';
+import type { Talk } from '../engine/cluster.ts';
+import type { Lan } from './lan.ts';
+import { RepeatedCommand } from './repeated-command.ts';
 
 /** The total packet count from one node to another, identified by their numbers. */
 export interface PacketCount {

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { attempt } from './command';
-import { PageProxy } from './page-proxy';
+import { attempt } from './command.ts';
+import { PageProxy } from './page-proxy.ts';
 
 const PROGRAMS = fileURLToPath(new URL('../disk/usr-local/bin', import.meta.url));
 

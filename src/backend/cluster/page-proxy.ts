@@ -8,8 +8,8 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { Duplex } from 'node:stream';
-import { logged, messageOf } from '../faults';
-import type { PortListener } from './lan';
+import { logged, messageOf } from '../faults.ts';
+import type { PortListener } from './lan.ts';
 
 export interface DeskAnswer {
   readonly text: string;

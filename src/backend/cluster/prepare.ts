@@ -4,13 +4,13 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SourceSnapshot } from '../../host/node/snapshots';
-import { ControlGroups } from './control-groups';
-import { foldersIn, isRunning, readRecords, type SessionRecord } from './handover';
-import { hasNetem } from './links';
-import type { Ground } from './host-body';
-import { holdLock, takeOver, watchOver } from './reaper';
-import { findSeed } from './seed';
+import type { SourceSnapshot } from '../../host/node/snapshots.ts';
+import { ControlGroups } from './control-groups.ts';
+import { foldersIn, isRunning, readRecords, type SessionRecord } from './handover.ts';
+import { hasNetem } from './links.ts';
+import type { Ground } from './host-body.ts';
+import { holdLock, takeOver, watchOver } from './reaper.ts';
+import { findSeed } from './seed.ts';
 
 export interface GroundPlan {
   /** The folder that holds all of the backend's state on the host's disk. */

@@ -4,7 +4,7 @@
  * backend for everyone.
  */
 import { spawn, type IPty } from '@lydell/node-pty';
-import { HOST_ENVIRONMENT } from './command';
+import { HOST_ENVIRONMENT } from './command.ts';
 
 /** Properties and methods that node-pty's type declarations omit. */
 interface WholePty extends IPty {

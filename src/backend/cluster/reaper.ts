@@ -11,10 +11,10 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { replaceFileSync } from '../../host/node/write-file';
-import { DETACHED } from './command';
-import { ControlGroups } from './control-groups';
-import { isAlive, markOf, type ProcessMark } from './handover';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { DETACHED } from './command.ts';
+import { ControlGroups } from './control-groups.ts';
+import { isAlive, markOf, type ProcessMark } from './handover.ts';
 
 export interface Watcher {
   /** Tells the watcher process that the backend has already cleaned up, so the watcher has nothing to do. */

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { bothEnds } from './command';
-import { RepeatedCommand } from './repeated-command';
+import { bothEnds } from './command.ts';
+import { RepeatedCommand } from './repeated-command.ts';
 
 function open(program: readonly string[]) {
   const shell = bothEnds(program);

@@ -1,6 +1,6 @@
 /** A teacher's snapshots on real nodes: bare repositories on the disk, to which Git redirects their URLs. */
-import { SNAPSHOT_COMMIT, sourceTreeOf, type SourceTree } from '../../api';
-import type { SourceSnapshot } from '../../host/node/snapshots';
+import { SNAPSHOT_COMMIT, sourceTreeOf, type SourceTree } from '../../api/index.ts';
+import type { SourceSnapshot } from '../../host/node/snapshots.ts';
 
 /** Runs a command on a node, and rejects if it fails. */
 type Run = (command: readonly string[], input?: Buffer) => Promise<unknown>;

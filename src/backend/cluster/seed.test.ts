@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { Ground } from './host-body';
-import { findSeed } from './seed';
+import type { Ground } from './host-body.ts';
+import { findSeed } from './seed.ts';
 
 function newFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'seed-'));

@@ -14,19 +14,19 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { SHOP_PROGRAM, familiarImage } from '../../api';
-import type { SourceSnapshot } from '../../host/node/snapshots';
-import { replaceFileSync } from '../../host/node/write-file';
-import { nodeAddress } from '../../sim/loop';
-import { HUB_NAMES } from '../hub/answers';
-import { Hub, LOADED } from '../hub/hub';
-import { attempt, run } from './command';
-import { foldersIn } from './handover';
-import { createLan } from './host-lan';
-import { HostBody, type Ground } from './host-body';
-import { Machine } from './machine';
-import { installRepositories } from './repositories';
-import { NODE_ROOT, UserNamespace } from './user-namespace';
+import { SHOP_PROGRAM, familiarImage } from '../../api/index.ts';
+import type { SourceSnapshot } from '../../host/node/snapshots.ts';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { nodeAddress } from '../../sim/loop/index.ts';
+import { HUB_NAMES } from '../hub/answers.ts';
+import { Hub, LOADED } from '../hub/hub.ts';
+import { attempt, run } from './command.ts';
+import { foldersIn } from './handover.ts';
+import { createLan } from './host-lan.ts';
+import { HostBody, type Ground } from './host-body.ts';
+import { Machine } from './machine.ts';
+import { installRepositories } from './repositories.ts';
+import { NODE_ROOT, UserNamespace } from './user-namespace.ts';
 
 export interface SeedPlan {
   /** The folder that stores the seeds (the template disks and images that clusters start from). */

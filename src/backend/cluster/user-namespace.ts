@@ -6,8 +6,8 @@
 import { spawn } from 'node:child_process';
 import { readlinkSync, writeFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { DETACHED } from './command';
-import type { ControlGroups } from './control-groups';
+import { DETACHED } from './command.ts';
+import type { ControlGroups } from './control-groups.ts';
 
 /** Host UIDs from this value up belong to nodes. No distribution assigns them. */
 export const NODE_ROOT = 1_900_000_000;

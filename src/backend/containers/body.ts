@@ -5,13 +5,13 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
-import { attempt } from '../cluster/command';
-import type { Limits } from '../cluster/control-groups';
-import { SERVICES, type Body, type BodyRecord } from '../cluster/driver';
-import { openProxy } from '../engine/engine-proxy';
-import type { Cable, Lan } from '../cluster/lan';
-import type { MachinePlan } from '../cluster/machine';
-import type { DockerHost } from './docker-host';
+import { attempt } from '../cluster/command.ts';
+import type { Limits } from '../cluster/control-groups.ts';
+import { SERVICES, type Body, type BodyRecord } from '../cluster/driver.ts';
+import { openProxy } from '../engine/engine-proxy.ts';
+import type { Cable, Lan } from '../cluster/lan.ts';
+import type { MachinePlan } from '../cluster/machine.ts';
+import type { DockerHost } from './docker-host.ts';
 
 /** Capabilities in addition to a container's default set. */
 const CAPABILITIES = [

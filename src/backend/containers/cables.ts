@@ -5,11 +5,11 @@
  * cluster's node, so neither sees the overlay network.
  */
 import { randomInt } from 'node:crypto';
-import { run } from '../cluster/command';
-import type { Cable, Lan } from '../cluster/lan';
-import type { DockerHost } from './docker-host';
-import { hold } from './driver';
-import { haveNetwork } from './launchers';
+import { run } from '../cluster/command.ts';
+import type { Cable, Lan } from '../cluster/lan.ts';
+import type { DockerHost } from './docker-host.ts';
+import { hold } from './driver.ts';
+import { haveNetwork } from './launchers.ts';
 
 export interface CablesPlan {
   /** The manager that creates Swarm networks. */

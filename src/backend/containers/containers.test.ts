@@ -3,10 +3,10 @@ import type { Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { bothEnds } from '../cluster/command';
-import { DockerHost } from './docker-host';
-import { Caller, offerPort } from './lines';
-import { errorAbout } from './prepare';
+import { bothEnds } from '../cluster/command.ts';
+import { DockerHost } from './docker-host.ts';
+import { Caller, offerPort } from './lines.ts';
+import { errorAbout } from './prepare.ts';
 
 const HOST = {
   Name: 'far',

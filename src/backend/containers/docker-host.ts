@@ -3,7 +3,7 @@
  * transport (TCP, TLS, ssh), and whoever runs the backend knows how to configure it.
  */
 import type { Duplex } from 'node:stream';
-import { attempt, bothEnds, run, type CommandOptions } from '../cluster/command';
+import { attempt, bothEnds, run, type CommandOptions } from '../cluster/command.ts';
 
 const KNOWN = [
   'DOCKER_HOST',

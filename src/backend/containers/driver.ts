@@ -3,14 +3,14 @@
  * container shares the host's PID namespace, so it can create network links to the nodes, and it has no
  * network except the one it creates.
  */
-import { english } from '../../lib/base';
-import type { Refusals } from '../../host';
-import type { BodyRecord, Driver, FarSite } from '../cluster/driver';
-import { Lan, type Reach } from '../cluster/lan';
-import type { MachinePlan } from '../cluster/machine';
-import { ContainerBody, RIGHTS, type ContainerPlan } from './body';
-import { SESSION, type DockerHost } from './docker-host';
-import { offerPort } from './lines';
+import { english } from '../../lib/base/index.ts';
+import type { Refusals } from '../../host/index.ts';
+import type { BodyRecord, Driver, FarSite } from '../cluster/driver.ts';
+import { Lan, type Reach } from '../cluster/lan.ts';
+import type { MachinePlan } from '../cluster/machine.ts';
+import { ContainerBody, RIGHTS, type ContainerPlan } from './body.ts';
+import { SESSION, type DockerHost } from './docker-host.ts';
+import { offerPort } from './lines.ts';
 
 export interface ContainerTarget {
   readonly host: DockerHost;

@@ -8,11 +8,11 @@ import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { openProxy } from '../engine/engine-proxy';
-import { attempt } from '../cluster/command';
-import { DockerHost, labelFilters } from './docker-host';
-import { labelFlags, type ContainerTarget } from './driver';
-import { Caller } from './lines';
+import { openProxy } from '../engine/engine-proxy.ts';
+import { attempt } from '../cluster/command.ts';
+import { DockerHost, labelFilters } from './docker-host.ts';
+import { labelFlags, type ContainerTarget } from './driver.ts';
+import { Caller } from './lines.ts';
 
 export interface LaunchersPlan extends ContainerTarget {
   /** The name prefix of this backend's services and networks. */

@@ -7,8 +7,8 @@
 import { EventEmitter } from 'node:events';
 import { connect, createServer, type ClientHttp2Session, type ServerHttp2Stream } from 'node:http2';
 import type { Duplex } from 'node:stream';
-import type { PortListener } from '../cluster/lan';
-import type { DockerHost } from './docker-host';
+import type { PortListener } from '../cluster/lan.ts';
+import type { DockerHost } from './docker-host.ts';
 import { SETTINGS, asSocket } from './ports/ends.mjs';
 
 /** The delay before restarting the tunnel program (ports/lines.mjs) after it exits or fails to start. */

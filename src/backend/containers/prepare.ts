@@ -6,16 +6,16 @@ import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isReferenceError, parseReference } from '../../api';
-import { attempt, run } from '../cluster/command';
-import { loadedImages } from '../hub/hub';
-import { RIGHTS } from './body';
-import { DockerHost, SESSION, labelFilters } from './docker-host';
-import type { Driver } from '../cluster/driver';
-import { ContainerDriver, lanOf, sessionLabel } from './driver';
-import { Launchers, clearSwarm, endServices } from './launchers';
-import { SwarmDriver } from './swarm-driver';
-import { takeOverFar, watchFar } from './watcher';
+import { isReferenceError, parseReference } from '../../api/index.ts';
+import { attempt, run } from '../cluster/command.ts';
+import { loadedImages } from '../hub/hub.ts';
+import { RIGHTS } from './body.ts';
+import { DockerHost, SESSION, labelFilters } from './docker-host.ts';
+import type { Driver } from '../cluster/driver.ts';
+import { ContainerDriver, lanOf, sessionLabel } from './driver.ts';
+import { Launchers, clearSwarm, endServices } from './launchers.ts';
+import { SwarmDriver } from './swarm-driver.ts';
+import { takeOverFar, watchFar } from './watcher.ts';
 
 interface HostInfo {
   readonly Name: string;

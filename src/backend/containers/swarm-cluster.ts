@@ -4,14 +4,20 @@
  * host as the cluster's LAN, and nodes on other hosts are connected by tunnels.
  */
 import { setTimeout } from 'node:timers/promises';
-import type { BodyRecord, FarSite } from '../cluster/driver';
-import type { Lan } from '../cluster/lan';
-import type { MachinePlan } from '../cluster/machine';
-import type { ContainerBody, Site } from './body';
-import { Cables } from './cables';
-import { labelFilters, type DockerHost } from './docker-host';
-import { ContainerDriver, labelFlags, nameOf, sessionLabel, type ContainerTarget } from './driver';
-import { clearSwarm, endServices, type Launchers } from './launchers';
+import type { BodyRecord, FarSite } from '../cluster/driver.ts';
+import type { Lan } from '../cluster/lan.ts';
+import type { MachinePlan } from '../cluster/machine.ts';
+import type { ContainerBody, Site } from './body.ts';
+import { Cables } from './cables.ts';
+import { labelFilters, type DockerHost } from './docker-host.ts';
+import {
+  ContainerDriver,
+  labelFlags,
+  nameOf,
+  sessionLabel,
+  type ContainerTarget,
+} from './driver.ts';
+import { clearSwarm, endServices, type Launchers } from './launchers.ts';
 
 export interface SwarmTarget extends ContainerTarget {
   readonly launchers: Launchers;

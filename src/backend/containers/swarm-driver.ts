@@ -2,12 +2,12 @@
  * The driver that runs nodes as containers on an existing Swarm. The Swarm's scheduler spreads each cluster's
  * nodes across its hosts (swarm-cluster.ts).
  */
-import type { BodyRecord, Driver, FarSite, SiteRecord } from '../cluster/driver';
-import type { Lan } from '../cluster/lan';
-import type { MachinePlan } from '../cluster/machine';
-import type { ContainerBody } from './body';
-import { ROOT_RISK, SHARED_DISK } from './driver';
-import { SwarmCluster, type SwarmTarget } from './swarm-cluster';
+import type { BodyRecord, Driver, FarSite, SiteRecord } from '../cluster/driver.ts';
+import type { Lan } from '../cluster/lan.ts';
+import type { MachinePlan } from '../cluster/machine.ts';
+import type { ContainerBody } from './body.ts';
+import { ROOT_RISK, SHARED_DISK } from './driver.ts';
+import { SwarmCluster, type SwarmTarget } from './swarm-cluster.ts';
 
 export class SwarmDriver implements Driver {
   readonly refuses = SHARED_DISK;

@@ -4,9 +4,9 @@
  */
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { startWatcher, takeOver, type Watcher } from '../cluster/reaper';
-import type { DockerHost } from './docker-host';
-import { PORT, type Launchers } from './launchers';
+import { startWatcher, takeOver, type Watcher } from '../cluster/reaper.ts';
+import type { DockerHost } from './docker-host.ts';
+import { PORT, type Launchers } from './launchers.ts';
 
 export interface FarWatch {
   readonly host: DockerHost;

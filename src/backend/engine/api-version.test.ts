@@ -4,9 +4,9 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { jsonRequest } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { askAnyEngine, openAtAnyEngine } from './api-version';
+import { jsonRequest } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { askAnyEngine, openAtAnyEngine } from './api-version.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'engine-'));
 const socket = join(folder, 'docker.sock');

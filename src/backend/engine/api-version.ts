@@ -2,9 +2,9 @@
  * API version fallback. The page uses the Docker 20.10 API. An engine that has dropped that version (29.0 to
  * 29.2, or by configuration) reports the oldest one it supports, and the request is retried with it.
  */
-import type { ApiHead, ApiRequest, LookAnswer } from '../../api';
-import type { ApiExchange, ApiHandlers } from '../../host';
-import { ask, open } from './exchange';
+import type { ApiHead, ApiRequest, LookAnswer } from '../../api/index.ts';
+import type { ApiExchange, ApiHandlers } from '../../host/index.ts';
+import { ask, open } from './exchange.ts';
 
 const TOO_OLD = /is too old\. Minimum supported API version is (\d+\.\d+)/;
 const VERSION = /^\/v\d+\.\d+(?=\/)/;

@@ -4,11 +4,17 @@
  */
 import type { Duplex } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
-import type { ActiveFault, HubPull, InFlightReport, NodeScreen, RequestReport } from '../../api';
-import type { LinkState, NodeState, Refusals } from '../../host';
-import type { ChaosEffect } from '../../sim/loop';
-import type { CommandAnswer, CommandOptions } from '../cluster/command';
-import type { PageProxy } from '../cluster/page-proxy';
+import type {
+  ActiveFault,
+  HubPull,
+  InFlightReport,
+  NodeScreen,
+  RequestReport,
+} from '../../api/index.ts';
+import type { LinkState, NodeState, Refusals } from '../../host/index.ts';
+import type { ChaosEffect } from '../../sim/loop/index.ts';
+import type { CommandAnswer, CommandOptions } from '../cluster/command.ts';
+import type { PageProxy } from '../cluster/page-proxy.ts';
 
 export interface RealMachine {
   readonly power: 'on' | 'off';

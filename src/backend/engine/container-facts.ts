@@ -2,7 +2,13 @@
  * Kernel-level facts about a container, for the Container view. One script inside the node reads /proc,
  * cgroups and `ip`, and the result is parsed into the same record that a simulated node returns.
  */
-import type { ContainerXray, NamespaceIds, XrayInterface, XrayMount, XrayProcess } from '../../api';
+import type {
+  ContainerXray,
+  NamespaceIds,
+  XrayInterface,
+  XrayMount,
+  XrayProcess,
+} from '../../api/index.ts';
 
 /**
  * Shell script that collects information about a container. Run it as `sh -c READ_FACTS sh ID PID`, where PID

@@ -7,7 +7,7 @@ import { Agent, createServer as createHttpServer, request } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { messageOf } from '../faults';
+import { messageOf } from '../faults.ts';
 
 export type Dial = () => Duplex;
 /** Returns the reason a request is blocked, or undefined if it is allowed. */

@@ -5,10 +5,10 @@
  */
 import { request, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { ApiHead, ApiRequest, LookAnswer } from '../../api';
-import { encodeUtf8 } from '../../lib/base';
-import type { ApiExchange, ApiHandlers } from '../../host';
-import { messageOf } from '../faults';
+import type { ApiHead, ApiRequest, LookAnswer } from '../../api/index.ts';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import type { ApiExchange, ApiHandlers } from '../../host/index.ts';
+import { messageOf } from '../faults.ts';
 
 export const ANSWER_MAX_BYTES = 256 << 20;
 /** Headers from the browser side that aren't forwarded to the engine. */

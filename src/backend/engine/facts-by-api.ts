@@ -10,8 +10,8 @@ import type {
   XrayInterface,
   XrayMount,
   XrayProcess,
-} from '../../api';
-import { getJson } from './exchange';
+} from '../../api/index.ts';
+import { getJson } from './exchange.ts';
 
 /** The fields used from `GET /containers/X/json`. */
 export interface Inspected {

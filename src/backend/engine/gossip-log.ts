@@ -2,7 +2,7 @@
  * Gossip membership parsed from an engine's log: which peers joined, are suspected or were declared dead
  * (lines from memberlist and libnetwork's `networkdb`). A refuted suspicion isn't logged.
  */
-import type { GossipScreen } from '../../api';
+import type { GossipScreen } from '../../api/index.ts';
 
 type Member = GossipScreen['members'][number];
 

@@ -1,9 +1,9 @@
 /** Streaks read through the Engine API, compared with those that a simulated node reports itself. */
 import { expect, test } from 'vitest';
-import type { ContainerSummary } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { ailingAmong } from './health-streaks';
+import type { ContainerSummary } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { ailingAmong } from './health-streaks.ts';
 
 test('only containers whose last health check failed are listed', async () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1 });

@@ -1,6 +1,6 @@
 /** The failed health checks of a real engine's containers. */
-import { HEALTH_RETRIES, type AilingContainer, type ContainerSummary } from '../../api';
-import type { ObservedContainer } from '../../api';
+import { HEALTH_RETRIES, type AilingContainer, type ContainerSummary } from '../../api/index.ts';
+import type { ObservedContainer } from '../../api/index.ts';
 
 /** Docker 29 lists a container's streak, so that only a failing container needs to be inspected. */
 type Listed = ContainerSummary & { readonly Health?: { readonly FailingStreak: number } };

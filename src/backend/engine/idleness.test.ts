@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Service, Task } from '../../api';
-import { IDLE_AFTER_MS, isIdle } from './idleness';
+import type { Service, Task } from '../../api/index.ts';
+import { IDLE_AFTER_MS, isIdle } from './idleness.ts';
 
 const isIdleWith = (tasks: Task[], services: Service[] = []) =>
   isIdle([{ newsAt: 0, cluster: { tasks, services } }], 0, IDLE_AFTER_MS);

@@ -2,7 +2,7 @@
  * The test for an idle cluster, whose engines are rarely polled. Any change in such a cluster starts with a user's
  * input, or with an event or log line on one of its nodes, and polling then resumes on all of them.
  */
-import type { Cluster } from './screen';
+import type { Cluster } from './screen.ts';
 
 /** The polling interval of an idle cluster, as a safety net. */
 export const IDLE_POLL_MS = 15_000;

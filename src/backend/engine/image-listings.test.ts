@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { writeTar } from '../../lib/go-compat';
-import { lookAtImage } from './image-listings';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { writeTar } from '../../lib/go-compat/index.ts';
+import { lookAtImage } from './image-listings.ts';
 
 const digestOf = (data: Uint8Array) => `sha256:${createHash('sha256').update(data).digest('hex')}`;
 const tarOf = (files: Record<string, Uint8Array>) =>

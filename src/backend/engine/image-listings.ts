@@ -4,10 +4,10 @@
  * all this for every image store, so a thread reads that archive (image-thread.ts).
  */
 import { Worker } from 'node:worker_threads';
-import type { LookAnswer } from '../../api';
-import { encodeUtf8 } from '../../lib/base';
-import { messageOf } from '../faults';
-import type { ImageJob, Listed } from './image-thread';
+import type { LookAnswer } from '../../api/index.ts';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { messageOf } from '../faults.ts';
+import type { ImageJob, Listed } from './image-thread.ts';
 
 /** Each thread holds one archive in memory. */
 const MAX_THREADS = 2;

@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import { parentPort, workerData } from 'node:worker_threads';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { isGzip } from '../../lib/base';
+import { isGzip } from '../../lib/base/index.ts';
 import {
   barePath,
   MAX_TEXT_BYTES,
@@ -12,8 +12,8 @@ import {
   readTar,
   type ImageConfig,
   type TarFile,
-} from '../../model/host/image-archive';
-import { ANSWER_MAX_BYTES, get, getJson } from './exchange';
+} from '../../model/host/image-archive.ts';
+import { ANSWER_MAX_BYTES, get, getJson } from './exchange.ts';
 
 export interface ImageJob {
   readonly socket: string;

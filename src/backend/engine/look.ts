@@ -2,17 +2,17 @@
  * Read-only queries that the page sends to a node, for data that isn't in the node's regular state updates
  * (api/look.ts). GETs go to the node's engine, and files are read by a program inside the node.
  */
-import { ApiCall, jsonRequest, type ApiRequest, type LookAnswer } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { askAnyEngine } from './api-version';
-import { READ_FACTS, containerFacts } from './container-facts';
-import type { RealMachine } from './cluster';
-import { ask, json } from './exchange';
-import { factsByApi, type Inspected } from './facts-by-api';
-import { lookAtFiles } from './node-files';
-import { lookAtImage } from './image-listings';
-import { lookAtPlacement } from './placement';
-import { lookAtSandboxes } from './sandboxes';
+import { ApiCall, jsonRequest, type ApiRequest, type LookAnswer } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { askAnyEngine } from './api-version.ts';
+import { READ_FACTS, containerFacts } from './container-facts.ts';
+import type { RealMachine } from './cluster.ts';
+import { ask, json } from './exchange.ts';
+import { factsByApi, type Inspected } from './facts-by-api.ts';
+import { lookAtFiles } from './node-files.ts';
+import { lookAtImage } from './image-listings.ts';
+import { lookAtPlacement } from './placement.ts';
+import { lookAtSandboxes } from './sandboxes.ts';
 
 const ANSWER_MS = 60_000;
 

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { ApiCall, jsonRequest, type TreeEntry } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { attempt } from '../cluster/command';
-import { lookAtFiles } from './node-files';
+import { ApiCall, jsonRequest, type TreeEntry } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { attempt } from '../cluster/command.ts';
+import { lookAtFiles } from './node-files.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'node-files-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,7 +1,7 @@
 /** Reads of a real node's files, by a program inside the node. They answer as a simulated node does. */
-import type { ApiCall, FolderEntry, LookAnswer, TreeEntry } from '../../api';
-import type { RealMachine } from './cluster';
-import { json, plain } from './exchange';
+import type { ApiCall, FolderEntry, LookAnswer, TreeEntry } from '../../api/index.ts';
+import type { RealMachine } from './cluster.ts';
+import { json, plain } from './exchange.ts';
 
 const FILE_MAX_BYTES = 4 << 20;
 /** A little more than the page downloads, so that it can name its own limit. */

@@ -1,9 +1,14 @@
 /**
  * `GET /xray/tasks/ID`: the scheduler's filters, applied to a real swarm's records to say why a task is pending.
  */
-import type { LookAnswer, Node, Service, Task } from '../../api';
-import { NodeInfo, placementOf, type StoredNode, type StoredTask } from '../../cluster/swarm';
-import { getJson, json } from './exchange';
+import type { LookAnswer, Node, Service, Task } from '../../api/index.ts';
+import {
+  NodeInfo,
+  placementOf,
+  type StoredNode,
+  type StoredTask,
+} from '../../cluster/swarm/index.ts';
+import { getJson, json } from './exchange.ts';
 
 /** The states in which a task counts against its node. */
 const HOLDS_NODE = /^(pending|assigned|accepted|preparing|ready|starting|running)$/;

@@ -2,7 +2,7 @@
  * Raft state parsed from an engine's log. The Engine API reports the leader and reachability, but terms,
  * votes and elections appear only in the log (lines from etcd's raft and swarmkit's `raft.node`).
  */
-import type { RaftRole } from '../../api';
+import type { RaftRole } from '../../api/index.ts';
 
 export interface RaftState {
   readonly raftId: string;

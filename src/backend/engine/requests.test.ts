@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { NodeScreen } from '../../api';
-import { RequestFinder } from './requests';
+import type { NodeScreen } from '../../api/index.ts';
+import { RequestFinder } from './requests.ts';
 
 const WEB = {
   Id: 'c0ffee',

@@ -3,10 +3,10 @@
  * who connected to which address and port, and who actually replied. It keeps closed connections for two
  * minutes, but doesn't record when each hop happened.
  */
-import type { ContainerSummary, HopRecord, HopStep, NodeScreen } from '../../api';
-import { BRIDGE_ADDRESS } from '../cluster/lan';
-import type { ConnectionTables } from './cluster';
-import { shortNameOf } from './screen';
+import type { ContainerSummary, HopRecord, HopStep, NodeScreen } from '../../api/index.ts';
+import { BRIDGE_ADDRESS } from '../cluster/lan.ts';
+import type { ConnectionTables } from './cluster.ts';
+import { shortNameOf } from './screen.ts';
 
 /** One TCP connection as a node's kernel saw it. */
 export interface Tracked {

@@ -1,8 +1,13 @@
 /** `GET /xray/sandboxes`: the TCP sockets that listen on a node and in its containers at this moment. */
-import type { ContainerDetails, ContainerSummary, LookAnswer, SandboxXray } from '../../api';
-import type { RealMachine } from './cluster';
-import { getJson, json } from './exchange';
-import { shortNameOf } from './screen';
+import type {
+  ContainerDetails,
+  ContainerSummary,
+  LookAnswer,
+  SandboxXray,
+} from '../../api/index.ts';
+import type { RealMachine } from './cluster.ts';
+import { getJson, json } from './exchange.ts';
+import { shortNameOf } from './screen.ts';
 
 const MAX_CONTAINERS = 20;
 /** Prints `@ID` and the sockets for each namespace that can be read. The node's own has no ID. */

@@ -13,8 +13,8 @@ import type {
   NodeScreen,
   RaftScreen,
   SystemInfo,
-} from '../../api';
-import type { RaftState } from './raft-log';
+} from '../../api/index.ts';
+import type { RaftState } from './raft-log.ts';
 
 export type Cluster = NonNullable<NodeScreen['cluster']>;
 

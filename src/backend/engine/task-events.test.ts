@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { NodeScreen } from '../../api';
-import { TaskEvents } from './task-events';
+import type { NodeScreen } from '../../api/index.ts';
+import { TaskEvents } from './task-events.ts';
 
 const STATES = ['assigned', 'starting', 'running'];
 

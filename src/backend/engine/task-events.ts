@@ -1,6 +1,6 @@
 /** Task events for the timeline. A real engine doesn't report them, so they are derived from the task lists. */
-import type { NodeScreen, Task } from '../../api';
-import type { XrayEvent } from '../../host';
+import type { NodeScreen, Task } from '../../api/index.ts';
+import type { XrayEvent } from '../../host/index.ts';
 
 export class TaskEvents {
   /** The newest record of each task; undefined before the first call. */

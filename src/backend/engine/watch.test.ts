@@ -3,8 +3,8 @@ import { createServer, type ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { CHECK_LABEL } from '../../api';
-import { EngineWatch } from './watch';
+import { CHECK_LABEL } from '../../api/index.ts';
+import { EngineWatch } from './watch.ts';
 
 const MESSAGES = [
   'Starting up',

@@ -7,15 +7,15 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { request, type ClientRequest } from 'node:http';
 import { createInterface } from 'node:readline';
 import { isDeepStrictEqual } from 'node:util';
-import { CHECK_LABEL, type NodeScreen, type SystemInfo } from '../../api';
-import { logFault } from '../faults';
-import { DETACHED, endProgram } from '../cluster/command';
-import { getJson } from './exchange';
-import { membersOf, readGossipLine, type GossipState } from './gossip-log';
-import { IDLE_POLL_MS } from './idleness';
-import { readRaftLine, type RaftState } from './raft-log';
-import { UnhealthyTasks, ailingAmong } from './health-streaks';
-import { NO_ANSWERS, screenOf, swarmNetworkOf, type Answers, type Cluster } from './screen';
+import { CHECK_LABEL, type NodeScreen, type SystemInfo } from '../../api/index.ts';
+import { logFault } from '../faults.ts';
+import { DETACHED, endProgram } from '../cluster/command.ts';
+import { getJson } from './exchange.ts';
+import { membersOf, readGossipLine, type GossipState } from './gossip-log.ts';
+import { IDLE_POLL_MS } from './idleness.ts';
+import { readRaftLine, type RaftState } from './raft-log.ts';
+import { UnhealthyTasks, ailingAmong } from './health-streaks.ts';
+import { NO_ANSWERS, screenOf, swarmNetworkOf, type Answers, type Cluster } from './screen.ts';
 
 /** The interval between polls when there are no events. */
 const ROUND_MS = 1000;

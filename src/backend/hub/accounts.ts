@@ -4,7 +4,7 @@
  */
 import { createHmac, randomBytes, scryptSync, timingSafeEqual } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file.ts';
 
 export interface Credentials {
   readonly name: string;

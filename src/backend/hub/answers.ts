@@ -2,11 +2,11 @@
  * The parts of the Docker Hub API that an engine uses: the registry (distribution's API v2), the token server
  * and search. Real engines are its clients, and build their messages from these statuses and error codes.
  */
-import { familiarImage, type BuiltInReason } from '../../api';
+import { familiarImage, type BuiltInReason } from '../../api/index.ts';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { readManifest } from '../online/manifests';
-import type { Accounts } from './accounts';
-import { PullRecord } from './pull-record';
+import { readManifest } from '../online/manifests.ts';
+import type { Accounts } from './accounts.ts';
+import { PullRecord } from './pull-record.ts';
 import {
   CHALLENGE,
   OwnRefusal,
@@ -16,9 +16,9 @@ import {
   rateLimited,
   unknownBlob,
   unknownManifest,
-} from './refusal';
-import type { Manifest, Remote, RemoteBlob } from './remote';
-import { DIGEST, NAME, StoreFull, TAG, type Store } from './store';
+} from './refusal.ts';
+import type { Manifest, Remote, RemoteBlob } from './remote.ts';
+import { DIGEST, NAME, StoreFull, TAG, type Store } from './store.ts';
 
 export const HUB_NAMES = ['registry-1.docker.io', 'auth.docker.io', 'index.docker.io'] as const;
 

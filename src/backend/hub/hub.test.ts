@@ -6,9 +6,9 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { Accounts } from './accounts';
-import { Answers } from './answers';
-import { Store } from './store';
+import { Accounts } from './accounts.ts';
+import { Answers } from './answers.ts';
+import { Store } from './store.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'hub-'));
 const accounts = new Accounts(join(folder, 'accounts.json'), undefined);

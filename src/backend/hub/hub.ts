@@ -6,14 +6,14 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { createServer, type Server as HttpsServer } from 'node:https';
 import { join } from 'node:path';
-import type { HubPull } from '../../api';
-import type { ChaosEffect } from '../../sim/loop';
-import { logged } from '../faults';
-import type { PortListener } from '../cluster/lan';
-import { Accounts, type Credentials } from './accounts';
-import { Answers } from './answers';
-import type { Remote } from './remote';
-import { Store } from './store';
+import type { HubPull } from '../../api/index.ts';
+import type { ChaosEffect } from '../../sim/loop/index.ts';
+import { logged } from '../faults.ts';
+import type { PortListener } from '../cluster/lan.ts';
+import { Accounts, type Credentials } from './accounts.ts';
+import { Answers } from './answers.ts';
+import type { Remote } from './remote.ts';
+import { Store } from './store.ts';
 
 export interface HubPlan {
   /** The folder that stores the images that the cluster pushes. */

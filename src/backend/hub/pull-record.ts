@@ -2,8 +2,13 @@
  * The record of a cluster's pulls that failed, or that got a built-in image. Why? reads it, because an engine's
  * own message often hides the cause.
  */
-import { familiarImage, type BuiltInReason, type HubPull, type PullFailure } from '../../api';
-import { DIGEST } from './store';
+import {
+  familiarImage,
+  type BuiltInReason,
+  type HubPull,
+  type PullFailure,
+} from '../../api/index.ts';
+import { DIGEST } from './store.ts';
 
 /** A service that can't pull its image adds a few entries every five seconds. */
 const ENTRIES_MAX = 500;

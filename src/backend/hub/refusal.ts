@@ -1,5 +1,5 @@
 /** A registry's error responses (distribution registry/api/errcode), from which engines build their messages. */
-import type { PullFailure } from '../../api';
+import type { PullFailure } from '../../api/index.ts';
 
 export const CHALLENGE = 'Bearer realm="https://auth.docker.io/token",service="registry.docker.io"';
 const LIMIT =

@@ -20,7 +20,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { replaceFileSync } from '../../host/node/write-file';
+import { replaceFileSync } from '../../host/node/write-file.ts';
 
 /** Repository name syntax as in docker/distribution (reference/regexp.go). */
 const PART = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';

@@ -1,6 +1,6 @@
 /** The address rule, as a pure function. No test may send traffic to the addresses in this file. */
 import { expect, it } from 'vitest';
-import { isHostName, isListed, parseRange, refusalOf } from './address-rule';
+import { isHostName, isListed, parseRange, refusalOf } from './address-rule.ts';
 
 const words = (text: string) => text.trim().split(/\s+/);
 const withMapped = (list: string[]) =>

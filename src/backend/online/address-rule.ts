@@ -1,6 +1,6 @@
 /** The rule for where the backend may connect on a student's behalf: which addresses, and which names. */
 import { BlockList, SocketAddress, isIP } from 'node:net';
-import { english } from '../../lib/base';
+import { english } from '../../lib/base/index.ts';
 
 type Family = 'ipv4' | 'ipv6';
 

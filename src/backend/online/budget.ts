@@ -1,6 +1,6 @@
 /** One user's limits on downloads and connections, so that nobody can spend the whole class's share. */
-import { english } from '../../lib/base';
-import { OwnRefusal, type Reason } from '../hub/refusal';
+import { english } from '../../lib/base/index.ts';
+import { OwnRefusal, type Reason } from '../hub/refusal.ts';
 
 /** The period of Docker Hub's own pull limit. */
 export const PERIOD_MS = 6 * 3_600_000;

@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readdirSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
-import { OwnRefusal } from '../hub/refusal';
+import { OwnRefusal } from '../hub/refusal.ts';
 
 /** The part of the cache that pushed images may keep from being evicted. */
 const LENT_PART = 0.5;

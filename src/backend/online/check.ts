@@ -1,17 +1,17 @@
 /** The host checks of `--online`, and the dialer for the host's own network. */
-import { messageOf } from '../faults';
-import type { HostCheck } from '../host-check';
-import { isAbsence } from '../hub/refusal';
-import type { Options } from '../options';
-import type { Dialer } from './dialer';
-import { wrongDigest } from './download';
-import { dialerFor } from './gateway';
-import { digestOf, readManifest } from './manifests';
-import { partsOf, whyNotPulled } from './preloads';
-import { proxyOf, type Proxy } from './proxy';
-import { digestOfTag } from './pull-through';
-import { DOCKER_HUB, TEST_IMAGE, Upstream, bodyOf } from './upstream';
-import { hostWire, type Wire } from './wire';
+import { messageOf } from '../faults.ts';
+import type { HostCheck } from '../host-check.ts';
+import { isAbsence } from '../hub/refusal.ts';
+import type { Options } from '../options.ts';
+import type { Dialer } from './dialer.ts';
+import { wrongDigest } from './download.ts';
+import { dialerFor } from './gateway.ts';
+import { digestOf, readManifest } from './manifests.ts';
+import { partsOf, whyNotPulled } from './preloads.ts';
+import { proxyOf, type Proxy } from './proxy.ts';
+import { digestOfTag } from './pull-through.ts';
+import { DOCKER_HUB, TEST_IMAGE, Upstream, bodyOf } from './upstream.ts';
+import { hostWire, type Wire } from './wire.ts';
 
 /** Returns the dialer for these options. Throws if they can't work with the host's proxy and DNS. */
 export async function openDialer(

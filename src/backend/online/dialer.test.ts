@@ -2,11 +2,11 @@
 import { createServer } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { LoopbackNetwork, listen } from '../../testing/real/loopback-network';
-import { World, status } from '../../testing/real/mock-hub';
-import { Budget } from './budget';
-import { digestOf } from './manifests';
-import { isExcepted, proxyOf } from './proxy';
+import { LoopbackNetwork, listen } from '../../testing/real/loopback-network.ts';
+import { World, status } from '../../testing/real/mock-hub.ts';
+import { Budget } from './budget.ts';
+import { digestOf } from './manifests.ts';
+import { isExcepted, proxyOf } from './proxy.ts';
 
 const PROXY = { HTTPS_PROXY: 'proxy.test:3128' };
 const NODE = 'library/node:22';

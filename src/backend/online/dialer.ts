@@ -4,12 +4,12 @@
  * trusts goes to a proxy as it is, because many proxies allow hosts by name.
  */
 import { isIP, type Socket } from 'node:net';
-import { english } from '../../lib/base';
-import { isListed, refusalOf } from './address-rule';
-import { endpointOf, isExcepted, tunnel, type Proxy } from './proxy';
-import { Recent } from './recent';
-import type { Wire } from './wire';
-import { within } from './within';
+import { english } from '../../lib/base/index.ts';
+import { isListed, refusalOf } from './address-rule.ts';
+import { endpointOf, isExcepted, tunnel, type Proxy } from './proxy.ts';
+import { Recent } from './recent.ts';
+import type { Wire } from './wire.ts';
+import { within } from './within.ts';
 
 export interface DialerPlan {
   /** The ranges of `--deny`. */

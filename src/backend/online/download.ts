@@ -7,12 +7,12 @@ import { EventEmitter, once } from 'node:events';
 import { closeSync, fsync, openSync, read, rmSync, writeFile } from 'node:fs';
 import type { Writable } from 'node:stream';
 import { promisify } from 'node:util';
-import { messageOf } from '../faults';
-import { RegistryRefusal } from '../hub/refusal';
-import type { RemoteBlob } from '../hub/remote';
-import type { Budget } from './budget';
-import { cacheIsFull, type Cache } from './cache';
-import { badGateway } from './upstream';
+import { messageOf } from '../faults.ts';
+import { RegistryRefusal } from '../hub/refusal.ts';
+import type { RemoteBlob } from '../hub/remote.ts';
+import type { Budget } from './budget.ts';
+import { cacheIsFull, type Cache } from './cache.ts';
+import { badGateway } from './upstream.ts';
 
 const PIECE_BYTES = 512 << 10;
 const readAt = promisify(read);

@@ -7,12 +7,12 @@ import { buffer } from 'node:stream/consumers';
 import { connect as connectTls } from 'node:tls';
 import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
-import { LoopbackNetwork, listen } from '../../testing/real/loopback-network';
-import { BRIDGE_ADDRESS } from '../cluster/lan';
-import { isInRanges } from './address-rule';
-import { openDialer } from './check';
-import { HEAD_MAX_BYTES, httpHost, tlsName } from './heads';
-import { proxyOf } from './proxy';
+import { LoopbackNetwork, listen } from '../../testing/real/loopback-network.ts';
+import { BRIDGE_ADDRESS } from '../cluster/lan.ts';
+import { isInRanges } from './address-rule.ts';
+import { openDialer } from './check.ts';
+import { HEAD_MAX_BYTES, httpHost, tlsName } from './heads.ts';
+import { proxyOf } from './proxy.ts';
 
 const FUZZ = { seed: 1, numRuns: 2000 };
 const PROXY = { HTTPS_PROXY: 'http://me:p%40ss@proxy.test:3128', NO_PROXY: '.direct.test' };

@@ -4,10 +4,10 @@
  */
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { messageOf } from '../faults';
-import { OverBudget, type Budget } from './budget';
-import { Refused } from './dialer';
-import { httpHost, tlsName } from './heads';
+import { messageOf } from '../faults.ts';
+import { OverBudget, type Budget } from './budget.ts';
+import { Refused } from './dialer.ts';
+import { httpHost, tlsName } from './heads.ts';
 
 export const WEB_PORTS = [80, 443] as const;
 export type WebPort = (typeof WEB_PORTS)[number];

@@ -1,18 +1,18 @@
 /** The server's side of `--online`: the shared image cache, each user's budget, and the audit entries. */
 import { join } from 'node:path';
-import type { ClassOnline, OnlineLevel, RefusedName } from '../../host';
-import { HUB_NAMES } from '../hub/answers';
-import type { Remote } from '../hub/remote';
-import type { Options } from '../options';
-import { Budget, OverBudget, PERIOD_MS } from './budget';
-import { Dialer, Refused } from './dialer';
-import { Preloads } from './preloads';
-import type { Proxy } from './proxy';
-import { PullThrough } from './pull-through';
-import { Recent } from './recent';
-import { Uplink } from './uplink';
-import { TEST_IMAGE, Upstream } from './upstream';
-import type { Wire } from './wire';
+import type { ClassOnline, OnlineLevel, RefusedName } from '../../host/index.ts';
+import { HUB_NAMES } from '../hub/answers.ts';
+import type { Remote } from '../hub/remote.ts';
+import type { Options } from '../options.ts';
+import { Budget, OverBudget, PERIOD_MS } from './budget.ts';
+import { Dialer, Refused } from './dialer.ts';
+import { Preloads } from './preloads.ts';
+import type { Proxy } from './proxy.ts';
+import { PullThrough } from './pull-through.ts';
+import { Recent } from './recent.ts';
+import { Uplink } from './uplink.ts';
+import { TEST_IMAGE, Upstream } from './upstream.ts';
+import type { Wire } from './wire.ts';
 
 const REFUSED_MAX = 50;
 /** The most refusals that one user adds to the audit log in a period, so that nobody can flood it. */

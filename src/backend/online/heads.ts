@@ -2,7 +2,7 @@
  * Parsers for the host name at the start of a connection. Each returns the name, '' if there is no valid one, or
  * undefined while it needs more bytes. They never throw.
  */
-import { isHostName } from './address-rule';
+import { isHostName } from './address-rule.ts';
 
 export const HEAD_MAX_BYTES = 32 << 10;
 const HANDSHAKE = 22;

@@ -1,8 +1,8 @@
 /** The little that the cache needs to know about manifests. It stores and serves their bytes unchanged. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { DIGEST } from '../hub/store';
-import { parseJson } from './upstream';
+import { DIGEST } from '../hub/store.ts';
+import { parseJson } from './upstream.ts';
 
 const PART = z.object({
   digest: z.string().regex(DIGEST),

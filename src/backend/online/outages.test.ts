@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { CHALLENGE, World, pass, status } from '../../testing/real/mock-hub';
-import { Budget } from './budget';
-import { digestOf } from './manifests';
+import { CHALLENGE, World, pass, status } from '../../testing/real/mock-hub.ts';
+import { Budget } from './budget.ts';
+import { digestOf } from './manifests.ts';
 
 type Fault = World['fault'];
 

@@ -2,10 +2,10 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { goldenPath } from '../../testing/compatibility/golden';
-import { FLAGS, World, status } from '../../testing/real/mock-hub';
-import { checkUpstream } from './check';
-import { ARCHITECTURE } from './manifests';
+import { goldenPath } from '../../testing/compatibility/golden.ts';
+import { FLAGS, World, status } from '../../testing/real/mock-hub.ts';
+import { checkUpstream } from './check.ts';
+import { ARCHITECTURE } from './manifests.ts';
 
 /** Starts a backend, and returns the results that it prints. */
 async function preload(world: World, flags: string): Promise<string[]> {

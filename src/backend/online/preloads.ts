@@ -1,11 +1,11 @@
 /** The images of `--pull`, which the server downloads into the cache when it starts. */
-import { isReferenceError, parseReference } from '../../api';
-import type { Preload } from '../../host';
-import { english } from '../../lib/base';
-import { messageOf } from '../faults';
-import { RegistryRefusal } from '../hub/refusal';
-import { Budget } from './budget';
-import type { PullThrough } from './pull-through';
+import { isReferenceError, parseReference } from '../../api/index.ts';
+import type { Preload } from '../../host/index.ts';
+import { english } from '../../lib/base/index.ts';
+import { messageOf } from '../faults.ts';
+import { RegistryRefusal } from '../hub/refusal.ts';
+import { Budget } from './budget.ts';
+import type { PullThrough } from './pull-through.ts';
 
 /** The repository of an image, and its digest or tag. */
 export function partsOf(image: string): [repository: string, what: string] {

@@ -4,8 +4,8 @@ import { request, type IncomingMessage } from 'node:http';
 import { isIP, isIPv6, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect } from 'node:tls';
-import { isInRanges } from './address-rule';
-import type { Wire } from './wire';
+import { isInRanges } from './address-rule.ts';
+import type { Wire } from './wire.ts';
 
 export interface Proxy {
   readonly url: URL;

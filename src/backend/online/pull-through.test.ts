@@ -3,9 +3,9 @@ import { readdirSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { FLAGS, World, imageOf, indexOf, pass, status } from '../../testing/real/mock-hub';
-import { checkUpstream } from './check';
-import { digestOf } from './manifests';
+import { FLAGS, World, imageOf, indexOf, pass, status } from '../../testing/real/mock-hub.ts';
+import { checkUpstream } from './check.ts';
+import { digestOf } from './manifests.ts';
 
 it('downloads a layer once for thirty pulls, and streams it before it is complete', async () => {
   const world = await World.open();

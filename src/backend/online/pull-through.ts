@@ -6,17 +6,17 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
-import { logFault, messageOf } from '../faults';
-import { RegistryRefusal, unknownManifest } from '../hub/refusal';
-import type { Manifest, RemoteBlob } from '../hub/remote';
-import { DIGEST } from '../hub/store';
-import { OverBudget, type Budget } from './budget';
-import { Cache } from './cache';
-import { Download, cachedBlob, refusalFor } from './download';
-import { ARCHITECTURE, digestOf, readManifest } from './manifests';
-import { Recent } from './recent';
-import { resumed } from './resume';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file.ts';
+import { logFault, messageOf } from '../faults.ts';
+import { RegistryRefusal, unknownManifest } from '../hub/refusal.ts';
+import type { Manifest, RemoteBlob } from '../hub/remote.ts';
+import { DIGEST } from '../hub/store.ts';
+import { OverBudget, type Budget } from './budget.ts';
+import { Cache } from './cache.ts';
+import { Download, cachedBlob, refusalFor } from './download.ts';
+import { ARCHITECTURE, digestOf, readManifest } from './manifests.ts';
+import { Recent } from './recent.ts';
+import { resumed } from './resume.ts';
 import {
   TEST_IMAGE,
   TEXT_MAX_BYTES,
@@ -24,8 +24,8 @@ import {
   bodyOf,
   parseJson,
   type Upstream,
-} from './upstream';
-import { within } from './within';
+} from './upstream.ts';
+import { within } from './within.ts';
 
 /** The time for which a tag isn't checked again. */
 const FRESH_MS = 5 * 60_000;

@@ -1,16 +1,16 @@
 /** One cluster's way out under `--online`: public images for its Hub, DNS and the forwarder. */
 import { createHash } from 'node:crypto';
 import type { Duplex } from 'node:stream';
-import { english } from '../../lib/base';
-import { BRIDGE_ADDRESS, type Lan } from '../cluster/lan';
-import { logged } from '../faults';
-import { HUB_NAMES } from '../hub/answers';
-import type { Remote } from '../hub/remote';
-import { isHostName, isListed } from './address-rule';
-import type { Budget } from './budget';
-import { NoSuchHost, Refused, type Dialer } from './dialer';
-import { WEB_PORTS, forward, type Route } from './forwarder';
-import { Recent } from './recent';
+import { english } from '../../lib/base/index.ts';
+import { BRIDGE_ADDRESS, type Lan } from '../cluster/lan.ts';
+import { logged } from '../faults.ts';
+import { HUB_NAMES } from '../hub/answers.ts';
+import type { Remote } from '../hub/remote.ts';
+import { isHostName, isListed } from './address-rule.ts';
+import type { Budget } from './budget.ts';
+import { NoSuchHost, Refused, type Dialer } from './dialer.ts';
+import { WEB_PORTS, forward, type Route } from './forwarder.ts';
+import { Recent } from './recent.ts';
 
 /**
  * The addresses of public names, as nodes see them. They are outside the LAN's subnet, because engines treat the

@@ -5,11 +5,11 @@
 import { once } from 'node:events';
 import { STATUS_CODES, request, type IncomingMessage } from 'node:http';
 import { z } from 'zod';
-import type { HubPulls } from '../../host';
-import { messageOf } from '../faults';
-import { OwnRefusal, RegistryRefusal, noAccess } from '../hub/refusal';
-import { Refused, type Dialer } from './dialer';
-import { ProxyRefusal, endpointOf, secured } from './proxy';
+import type { HubPulls } from '../../host/index.ts';
+import { messageOf } from '../faults.ts';
+import { OwnRefusal, RegistryRefusal, noAccess } from '../hub/refusal.ts';
+import { Refused, type Dialer } from './dialer.ts';
+import { ProxyRefusal, endpointOf, secured } from './proxy.ts';
 
 export const DOCKER_HUB = 'https://registry-1.docker.io';
 /** The smallest official image. */

@@ -6,8 +6,8 @@
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { DAY_MS } from '../options';
-import { Roster, newMemberId, type Student } from './roster';
+import { DAY_MS } from '../options.ts';
+import { Roster, newMemberId, type Student } from './roster.ts';
 
 export type Role = 'teacher' | 'student';
 

@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
-import { holdOf, type Activity } from './admission';
-import { PRESSURE_LIMIT, idleShare, pressureOf, withSample, type CpuTimes } from './cpu-pressure';
+import { holdOf, type Activity } from './admission.ts';
+import {
+  PRESSURE_LIMIT,
+  idleShare,
+  pressureOf,
+  withSample,
+  type CpuTimes,
+} from './cpu-pressure.ts';
 
 const some = (count: number, activity: Activity) => Array<Activity>(count).fill(activity);
 

@@ -2,8 +2,8 @@
  * The admission policy, which decides whether one more cluster may start. Overloaded engines miss heartbeats, so
  * it is better for one student to wait than for everyone's lab to fail.
  */
-import { clustersFor } from '../host-limits';
-import { PRESSURE_LIMIT, type Cpu } from './cpu-pressure';
+import { clustersFor } from '../host-limits.ts';
+import { PRESSURE_LIMIT, type Cpu } from './cpu-pressure.ts';
 
 /**
  * A running cluster's demand for CPU time. Only that of a `working` cluster shows in the measured pressure. A

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readDockerLine } from '../../docker/cli';
-import { apiErrorIn } from './api-errors';
+import { readDockerLine } from '../../docker/cli/index.ts';
+import { apiErrorIn } from './api-errors.ts';
 
 const ID = 'ab'.repeat(32);
 const DAEMON = 'Error response from daemon:';

@@ -2,7 +2,7 @@
  * Engine API errors, recovered from the daemon's message as the `docker` client prints it. The backend doesn't see
  * a student's API calls, and the client doesn't print their status.
  */
-import type { CommandEvent, DockerLine } from '../../api';
+import type { CommandEvent, DockerLine } from '../../api/index.ts';
 
 /** The first group is the object's name. Without an action, it is that of the command. */
 type Known = readonly [message: RegExp, status: number, object: string, action?: string];

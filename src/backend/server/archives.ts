@@ -4,9 +4,9 @@
  */
 import { request as ask, type IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
-import type { Options } from '../options';
-import { isOwnOrigin, ownerFor, type Access } from './access';
-import type { Clusters } from './clusters';
+import type { Options } from '../options.ts';
+import { isOwnOrigin, ownerFor, type Access } from './access.ts';
+import type { Clusters } from './clusters.ts';
 
 interface Tools {
   readonly access: Access;

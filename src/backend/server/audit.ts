@@ -3,7 +3,7 @@
  * cluster.
  */
 import { appendFileSync, renameSync, statSync } from 'node:fs';
-import { logFault } from '../faults';
+import { logFault } from '../faults.ts';
 
 const FILE_MAX_BYTES = 50 << 20;
 const TEXT_MAX = 500;

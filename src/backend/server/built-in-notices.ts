@@ -1,6 +1,6 @@
 /** The notices that tell a student that a pull got a built-in image instead of the official one. */
-import type { BuiltInReason, HubPull, RaisedNotice } from '../../api';
-import { english } from '../../lib/base';
+import type { BuiltInReason, HubPull, RaisedNotice } from '../../api/index.ts';
+import { english } from '../../lib/base/index.ts';
 
 const NO_ANSWER = english`You got Drydock's built-in image, because the server couldn't get the official one from Docker Hub. Pull it again later to replace it.`;
 const OVER_LIMIT = english`You got Drydock's built-in image, because the official one would exceed a limit of this server. Pull it again later to replace it.`;

@@ -5,17 +5,17 @@
  */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import { english } from '../../lib/base';
-import type { ClassRoster } from '../../host';
-import { LAB_REPORT, PROGRESS_PATH, REPORT_LIMITS } from '../../labs/class/lab-report';
-import type { LabReports } from '../../labs/class/lab-report';
-import { isOwnOrigin, type Access } from './access';
-import { messageOf } from '../faults';
-import type { Options } from '../options';
-import type { Audit } from './audit';
-import type { Clusters } from './clusters';
-import { readNames } from './names';
-import { STUDENTS_MAX, TERMS } from './roster';
+import { english } from '../../lib/base/index.ts';
+import type { ClassRoster } from '../../host/index.ts';
+import { LAB_REPORT, PROGRESS_PATH, REPORT_LIMITS } from '../../labs/class/lab-report.ts';
+import type { LabReports } from '../../labs/class/lab-report.ts';
+import { isOwnOrigin, type Access } from './access.ts';
+import { messageOf } from '../faults.ts';
+import type { Options } from '../options.ts';
+import type { Audit } from './audit.ts';
+import type { Clusters } from './clusters.ts';
+import { readNames } from './names.ts';
+import { STUDENTS_MAX, TERMS } from './roster.ts';
 
 const ANNOUNCEMENT = z.object({ text: z.string().trim().max(300) });
 

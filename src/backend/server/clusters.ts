@@ -2,12 +2,18 @@
  * The interface through which the HTTP server gets clusters for its users: either one cluster per user, or
  * one swarm shared by all.
  */
-import type { ClassCpu, ClassList, EarlierCluster, OnlineLevel, RealBackend } from '../../host';
-import type { RealCluster } from '../engine/cluster';
-import type { Gateway } from '../online/gateway';
-import type { Role } from './access';
-import type { PageSession } from './page-link';
-import type { Progress } from './progress';
+import type {
+  ClassCpu,
+  ClassList,
+  EarlierCluster,
+  OnlineLevel,
+  RealBackend,
+} from '../../host/index.ts';
+import type { RealCluster } from '../engine/cluster.ts';
+import type { Gateway } from '../online/gateway.ts';
+import type { Role } from './access.ts';
+import type { PageSession } from './page-link.ts';
+import type { Progress } from './progress.ts';
 
 /** A page that is viewing a cluster. */
 export interface Listener {

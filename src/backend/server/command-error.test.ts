@@ -1,6 +1,6 @@
 /** The outputs are those of Docker 20.10 and Debian's programs on an offline node, with IDs shortened. */
 import { expect, test } from 'vitest';
-import { errorIn } from './command-error';
+import { errorIn } from './command-error.ts';
 
 const PULL = `latest: Pulling from library/python
 9a106e637c68: Pull complete

@@ -1,7 +1,7 @@
 /** A failed command's error. A terminal doesn't tell stderr from stdout, so it is picked from the output. */
-import { unresolvedHost } from '../../api';
-import { stripControls } from '../../sim/script';
-import { ERROR_LINE } from './api-errors';
+import { unresolvedHost } from '../../api/index.ts';
+import { stripControls } from '../../sim/script/index.ts';
+import { ERROR_LINE } from './api-errors.ts';
 
 const MAX_LENGTH = 600;
 /** Programs start their errors with their own name. */

@@ -1,9 +1,9 @@
 /** The host's disk: whether it has room for the running clusters' quotas, and the warnings when disks fill up. */
-import { english } from '../../lib/base';
-import { diskSpaceAt, inGigabytes, type DiskShare } from '../cluster/disk-share';
-import type { Cache } from '../online/cache';
-import type { Roster } from './roster';
-import { sentences, type Session } from './session';
+import { english } from '../../lib/base/index.ts';
+import { diskSpaceAt, inGigabytes, type DiskShare } from '../cluster/disk-share.ts';
+import type { Cache } from '../online/cache.ts';
+import type { Roster } from './roster.ts';
+import { sentences, type Session } from './session.ts';
 
 /**
  * The host's disk counts as nearly full when its free space drops below this fraction of the amount that

@@ -3,7 +3,7 @@ import websocket from '@fastify/websocket';
 import fastify from 'fastify';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { keepAlive, partWithAll } from './heartbeat';
+import { keepAlive, partWithAll } from './heartbeat.ts';
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });

@@ -9,17 +9,23 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { RandomStream } from '../../lib/base';
-import { certificatePem, makeCertificate, nameBytes, newKey, privatePem } from '../../lib/pki';
-import { NO_CELL } from '../../labs/class/sheet';
-import { readOptions } from '../options';
-import type { ManagedCluster } from '../cluster/cluster';
-import { Access } from './access';
-import type { Audit } from './audit';
-import type { Clusters } from './clusters';
-import { startHttpServer } from './http';
-import { Progress } from './progress';
-import { Session } from './session';
+import { RandomStream } from '../../lib/base/index.ts';
+import {
+  certificatePem,
+  makeCertificate,
+  nameBytes,
+  newKey,
+  privatePem,
+} from '../../lib/pki/index.ts';
+import { NO_CELL } from '../../labs/class/sheet.ts';
+import { readOptions } from '../options.ts';
+import type { ManagedCluster } from '../cluster/cluster.ts';
+import { Access } from './access.ts';
+import type { Audit } from './audit.ts';
+import type { Clusters } from './clusters.ts';
+import { startHttpServer } from './http.ts';
+import { Progress } from './progress.ts';
+import { Session } from './session.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'doors-'));
 const access = new Access(new Uint8Array(32));

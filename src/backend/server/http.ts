@@ -2,26 +2,26 @@
  * The backend's HTTP endpoints: the page, its WebSocket, `/healthz` and `/metrics`. Everything involving real
  * clusters requires a member's cookie; the page itself is public.
  */
-import { english } from '../../lib/base';
+import { english } from '../../lib/base/index.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import websocket from '@fastify/websocket';
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
-import { MESSAGE_MAX_BYTES } from '../../host';
-import type { Options } from '../options';
-import { serveStaticFiles } from '../static-files';
-import { isOwnOrigin, ownerFor, type Access } from './access';
-import { serveArchives } from './archives';
-import type { Audit } from './audit';
-import { serveClass } from './classroom';
-import type { Clusters, Listener } from './clusters';
-import { keepAlive, partWithAll } from './heartbeat';
-import { identify } from './joining';
-import { metricsOf } from './metrics';
-import { turnAway } from './notice-page';
-import { PageLink } from './page-link';
-import { serveReset } from './reset';
-import { WebSites } from './web-sites';
+import { MESSAGE_MAX_BYTES } from '../../host/index.ts';
+import type { Options } from '../options.ts';
+import { serveStaticFiles } from '../static-files.ts';
+import { isOwnOrigin, ownerFor, type Access } from './access.ts';
+import { serveArchives } from './archives.ts';
+import type { Audit } from './audit.ts';
+import { serveClass } from './classroom.ts';
+import type { Clusters, Listener } from './clusters.ts';
+import { keepAlive, partWithAll } from './heartbeat.ts';
+import { identify } from './joining.ts';
+import { metricsOf } from './metrics.ts';
+import { turnAway } from './notice-page.ts';
+import { PageLink } from './page-link.ts';
+import { serveReset } from './reset.ts';
+import { WebSites } from './web-sites.ts';
 
 export interface HttpSetup {
   readonly options: Options;

@@ -3,9 +3,9 @@
  * browser that returns by the class link is asked whose cluster to open.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import type { EarlierCluster } from '../../host';
-import type { Access, Member } from './access';
-import type { Clusters } from './clusters';
+import type { EarlierCluster } from '../../host/index.ts';
+import type { Access, Member } from './access.ts';
+import type { Clusters } from './clusters.ts';
 
 /** The most users that a browser remembers, which keeps their cookie under 3 kB. */
 const USERS_MAX = 40;

@@ -3,17 +3,17 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ManagedCluster } from '../cluster/cluster';
-import * as space from '../cluster/disk-share';
-import type { Driver } from '../cluster/driver';
-import type { SessionRecord } from '../cluster/handover';
-import * as bodies from '../cluster/host-body';
-import { DAY_MS, readOptions } from '../options';
-import type { Role } from './access';
-import { Audit } from './audit';
-import * as pressure from './cpu-pressure';
-import { Roster } from './roster';
-import { NO_ROOM, Sessions } from './sessions';
+import { ManagedCluster } from '../cluster/cluster.ts';
+import * as space from '../cluster/disk-share.ts';
+import type { Driver } from '../cluster/driver.ts';
+import type { SessionRecord } from '../cluster/handover.ts';
+import * as bodies from '../cluster/host-body.ts';
+import { DAY_MS, readOptions } from '../options.ts';
+import type { Role } from './access.ts';
+import { Audit } from './audit.ts';
+import * as pressure from './cpu-pressure.ts';
+import { Roster } from './roster.ts';
+import { NO_ROOM, Sessions } from './sessions.ts';
 
 const QUOTA = 1000;
 const done = () => Promise.resolve();

@@ -2,11 +2,11 @@
  * The clusters that are powered off but kept, so that their users can resume them, and the order in which they
  * give way when disk space is short.
  */
-import type { EarlierCluster, KeptCluster } from '../../host';
-import type { SessionRecord } from '../cluster/handover';
-import { diskBytesIn } from '../cluster/host-body';
-import type { Options } from '../options';
-import type { DiskUser } from './disk-watch';
+import type { EarlierCluster, KeptCluster } from '../../host/index.ts';
+import type { SessionRecord } from '../cluster/handover.ts';
+import { diskBytesIn } from '../cluster/host-body.ts';
+import type { Options } from '../options.ts';
+import type { DiskUser } from './disk-watch.ts';
 
 export type KeptRecord = SessionRecord & { readonly endedAt: number };
 

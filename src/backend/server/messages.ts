@@ -1,7 +1,7 @@
 /** Schemas for messages from the page, which are validated before anything trusts them. */
 import { z } from 'zod';
-import { fromJson } from '../../lib/base';
-import type { ToCluster } from '../../host';
+import { fromJson } from '../../lib/base/index.ts';
+import type { ToCluster } from '../../host/index.ts';
 
 const name = z.string().min(1).max(64);
 const size = z.number().int().min(1).max(1000);

@@ -1,8 +1,8 @@
 /** The `/metrics` response, in the Prometheus text format. */
-import type { ClassCpu } from '../../host';
-import type { Gateway } from '../online/gateway';
-import type { Options } from '../options';
-import type { Clusters } from './clusters';
+import type { ClassCpu } from '../../host/index.ts';
+import type { Gateway } from '../online/gateway.ts';
+import type { Options } from '../options.ts';
+import type { Clusters } from './clusters.ts';
 
 /** A metric. If it has labels, its value maps each set of labels to a number. */
 type Row = readonly [name: string, type: string, help: string, value: number | Map<string, number>];

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { readNames } from './names';
+import { readNames } from './names.ts';
 
 it.each([
   'Ada\nGrace\nAlan',

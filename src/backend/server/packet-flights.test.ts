@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Talk } from '../engine/cluster';
-import { PacketFlights } from './packet-flights';
+import type { Talk } from '../engine/cluster.ts';
+import { PacketFlights } from './packet-flights.ts';
 
 const talk = (port: Talk['port'], packets: number, ofManagers = false): Talk => ({
   from: 'node1',

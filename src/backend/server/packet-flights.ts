@@ -2,10 +2,10 @@
  * Converts real packets into the messages that the page draws: one per second for each sender, receiver and
  * port, labeled with the packet count.
  */
-import { SECOND_US } from '../../lib/base';
-import type { Channel } from '../../api';
-import type { Flight, LinkState, RawUpdate } from '../../host';
-import type { Talk } from '../engine/cluster';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { Channel } from '../../api/index.ts';
+import type { Flight, LinkState, RawUpdate } from '../../host/index.ts';
+import type { Talk } from '../engine/cluster.ts';
 
 export const NO_TRAFFIC: RawUpdate['traffic'] = {
   raft: 0,

@@ -4,8 +4,8 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { IPty } from '@lydell/node-pty';
-import { toJson, english } from '../../lib/base';
-import type { InFlightReport, RequestReport } from '../../api';
+import { toJson, english } from '../../lib/base/index.ts';
+import type { InFlightReport, RequestReport } from '../../api/index.ts';
 import {
   ScreenSource,
   FlowControl,
@@ -17,21 +17,21 @@ import {
   type LoggedInput,
   type TerminalPurpose,
   type ToCluster,
-} from '../../host';
-import { CommandLog } from '../../sim/loop';
-import { openAtAnyEngine } from '../engine/api-version';
-import type { RealCluster } from '../engine/cluster';
-import { badRequest, json } from '../engine/exchange';
-import { lookAt, writeFile } from '../engine/look';
-import { TaskEvents } from '../engine/task-events';
-import { logFault, logged, messageOf } from '../faults';
-import { endProgram } from '../cluster/command';
-import { relativeTo } from '../traffic/traffic';
-import { BuiltInNotices } from './built-in-notices';
-import { readArguments, readMessage, type Subject, type Unreadable } from './messages';
-import { NO_TRAFFIC, PacketFlights } from './packet-flights';
-import { RequestWatch } from './request-watch';
-import { ShellMarks } from './shell-marks';
+} from '../../host/index.ts';
+import { CommandLog } from '../../sim/loop/index.ts';
+import { openAtAnyEngine } from '../engine/api-version.ts';
+import type { RealCluster } from '../engine/cluster.ts';
+import { badRequest, json } from '../engine/exchange.ts';
+import { lookAt, writeFile } from '../engine/look.ts';
+import { TaskEvents } from '../engine/task-events.ts';
+import { logFault, logged, messageOf } from '../faults.ts';
+import { endProgram } from '../cluster/command.ts';
+import { relativeTo } from '../traffic/traffic.ts';
+import { BuiltInNotices } from './built-in-notices.ts';
+import { readArguments, readMessage, type Subject, type Unreadable } from './messages.ts';
+import { NO_TRAFFIC, PacketFlights } from './packet-flights.ts';
+import { RequestWatch } from './request-watch.ts';
+import { ShellMarks } from './shell-marks.ts';
 
 /** The session interface that a page needs. */
 export interface PageSession {

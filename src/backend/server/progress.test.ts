@@ -1,9 +1,9 @@
 /** Tests for a student's progress record. */
 import { expect, it } from 'vitest';
-import { REPORT_LIMITS } from '../../labs/class/lab-report';
-import { NO_CELL, type Cell } from '../../labs/class/sheet';
-import { ownLab, ownLabIds } from '../../testing/own-labs';
-import { Progress } from './progress';
+import { REPORT_LIMITS } from '../../labs/class/lab-report.ts';
+import { NO_CELL, type Cell } from '../../labs/class/sheet.ts';
+import { ownLab, ownLabIds } from '../../testing/own-labs.ts';
+import { Progress } from './progress.ts';
 
 it('keeps finished steps when the page reloads, but not for another lab', () => {
   const progress = new Progress();

@@ -1,5 +1,5 @@
 /** One student's progress in the open lab. It is held in memory for as long as the student's cluster runs. */
-import { REPORT_LIMITS, type LabReport } from '../../labs/class/lab-report';
+import { REPORT_LIMITS, type LabReport } from '../../labs/class/lab-report.ts';
 
 const WINDOW_MS = 10_000;
 

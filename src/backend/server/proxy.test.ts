@@ -10,11 +10,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { readOptions } from '../options';
-import { Access } from './access';
-import type { Audit } from './audit';
-import type { Clusters, Listener } from './clusters';
-import { startHttpServer } from './http';
+import { readOptions } from '../options.ts';
+import { Access } from './access.ts';
+import type { Audit } from './audit.ts';
+import type { Clusters, Listener } from './clusters.ts';
+import { startHttpServer } from './http.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'proxy-'));
 const access = new Access(new Uint8Array(32));

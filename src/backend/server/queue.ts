@@ -1,9 +1,9 @@
 /** The queue of users who are waiting for a cluster, and the notices that tell them their place. */
-import { english } from '../../lib/base';
-import type { Role } from './access';
-import type { Hold } from './admission';
-import type { Listener } from './clusters';
-import { RETURN_MS, sentences } from './session';
+import { english } from '../../lib/base/index.ts';
+import type { Role } from './access.ts';
+import type { Hold } from './admission.ts';
+import type { Listener } from './clusters.ts';
+import { RETURN_MS, sentences } from './session.ts';
 
 interface Page {
   readonly member: string;

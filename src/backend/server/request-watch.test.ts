@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { NodeScreen } from '../../api';
-import { commandFacts } from '../../model';
-import { CommandLog } from '../../sim/loop';
-import { RequestWatch } from './request-watch';
+import type { NodeScreen } from '../../api/index.ts';
+import { commandFacts } from '../../model/index.ts';
+import { CommandLog } from '../../sim/loop/index.ts';
+import { RequestWatch } from './request-watch.ts';
 
 const SHOP = {
   Id: 'c0ffee',

@@ -2,11 +2,11 @@
  * The requests that one page shows. Kernels don't say who opened a connection, so connections are matched with the
  * clients that the page's shells have started. Those of the guide's check scripts are left out.
  */
-import { tcpPortsOf, type CommandEvent, type HopRecord, type NodeScreen } from '../../api';
-import type { XrayEvent } from '../../host';
-import type { CommandLog } from '../../sim/loop';
-import type { ConnectionTables } from '../engine/cluster';
-import { RequestFinder, type FoundHop } from '../engine/requests';
+import { tcpPortsOf, type CommandEvent, type HopRecord, type NodeScreen } from '../../api/index.ts';
+import type { XrayEvent } from '../../host/index.ts';
+import type { CommandLog } from '../../sim/loop/index.ts';
+import type { ConnectionTables } from '../engine/cluster.ts';
+import { RequestFinder, type FoundHop } from '../engine/requests.ts';
 
 interface Client {
   /** The ID of its command. */

@@ -1,10 +1,10 @@
 /** Clean nodes for a lab. `GET /reset?nodes=N` says whether a reset would change anything, and `POST` does it. */
 import type { FastifyInstance } from 'fastify';
-import { messageOf } from '../faults';
-import type { Options } from '../options';
-import { isOwnOrigin, type Access } from './access';
-import type { Audit } from './audit';
-import type { Clusters } from './clusters';
+import { messageOf } from '../faults.ts';
+import type { Options } from '../options.ts';
+import { isOwnOrigin, type Access } from './access.ts';
+import type { Audit } from './audit.ts';
+import type { Clusters } from './clusters.ts';
 
 interface Tools {
   readonly access: Access;

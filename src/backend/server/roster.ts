@@ -2,14 +2,14 @@
  * The roster: the students that a teacher has named, grouped in lists, with each one's quota. Stored in a
  * file in the state folder.
  */
-import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
-import { english } from '../../lib/base';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file.ts';
+import { english } from '../../lib/base/index.ts';
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
-import type { StudentTerms } from '../../host';
-import { decodeTextFile } from '../../host/platform/text-file';
-import { logFault } from '../faults';
+import type { StudentTerms } from '../../host/index.ts';
+import { decodeTextFile } from '../../host/platform/text-file.ts';
+import { logFault } from '../faults.ts';
 
 export const TERMS = z.strictObject({
   until: z.number().int().positive().max(8.64e15),

@@ -2,15 +2,15 @@
  * One user's cluster in a class of students: who is viewing it, when it expires, and the notices sent to the
  * browser pages that show it.
  */
-import { english } from '../../lib/base';
-import type { ClassCluster } from '../../host';
-import { FORMAT, type SessionRecord } from '../cluster/handover';
-import type { ManagedCluster } from '../cluster/cluster';
-import { DAY_MS } from '../options';
-import type { Activity } from './admission';
-import type { Listener } from './clusters';
-import { Progress } from './progress';
-import type { Deadline } from './roster';
+import { english } from '../../lib/base/index.ts';
+import type { ClassCluster } from '../../host/index.ts';
+import { FORMAT, type SessionRecord } from '../cluster/handover.ts';
+import type { ManagedCluster } from '../cluster/cluster.ts';
+import { DAY_MS } from '../options.ts';
+import type { Activity } from './admission.ts';
+import type { Listener } from './clusters.ts';
+import { Progress } from './progress.ts';
+import type { Deadline } from './roster.ts';
 
 export interface Terms {
   readonly idle: number;

@@ -2,31 +2,31 @@
  * Session management: each user gets one cluster. Until theirs may start (admission.ts), users wait in a queue and
  * see how many are ahead of them. A cluster is shut down after a long idle period or when its time is up.
  */
-import { english } from '../../lib/base';
+import { english } from '../../lib/base/index.ts';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import type { ClassCpu, ClassList, EarlierCluster, OnlineLevel } from '../../host';
-import { writeRecord, type SessionRecord } from '../cluster/handover';
-import type { DiskShare } from '../cluster/disk-share';
-import type { Driver } from '../cluster/driver';
-import { ManagedCluster, type ClusterPlan } from '../cluster/cluster';
-import { logFault, logged, messageOf } from '../faults';
-import type { Gateway } from '../online/gateway';
-import type { Uplink } from '../online/uplink';
-import { DAY_MS, type Options } from '../options';
-import type { Audit } from './audit';
-import type { Role } from './access';
-import { holdOf, startsAtOnce, type Activity, type Hold } from './admission';
-import type { Clusters, Listener } from './clusters';
-import { PRESSURE_LIMIT, readCpu, type Cpu } from './cpu-pressure';
-import { DiskWatch } from './disk-watch';
-import { KeptClusters, bytesOf, summaryOf, type KeptRecord } from './kept';
-import type { PageSession } from './page-link';
-import type { Progress } from './progress';
-import { Queue } from './queue';
-import { durationOf, Session, type Terms } from './session';
-import type { Roster } from './roster';
+import type { ClassCpu, ClassList, EarlierCluster, OnlineLevel } from '../../host/index.ts';
+import { writeRecord, type SessionRecord } from '../cluster/handover.ts';
+import type { DiskShare } from '../cluster/disk-share.ts';
+import type { Driver } from '../cluster/driver.ts';
+import { ManagedCluster, type ClusterPlan } from '../cluster/cluster.ts';
+import { logFault, logged, messageOf } from '../faults.ts';
+import type { Gateway } from '../online/gateway.ts';
+import type { Uplink } from '../online/uplink.ts';
+import { DAY_MS, type Options } from '../options.ts';
+import type { Audit } from './audit.ts';
+import type { Role } from './access.ts';
+import { holdOf, startsAtOnce, type Activity, type Hold } from './admission.ts';
+import type { Clusters, Listener } from './clusters.ts';
+import { PRESSURE_LIMIT, readCpu, type Cpu } from './cpu-pressure.ts';
+import { DiskWatch } from './disk-watch.ts';
+import { KeptClusters, bytesOf, summaryOf, type KeptRecord } from './kept.ts';
+import type { PageSession } from './page-link.ts';
+import type { Progress } from './progress.ts';
+import { Queue } from './queue.ts';
+import { durationOf, Session, type Terms } from './session.ts';
+import type { Roster } from './roster.ts';
 
 const LOOK_MS = 5000;
 const STOPPED = english`The server was stopped`;

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { commandFacts } from '../../model';
-import { CommandLog } from '../../sim/loop';
-import { openPty } from '../cluster/pty';
-import { ShellMarks } from './shell-marks';
+import { commandFacts } from '../../model/index.ts';
+import { CommandLog } from '../../sim/loop/index.ts';
+import { openPty } from '../cluster/pty.ts';
+import { ShellMarks } from './shell-marks.ts';
 
 const KEY = '0123456789ab';
 

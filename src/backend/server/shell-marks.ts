@@ -3,11 +3,11 @@
  * (see disk/root/.bashrc), which is removed from the output. Scripts, subshells, remote shells and API writes
  * aren't visible.
  */
-import { isDockerQuery, type CommandEvent, type DockerLine } from '../../api';
-import { readDockerLine } from '../../docker/cli';
-import { logFault } from '../faults';
-import { apiErrorIn } from './api-errors';
-import { errorIn } from './command-error';
+import { isDockerQuery, type CommandEvent, type DockerLine } from '../../api/index.ts';
+import { readDockerLine } from '../../docker/cli/index.ts';
+import { logFault } from '../faults.ts';
+import { apiErrorIn } from './api-errors.ts';
+import { errorIn } from './command-error.ts';
 
 const MAX_MARK_LENGTH = 5000;
 /** The end of a command's output that is searched for its error. */

@@ -4,10 +4,10 @@ import { connect, createServer as createLine, type AddressInfo } from 'node:net'
 import fastify from 'fastify';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
-import type { RealCluster } from '../engine/cluster';
-import { Access } from './access';
-import type { Clusters } from './clusters';
-import { WebSites, othersCookies, readTarget } from './web-sites';
+import type { RealCluster } from '../engine/cluster.ts';
+import { Access } from './access.ts';
+import type { Clusters } from './clusters.ts';
+import { WebSites, othersCookies, readTarget } from './web-sites.ts';
 
 const access = new Access(new Uint8Array(32));
 const alice = access.cookie({ id: 'a1', role: 'student' }, false).split(';')[0]!;

@@ -19,12 +19,12 @@ import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo, Server } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
-import { publishedPorts } from '../../api';
-import { messageOf } from '../faults';
-import type { RealCluster } from '../engine/cluster';
-import { isOwnCookie, ownerFor, type Access } from './access';
-import type { Clusters } from './clusters';
-import { turnAway } from './notice-page';
+import { publishedPorts } from '../../api/index.ts';
+import { messageOf } from '../faults.ts';
+import type { RealCluster } from '../engine/cluster.ts';
+import { isOwnCookie, ownerFor, type Access } from './access.ts';
+import type { Clusters } from './clusters.ts';
+import { turnAway } from './notice-page.ts';
 
 /** A port on a node. */
 export interface Target {

@@ -1,11 +1,11 @@
 /** A folder on this computer, as the rule for folders reads it. */
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { decodeTextFile } from '../../labs/files';
-import { isClassFolder, isTeacherCopy, readSync } from '../../labs/folders';
-import type { ChoiceOptions, Folder } from '../../labs/folders';
-import { isClassEntry } from '../class-folder';
-import { checkoutOf, ignoredByGit, isCheckout } from './git';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import { isClassFolder, isTeacherCopy, readSync } from '../../labs/folders/index.ts';
+import type { ChoiceOptions, Folder } from '../../labs/folders/index.ts';
+import { isClassEntry } from '../class-folder.ts';
+import { checkoutOf, ignoredByGit, isCheckout } from './git.ts';
 
 /** Without `isIgnored`, the ignore files decide. */
 export function diskFolder(

@@ -1,18 +1,23 @@
 /** The files that a folder or a commit supplies to a snapshot, before their secrets are removed. */
 import { existsSync, lstatSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { listingProblem, SOURCE_FILES_MAX, type ListedFile, type SourceTree } from '../../api';
-import { selectFiles } from '../../host/sources/snapshots';
+import {
+  listingProblem,
+  SOURCE_FILES_MAX,
+  type ListedFile,
+  type SourceTree,
+} from '../../api/index.ts';
+import { selectFiles } from '../../host/sources/snapshots.ts';
 import {
   bulkiestFolder,
   chooseFiles,
   folderOfFiles,
   readSync,
   TooManyFiles,
-} from '../../labs/folders';
-import type { Choice, ChoiceOptions, Folder } from '../../labs/folders';
-import { askingGit, diskFolder, isOfClass, isTeacherOnly, rulesAbove } from './disk-folder';
-import { branchOf, committedFiles, readCommitted } from './git';
+} from '../../labs/folders/index.ts';
+import type { Choice, ChoiceOptions, Folder } from '../../labs/folders/index.ts';
+import { askingGit, diskFolder, isOfClass, isTeacherOnly, rulesAbove } from './disk-folder.ts';
+import { branchOf, committedFiles, readCommitted } from './git.ts';
 
 export const LINK_MODE = '120000';
 

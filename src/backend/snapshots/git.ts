@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { isBranchName, type ListedFile } from '../../api';
+import { isBranchName, type ListedFile } from '../../api/index.ts';
 
 export const isCheckout = (folder: string): boolean => existsSync(join(folder, '.git'));
 

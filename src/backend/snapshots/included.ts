@@ -3,7 +3,7 @@
  */
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { matchPath } from '../../lib/go-compat';
+import { matchPath } from '../../lib/go-compat/index.ts';
 
 const partsOf = (path: string) => path.split(sep).filter(Boolean);
 

@@ -1,6 +1,6 @@
 /** A folder's files without their secrets, and the lines that tell the user what is missing. */
-import { withoutSecrets, type FolderFile, type StandIns } from '../../labs/folders';
-import { LINK_MODE, type FolderTree } from './folder-tree';
+import { withoutSecrets, type FolderFile, type StandIns } from '../../labs/folders/index.ts';
+import { LINK_MODE, type FolderTree } from './folder-tree.ts';
 
 export interface Telling {
   /** The name of the image or repository, if the messages need it. */

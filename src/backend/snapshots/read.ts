@@ -7,14 +7,14 @@ import {
   parseReference,
   repositoryName,
   writeSnapshot,
-} from '../../api';
-import type { SnapshotOptions, SourceSnapshot } from '../../host/node/snapshots';
-import { StandIns } from '../../labs/folders';
-import { publishedFiles } from '../../labs/import';
-import { buildContext, lastCommit, workingTree, type FolderTree } from './folder-tree';
-import { isCheckout, originOf } from './git';
-import { Included } from './included';
-import { publicFiles, tellChoice, tellLeftOut, type Telling } from './public-files';
+} from '../../api/index.ts';
+import type { SnapshotOptions, SourceSnapshot } from '../../host/node/snapshots.ts';
+import { StandIns } from '../../labs/folders/index.ts';
+import { publishedFiles } from '../../labs/import/index.ts';
+import { buildContext, lastCommit, workingTree, type FolderTree } from './folder-tree.ts';
+import { isCheckout, originOf } from './git.ts';
+import { Included } from './included.ts';
+import { publicFiles, tellChoice, tellLeftOut, type Telling } from './public-files.ts';
 
 const NAMED_FOLDER = /^(?:([^=]*)=)?([^]*)$/;
 

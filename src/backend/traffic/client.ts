@@ -3,9 +3,9 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import type { FailureReason } from '../../api';
-import type { TrafficPlan } from '../../sim/loop';
-import { DETACHED } from '../cluster/command';
+import type { FailureReason } from '../../api/index.ts';
+import type { TrafficPlan } from '../../sim/loop/index.ts';
+import { DETACHED } from '../cluster/command.ts';
 
 const PROGRAM = readFileSync(fileURLToPath(new URL('sender.cjs', import.meta.url)), 'utf8');
 /** The limit on open connections, since all students of a class share one host. */

@@ -2,19 +2,19 @@
  * The containers behind a published port, and which of them got a request. The Engine API lists the containers,
  * and the nodes' connection tracking tables show which task the routing mesh picked.
  */
-import { SECOND_US } from '../../lib/base';
+import { SECOND_US } from '../../lib/base/index.ts';
 import {
   withoutDigest,
   type HopStep,
   type NodeScreen,
   type RequestFailure,
   type RequestPath,
-} from '../../api';
-import { CHECK_EVERY_US, Trail } from '../../sim/loop';
-import { BRIDGE_ADDRESS } from '../cluster/lan';
-import type { ConnectionTables } from '../engine/cluster';
-import { readConnections } from '../engine/requests';
-import type { HttpResult } from './client';
+} from '../../api/index.ts';
+import { CHECK_EVERY_US, Trail } from '../../sim/loop/index.ts';
+import { BRIDGE_ADDRESS } from '../cluster/lan.ts';
+import type { ConnectionTables } from '../engine/cluster.ts';
+import { readConnections } from '../engine/requests.ts';
+import type { HttpResult } from './client.ts';
 
 /** How long a container is remembered after it is gone, since the routing mesh may still send requests to it. */
 const REMEMBER_US = 30 * SECOND_US;

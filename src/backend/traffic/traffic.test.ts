@@ -2,12 +2,12 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { afterAll, expect, it, vi } from 'vitest';
-import { sumOfCounts, type NodeScreen } from '../../api';
-import { Chaos, Deliveries, Network } from '../../sim/loop';
-import { sample } from '../../testing/sample';
-import { atRate } from './at-rate';
-import { Servers, routesIn, type FinishedRequest } from './servers';
-import { RealTraffic, relativeTo } from './traffic';
+import { sumOfCounts, type NodeScreen } from '../../api/index.ts';
+import { Chaos, Deliveries, Network } from '../../sim/loop/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { atRate } from './at-rate.ts';
+import { Servers, routesIn, type FinishedRequest } from './servers.ts';
+import { RealTraffic, relativeTo } from './traffic.ts';
 
 const RESPONSES: Readonly<Record<string, string>> = {
   '/%c3%a4': 'HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok',

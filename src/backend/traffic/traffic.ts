@@ -3,9 +3,9 @@
  * simulator. Requests are sent from the cluster's LAN, which has no route out, and go only to the cluster's
  * own nodes.
  */
-import { SECOND_US } from '../../lib/base';
-import { waitingAmong } from '../../api';
-import type { InFlightReport, NodeScreen, RequestReport, SentRequest } from '../../api';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { waitingAmong } from '../../api/index.ts';
+import type { InFlightReport, NodeScreen, RequestReport, SentRequest } from '../../api/index.ts';
 import {
   CHECK_EVERY_US,
   Tally,
@@ -15,12 +15,12 @@ import {
   type ChaosNode,
   type TrafficPlan,
   type TrafficSource,
-} from '../../sim/loop';
-import type { ConnectionTables } from '../engine/cluster';
-import { logFault, logged } from '../faults';
-import { atRate } from './at-rate';
-import { HttpClient, type HttpResult } from './client';
-import { Servers, routesIn, type FinishedRequest } from './servers';
+} from '../../sim/loop/index.ts';
+import type { ConnectionTables } from '../engine/cluster.ts';
+import { logFault, logged } from '../faults.ts';
+import { atRate } from './at-rate.ts';
+import { HttpClient, type HttpResult } from './client.ts';
+import { Servers, routesIn, type FinishedRequest } from './servers.ts';
 
 /** The maximum requests per second, kept low because all students of a class share one host. */
 const MAX_RATE = 20;

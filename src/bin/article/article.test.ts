@@ -2,13 +2,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { LAB_CATALOG } from '../../labs';
-import { Problems } from '../../labs/markdown';
-import { IS_GATE, sample } from '../../testing/sample';
-import { figuresOf, readTalk } from '../../ui/embed/talk/read-talk';
-import { ARTICLE_FILE, builtInArticleFiles } from './built-in';
-import { articleFiles, readArticle } from './publish';
-import { verifyFigure } from './verify-figure';
+import { LAB_CATALOG } from '../../labs/index.ts';
+import { Problems } from '../../labs/markdown.ts';
+import { IS_GATE, sample } from '../../testing/sample.ts';
+import { figuresOf, readTalk } from '../../ui/embed/talk/read-talk.ts';
+import { ARTICLE_FILE, builtInArticleFiles } from './built-in.ts';
+import { articleFiles, readArticle } from './publish.ts';
+import { verifyFigure } from './verify-figure.ts';
 
 const HEAD = '---\nformat: 2\ntype: article\n---\n';
 

@@ -1,11 +1,11 @@
 /** The built-in article: its page in each language, and the stills of its figures. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LANGUAGES } from '../../i18n';
-import { overlayOf } from '../../labs/translation/overlay';
-import { ARTICLE_ASSETS, articleHtml } from '../../ui/embed/article/article-html';
-import { articlePage } from '../../ui/kit/manual/links';
-import { readArticle } from './publish';
+import { LANGUAGES } from '../../i18n/index.ts';
+import { overlayOf } from '../../labs/translation/overlay.ts';
+import { ARTICLE_ASSETS, articleHtml } from '../../ui/embed/article/article-html.ts';
+import { articlePage } from '../../ui/kit/manual/links.ts';
+import { readArticle } from './publish.ts';
 
 /** From the project's root. */
 export const ARTICLE_FOLDER = 'src/labs/articles/how-it-works';

@@ -1,13 +1,13 @@
 /** The files with which `drydock site` publishes a teacher's articles. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, resolve, sep } from 'node:path';
-import { htmlWithTables, Problems } from '../../labs/markdown';
-import { articleHtml } from '../../ui/embed/article/article-html';
-import { figuresOf, readTalk, type Talk } from '../../ui/embed/talk/read-talk';
-import { inertFile, isInertPicture } from '../inert-file';
-import { idOf, textOf } from '../labs/find';
-import { ARTICLE_PAGE, ARTICLES } from './published';
-import { checkFigure } from './verify-figure';
+import { htmlWithTables, Problems } from '../../labs/markdown.ts';
+import { articleHtml } from '../../ui/embed/article/article-html.ts';
+import { figuresOf, readTalk, type Talk } from '../../ui/embed/talk/read-talk.ts';
+import { inertFile, isInertPicture } from '../inert-file.ts';
+import { idOf, textOf } from '../labs/find.ts';
+import { ARTICLE_PAGE, ARTICLES } from './published.ts';
+import { checkFigure } from './verify-figure.ts';
 
 /** Throws if the file isn't an article, or has an error. */
 export function readArticle(path: string): Talk {

@@ -1,14 +1,14 @@
 /** Verification of a figure: its claims must hold, and its controls must work in any order. */
-import { parseContainerStart } from '../../api';
-import { IMPLIED, versionNamed } from '../../api/versions';
-import { InlineCluster } from '../../host/inline';
-import { scriptCommand } from '../../labs/checks/script';
-import { actionsOf, playControl, playSetup } from '../../labs/demos/play-figure';
-import type { FigureCluster } from '../../labs/demos/play-figure';
-import { parseCheck, plainSentence, similarSentence } from '../../labs/format/check';
-import type { Problems } from '../../labs/markdown';
-import { RandomStream, SECOND_US } from '../../lib/base';
-import { parseCondition } from '../../sim/conditions';
+import { parseContainerStart } from '../../api/index.ts';
+import { IMPLIED, versionNamed } from '../../api/versions/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { scriptCommand } from '../../labs/checks/script.ts';
+import { actionsOf, playControl, playSetup } from '../../labs/demos/play-figure.ts';
+import type { FigureCluster } from '../../labs/demos/play-figure.ts';
+import { parseCheck, plainSentence, similarSentence } from '../../labs/format/check.ts';
+import type { Problems } from '../../labs/markdown.ts';
+import { RandomStream, SECOND_US } from '../../lib/base/index.ts';
+import { parseCondition } from '../../sim/conditions/index.ts';
 import {
   filled,
   initialPositions,
@@ -17,10 +17,10 @@ import {
   restarts,
   type Figure,
   type Positions,
-} from '../../ui/embed/figure/figure';
-import { movesOf, type Claim, type FigureBlock } from '../../ui/embed/figure/read-figure';
-import type { Move, Trial } from '../../ui/embed/figure/read-figure';
-import { isPlayed } from '../../labs/lab/lab';
+} from '../../ui/embed/figure/figure.ts';
+import { movesOf, type Claim, type FigureBlock } from '../../ui/embed/figure/read-figure.ts';
+import type { Move, Trial } from '../../ui/embed/figure/read-figure.ts';
+import { isPlayed } from '../../labs/lab/lab.ts';
 
 const POLL_US = SECOND_US / 4;
 const RANDOM_MOVES = 8;

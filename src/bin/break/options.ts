@@ -1,9 +1,15 @@
 /** The options of `drydock break`. */
 import { parseArgs } from 'node:util';
-import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../api';
-import { USUAL_ADDRESS } from '../../backend/page-port';
-import { BadSetting, numberIn, readSettings, SETTING_NAMES, templateText } from '../../labs/break';
-import { SEARCH_TRIALS } from '../../labs/search';
+import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../api/index.ts';
+import { USUAL_ADDRESS } from '../../backend/page-port.ts';
+import {
+  BadSetting,
+  numberIn,
+  readSettings,
+  SETTING_NAMES,
+  templateText,
+} from '../../labs/break/index.ts';
+import { SEARCH_TRIALS } from '../../labs/search/index.ts';
 
 const MAX_TRIALS = 10_000;
 const MAX_SEED = 100_000;

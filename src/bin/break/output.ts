@@ -1,11 +1,11 @@
 /** The results of `drydock break`, as records for `--json` and as text. */
-import type { StoreProblem, Violation } from '../../api';
-import { PROMISE_NAMES, type breakFolder, type FolderProgress } from '../../labs/break';
-import { noFailureText, problemText, trialText, violationText } from '../../labs/search';
-import { witnessesOf, type Failure } from '../../labs/search';
-import { SECOND_US } from '../../lib/base';
-import { addressOf } from '../../ui/state/run/run-link';
-import type { Options } from './options';
+import type { StoreProblem, Violation } from '../../api/index.ts';
+import { PROMISE_NAMES, type breakFolder, type FolderProgress } from '../../labs/break/index.ts';
+import { noFailureText, problemText, trialText, violationText } from '../../labs/search/index.ts';
+import { witnessesOf, type Failure } from '../../labs/search/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { addressOf } from '../../ui/state/run/run-link.ts';
+import type { Options } from './options.ts';
 
 /** A longer link would push the verdict off the screen, so it goes into a file. */
 const MAX_PRINTED_LINK = 6000;

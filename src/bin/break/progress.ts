@@ -1,5 +1,5 @@
 /** The progress of `drydock break` on stderr: a line that changes in a terminal, or occasional lines in a log. */
-import { printError, visible } from '../labs/print';
+import { printError, visible } from '../labs/print.ts';
 
 const LOG_EVERY_MS = 10_000;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { withoutSecrets } from '../../labs/folders';
-import { filesOfVariables, variablesFrom } from './variables';
+import { withoutSecrets } from '../../labs/folders/index.ts';
+import { filesOfVariables, variablesFrom } from './variables.ts';
 
 function safe(...env: string[]): string[] {
   const { files } = withoutSecrets(filesOfVariables(env));

@@ -1,6 +1,6 @@
 /** Stand-ins for the values of `--env`, which a run's link contains. The rule for env files decides about them. */
-import type { FolderFile } from '../../labs/folders';
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
+import type { FolderFile } from '../../labs/folders/index.ts';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
 
 const HAS_PLACEHOLDER = /(?<!\$)\{(\w+\}|(peers|nodes):)/;
 /** Placeholders and a URL's scheme, which stay. The group is a word between them. */

@@ -1,7 +1,7 @@
 /** The assignments of a live class: the current one, the earlier ones, and each student's progress in them. */
-import { english } from '../../lib/base';
-import { LIMITS, type Assignment, type Status } from '../../labs/class';
-import { assignmentsIn, type ClassState, type Student } from './store';
+import { english } from '../../lib/base/index.ts';
+import { LIMITS, type Assignment, type Status } from '../../labs/class/index.ts';
+import { assignmentsIn, type ClassState, type Student } from './store.ts';
 
 /** Makes an assignment the current one. A correction of an earlier one stays in its place instead. */
 export function addAssignment(state: ClassState, offered: Assignment): void {

@@ -1,11 +1,11 @@
 /** The gradebook file of `drydock grade` and `drydock grades`. */
 import { appendFileSync, existsSync, readFileSync, statSync } from 'node:fs';
-import { PRIVATE, replaceFileSync, writeError } from '../../host/node/write-file';
-import { decodeTextFile } from '../../labs/files';
-import * as gradebook from '../../labs/gradebook';
-import { printError } from '../labs/print';
-import { causeOf } from './command';
-import { lockFile, type Lock } from './lock';
+import { PRIVATE, replaceFileSync, writeError } from '../../host/node/write-file.ts';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import { printError } from '../labs/print.ts';
+import { causeOf } from './command.ts';
+import { lockFile, type Lock } from './lock.ts';
 
 /** Needs no lock, because a writer only replaces the file whole, or appends to it. */
 export function readBook(path: string): gradebook.Gradebook {

@@ -5,12 +5,12 @@
 import { randomUUID } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { PRIVATE, replaceFile } from '../../host/node/write-file';
-import { decodeTextFile } from '../../labs/files';
-import * as gradebook from '../../labs/gradebook';
-import type { BookRecord, ClassScope, Edits, FromFolder } from '../../labs/gradebook';
-import { causeOf } from './command';
-import { lockFile, type Lock } from './lock';
+import { PRIVATE, replaceFile } from '../../host/node/write-file.ts';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import type { BookRecord, ClassScope, Edits, FromFolder } from '../../labs/gradebook/index.ts';
+import { causeOf } from './command.ts';
+import { lockFile, type Lock } from './lock.ts';
 
 interface Content {
   /** By hash, each with the number of the save that added it. */

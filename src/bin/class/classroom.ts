@@ -3,7 +3,7 @@
  * connection, and no message to a student says anything about another.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { english } from '../../lib/base';
+import { english } from '../../lib/base/index.ts';
 import {
   FROM_STUDENT,
   FROM_TEACHER,
@@ -20,11 +20,11 @@ import {
   type LiveStudent,
   type ToStudent,
   type ToTeacher,
-} from '../../labs/class';
-import { addAssignment, noteStatus, removeAssignment } from './assignments';
-import { sharedFields } from './outbox';
-import { Rate } from './rate';
-import { newSecret, type ClassState, type ClassStore, type Student } from './store';
+} from '../../labs/class/index.ts';
+import { addAssignment, noteStatus, removeAssignment } from './assignments.ts';
+import { sharedFields } from './outbox.ts';
+import { Rate } from './rate.ts';
+import { newSecret, type ClassState, type ClassStore, type Student } from './store.ts';
 
 export interface Peer<Out> {
   send(message: Out): void;

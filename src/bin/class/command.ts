@@ -6,10 +6,10 @@ import {
   ASSIGNMENT_MAX_BYTES,
   openAssignment,
   type Assignment,
-} from '../../labs/class';
-import { decodeTextFile } from '../../labs/files';
-import { readBuiltIn } from '../labs/built-in';
-import { print, printError } from '../labs/print';
+} from '../../labs/class/index.ts';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import { readBuiltIn } from '../labs/built-in.ts';
+import { print, printError } from '../labs/print.ts';
 
 export class UsageError extends Error {}
 

@@ -2,14 +2,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { onCurrentBuild, parseRun, serializeRun } from '../../host';
-import { writeAssignment, writeSubmission, type SubmittedPart } from '../../labs/class';
-import { WEEK1 } from '../../testing/class/invented-book';
-import { doAssignment } from '../../testing/class/scripted-student';
-import { outputOf, scratchFolder } from '../../testing/compatibility/commands';
-import { goldenPath } from '../../testing/compatibility/golden';
-import { runGrade } from './grade';
-import { runGrades } from './grades';
+import { onCurrentBuild, parseRun, serializeRun } from '../../host/index.ts';
+import { writeAssignment, writeSubmission, type SubmittedPart } from '../../labs/class/index.ts';
+import { WEEK1 } from '../../testing/class/invented-book.ts';
+import { doAssignment } from '../../testing/class/scripted-student.ts';
+import { outputOf, scratchFolder } from '../../testing/compatibility/commands.ts';
+import { goldenPath } from '../../testing/compatibility/golden.ts';
+import { runGrade } from './grade.ts';
+import { runGrades } from './grades.ts';
 
 /** The work as it was when the student opened the second step. */
 function afterFirstStep({ run: text, lines, steps }: SubmittedPart): SubmittedPart {

@@ -4,14 +4,14 @@ import { readFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { installWorkers } from '../../host/node/worker-threads';
-import { replaceFileSync } from '../../host/node/write-file';
-import * as grading from '../../labs/class';
-import * as gradebook from '../../labs/gradebook';
-import { print, printError } from '../labs/print';
-import { lackLines, oneLine, openBook } from './book-on-disk';
-import { assignmentAt, causeOf, checkOutput, runCommand, UsageError } from './command';
-import { applyRuling, tallyLines } from './rulings';
+import { installWorkers } from '../../host/node/worker-threads.ts';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import * as grading from '../../labs/class/index.ts';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import { print, printError } from '../labs/print.ts';
+import { lackLines, oneLine, openBook } from './book-on-disk.ts';
+import { assignmentAt, causeOf, checkOutput, runCommand, UsageError } from './command.ts';
+import { applyRuling, tallyLines } from './rulings.ts';
 
 const USAGE = `Usage:  drydock grade [OPTIONS] ASSIGNMENT FILES...
 

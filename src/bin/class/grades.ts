@@ -3,12 +3,12 @@ import { createReadStream, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { replaceFileSync } from '../../host/node/write-file';
-import * as gradebook from '../../labs/gradebook';
-import { writeCsv } from '../../lib/base';
-import { print, printError } from '../labs/print';
-import { lackLines, oneLine, readBook } from './book-on-disk';
-import { causeOf, checkOutput, runCommand, UsageError } from './command';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import { writeCsv } from '../../lib/base/index.ts';
+import { print, printError } from '../labs/print.ts';
+import { lackLines, oneLine, readBook } from './book-on-disk.ts';
+import { causeOf, checkOutput, runCommand, UsageError } from './command.ts';
 
 const USAGE = `Usage:  drydock grades [OPTIONS] GRADEBOOK
 

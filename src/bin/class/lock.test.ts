@@ -4,10 +4,10 @@ import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { scratchFolder } from '../../testing/compatibility/commands';
-import { openBook, readBook } from './book-on-disk';
-import { lockFile } from './lock';
-import { ClassStore } from './store';
+import { scratchFolder } from '../../testing/compatibility/commands.ts';
+import { openBook, readBook } from './book-on-disk.ts';
+import { lockFile } from './lock.ts';
+import { ClassStore } from './store.ts';
 
 const refuse = (holder: string) => {
   throw new Error(holder);

@@ -12,7 +12,7 @@ import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import lockfile from 'proper-lockfile';
-import { isRunning, targetOf, writeError } from '../../host/node/write-file';
+import { isRunning, targetOf, writeError } from '../../host/node/write-file.ts';
 
 export interface Lock {
   /** Throws if the lock was lost, to a person or to another computer. Call it before each write. */

@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { CLASS_FOLDER } from '../../backend/class-folder';
-import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE } from '../../host/node/snapshots';
-import { checkedSnapshots } from '../snapshots';
-import { addressWarnings } from '../../labs/class';
-import { print } from '../labs/print';
-import { openBrowser } from '../page';
-import { assignmentAt, runCommand, UsageError } from './command';
-import { startClass } from './server';
-import { ClassStore } from './store';
+import { CLASS_FOLDER } from '../../backend/class-folder.ts';
+import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE } from '../../host/node/snapshots.ts';
+import { checkedSnapshots } from '../snapshots.ts';
+import { addressWarnings } from '../../labs/class/index.ts';
+import { print } from '../labs/print.ts';
+import { openBrowser } from '../page.ts';
+import { assignmentAt, runCommand, UsageError } from './command.ts';
+import { startClass } from './server.ts';
+import { ClassStore } from './store.ts';
 
 const USAGE = `Usage:  drydock class [OPTIONS] [ASSIGNMENT]
 

@@ -3,7 +3,7 @@
  * so a connection holds one piece at a time. Sending it whole would copy it for each connection, as TLS does.
  */
 import type { WebSocket } from 'ws';
-import { ASSIGNMENT_MAX_BYTES } from '../../labs/class';
+import { ASSIGNMENT_MAX_BYTES } from '../../labs/class/index.ts';
 
 const PIECE_BYTES = 64 * 1024;
 /**

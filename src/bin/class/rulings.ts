@@ -1,7 +1,7 @@
 /** The answers in the report of `drydock grade`, and the flags that rule on them. */
-import * as gradebook from '../../labs/gradebook';
-import { plainAnswer } from '../../labs/lab/answers';
-import { UsageError } from './command';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import { plainAnswer } from '../../labs/lab/answers.ts';
+import { UsageError } from './command.ts';
 
 /** The lines about one graded step. */
 export const tallyLines = ({ assignment, rows }: gradebook.BookPage, step: number): string[] =>

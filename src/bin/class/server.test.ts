@@ -20,15 +20,15 @@ import {
   TEACHER_PATH,
   WORK_PATH,
   writeSubmission,
-} from '../../labs/class';
-import type { Status, ToStudent, ToTeacher } from '../../labs/class';
-import { assignmentOf } from '../../testing/class/scripted-student';
-import { SMALL_LAB } from '../../testing/class/small-lab';
-import { fillDisk } from '../../testing/full-disk';
-import { builtInFiles } from '../../labs/texts';
-import { assignmentAt } from './command';
-import { startClass } from './server';
-import { ClassStore } from './store';
+} from '../../labs/class/index.ts';
+import type { Status, ToStudent, ToTeacher } from '../../labs/class/index.ts';
+import { assignmentOf } from '../../testing/class/scripted-student.ts';
+import { SMALL_LAB } from '../../testing/class/small-lab.ts';
+import { fillDisk } from '../../testing/full-disk.ts';
+import { builtInFiles } from '../../labs/texts.ts';
+import { assignmentAt } from './command.ts';
+import { startClass } from './server.ts';
+import { ClassStore } from './store.ts';
 
 const ASSIGNMENT = assignmentOf([[['lab.md', SMALL_LAB]]]);
 const STATUS: Status = { assignment: ASSIGNMENT.id, cells: [NO_CELL], hasHandUp: true, nodes: [] };

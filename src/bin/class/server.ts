@@ -5,16 +5,16 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import fastify, { type FastifyRequest } from 'fastify';
-import { reachableName, reachableNames } from '../../backend/reachable-name';
-import { serveStaticFiles } from '../../backend/static-files';
-import { snapshotFiles, type SourceSnapshot } from '../../host/node/snapshots';
-import { FILES_PATH, JOIN_HASH, LIMITS, RUN_PATH } from '../../labs/class';
-import { LAB_RELEASES } from '../../labs/released/releases';
-import { PAGE } from '../page';
-import { Classroom } from './classroom';
-import { serveSockets } from './sockets';
-import type { ClassStore } from './store';
-import { serveBook, serveCopies, serveWork, tokenOf } from './work-routes';
+import { reachableName, reachableNames } from '../../backend/reachable-name.ts';
+import { serveStaticFiles } from '../../backend/static-files.ts';
+import { snapshotFiles, type SourceSnapshot } from '../../host/node/snapshots.ts';
+import { FILES_PATH, JOIN_HASH, LIMITS, RUN_PATH } from '../../labs/class/index.ts';
+import { LAB_RELEASES } from '../../labs/released/releases.ts';
+import { PAGE } from '../page.ts';
+import { Classroom } from './classroom.ts';
+import { serveSockets } from './sockets.ts';
+import type { ClassStore } from './store.ts';
+import { serveBook, serveCopies, serveWork, tokenOf } from './work-routes.ts';
 
 export interface ListenOptions {
   readonly host: string;

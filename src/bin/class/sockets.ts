@@ -1,7 +1,7 @@
 /** The WebSockets of a live class, with the limits on their number, message size and message rate. */
 import type { IncomingMessage, Server } from 'node:http';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { english } from '../../lib/base';
+import { english } from '../../lib/base/index.ts';
 import {
   ASSIGNMENT_MAX_BYTES,
   LIMITS,
@@ -9,10 +9,10 @@ import {
   STUDENT_PATH,
   TEACHER_PATH,
   TRY_LATER,
-} from '../../labs/class';
-import type { Classroom } from './classroom';
-import { Outbox } from './outbox';
-import { Rate } from './rate';
+} from '../../labs/class/index.ts';
+import type { Classroom } from './classroom.ts';
+import { Outbox } from './outbox.ts';
+import { Rate } from './rate.ts';
 
 /**
  * The time that a new connection has to join the class, and that any connection has to answer a ping, before

@@ -6,12 +6,12 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod/mini';
-import { hideFromGit } from '../../backend/class-folder';
-import { PRIVATE, replaceFile } from '../../host/node/write-file';
-import { ASSIGNMENT, STATUS, type Assignment } from '../../labs/class';
-import { BookStore } from './book-store';
-import { lockFile, type Lock } from './lock';
-import { WorkStore } from './work-store';
+import { hideFromGit } from '../../backend/class-folder.ts';
+import { PRIVATE, replaceFile } from '../../host/node/write-file.ts';
+import { ASSIGNMENT, STATUS, type Assignment } from '../../labs/class/index.ts';
+import { BookStore } from './book-store.ts';
+import { lockFile, type Lock } from './lock.ts';
+import { WorkStore } from './work-store.ts';
 
 const STATE = z.object({
   version: z.literal(1),

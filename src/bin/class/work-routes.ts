@@ -10,11 +10,11 @@ import {
   LIMITS,
   readSubmission,
   WORK_PATH,
-} from '../../labs/class';
-import type { ListedCopy } from '../../labs/class';
-import { BOOK_MAX_BYTES, checkedRecord, TO_FOLDER } from '../../labs/gradebook';
-import type { Classroom } from './classroom';
-import { assignmentsIn, type ClassStore } from './store';
+} from '../../labs/class/index.ts';
+import type { ListedCopy } from '../../labs/class/index.ts';
+import { BOOK_MAX_BYTES, checkedRecord, TO_FOLDER } from '../../labs/gradebook/index.ts';
+import type { Classroom } from './classroom.ts';
+import { assignmentsIn, type ClassStore } from './store.ts';
 
 export const tokenOf = ({ headers }: FastifyRequest): string =>
   headers.authorization?.replace('Bearer ', '') ?? '';

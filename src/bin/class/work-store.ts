@@ -1,8 +1,8 @@
 /** Copies of students' work, which follow a student to another computer or address. Each is a submission file. */
 import { mkdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { PRIVATE, replaceFile } from '../../host/node/write-file';
-import type { Lock } from './lock';
+import { PRIVATE, replaceFile } from '../../host/node/write-file.ts';
+import type { Lock } from './lock.ts';
 
 function ifMissing(error: NodeJS.ErrnoException): undefined {
   if (error.code !== 'ENOENT') throw error;

@@ -1,15 +1,15 @@
 /** `drydock compare`, with a second simulated cluster in place of the real one. */
 import { expect, test } from 'vitest';
-import { NEWEST_VERSION } from '../../api/versions';
-import { InlineCluster } from '../../host/inline';
-import type { SavedRun } from '../../sim/loop';
-import { inlineMachines } from '../labs/inline-machines';
-import { compare, nodesOf } from './comparison';
-import { labelOf } from './judge';
-import { play } from './play';
-import { htmlReport, textReport } from './report';
-import { sourceAt } from './source';
-import type { Step } from './steps';
+import { NEWEST_VERSION } from '../../api/versions/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import type { SavedRun } from '../../sim/loop/index.ts';
+import { inlineMachines } from '../labs/inline-machines.ts';
+import { compare, nodesOf } from './comparison.ts';
+import { labelOf } from './judge.ts';
+import { play } from './play.ts';
+import { htmlReport, textReport } from './report.ts';
+import { sourceAt } from './source.ts';
+import type { Step } from './steps.ts';
 
 const SECOND = 1_000_000;
 

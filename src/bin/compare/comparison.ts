@@ -1,12 +1,12 @@
 /** Plays a run on the simulator and on another cluster, and labels the result of each command. */
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import type { SavedRun } from '../../sim/loop';
-import { inlineMachines } from '../labs/inline-machines';
-import { labelOf, obstacleIn, type Label } from './judge';
-import { play, type PlayOptions } from './play';
-import type { Result } from './shell';
-import { stepsOf, type Step } from './steps';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { SavedRun } from '../../sim/loop/index.ts';
+import { inlineMachines } from '../labs/inline-machines.ts';
+import { labelOf, obstacleIn, type Label } from './judge.ts';
+import { play, type PlayOptions } from './play.ts';
+import type { Result } from './shell.ts';
+import { stepsOf, type Step } from './steps.ts';
 
 export interface Row {
   readonly command: string;

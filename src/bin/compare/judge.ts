@@ -1,7 +1,7 @@
 /** Decides whether a command gave the same result on both clusters and, if not, what explains the difference. */
-import { isGeneratedName } from '../../api';
-import type { Result } from './shell';
-import type { Step } from './steps';
+import { isGeneratedName } from '../../api/index.ts';
+import type { Result } from './shell.ts';
+import type { Step } from './steps.ts';
 
 export type Label = 'same' | 'status' | 'chance' | 'image' | 'unexplained';
 

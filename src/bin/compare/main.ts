@@ -2,16 +2,16 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { releaseOf, versionNamed } from '../../api/versions';
-import { attempt } from '../../backend/cluster/command';
-import { checkHost } from '../../backend/host-check';
-import { tellMissing } from '../../backend/launch';
-import { replaceFileSync } from '../../host/node/write-file';
-import { print, printError } from '../labs/print';
-import { compare, nodesOf } from './comparison';
-import { play } from './play';
-import { htmlReport, textReport } from './report';
-import { MAX_NODES, sourceAt } from './source';
+import { releaseOf, versionNamed } from '../../api/versions/index.ts';
+import { attempt } from '../../backend/cluster/command.ts';
+import { checkHost } from '../../backend/host-check.ts';
+import { tellMissing } from '../../backend/launch.ts';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { print, printError } from '../labs/print.ts';
+import { compare, nodesOf } from './comparison.ts';
+import { play } from './play.ts';
+import { htmlReport, textReport } from './report.ts';
+import { MAX_NODES, sourceAt } from './source.ts';
 
 const STATE = '/var/lib/drydock-compare';
 
@@ -59,7 +59,7 @@ async function main(args: readonly string[]): Promise<number> {
   const run = await source.run(simulated);
   if (nodesOf(run) > MAX_NODES)
     throw new Error(`A real cluster can have at most ${MAX_NODES} nodes.`);
-  const { withRealNodes } = await import('./real-nodes').catch(tellMissing);
+  const { withRealNodes } = await import('./real-nodes.ts').catch(tellMissing);
   const progress = (command: string) => printError(`  ${command.split('\n')[0]}`);
   const comparison = await compare(
     run,

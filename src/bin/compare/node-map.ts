@@ -1,5 +1,5 @@
 /** Maps the original run's nodes to this cluster's, where elections and placement may have chosen other nodes. */
-import type { Role, Screens } from './state';
+import type { Role, Screens } from './state.ts';
 
 const NODE_OR_ADDRESS = /\bnode\d+\b|\b\d+\.\d+\.\d+\.\d+\b/g;
 

@@ -1,12 +1,12 @@
 /** Plays a run's steps on another cluster, simulated or real, with that cluster's own nodes, IDs and tokens. */
-import { withTokens } from '../../host/run/play-script';
-import type { LabCluster } from '../../labs/writing';
-import { SECOND_US } from '../../lib/base';
-import { tokenCommand, type Token } from '../../sim/script';
-import { NodeMap } from './node-map';
-import { Shell, type Result } from './shell';
-import { factsOf, identifiersOf, rolesOf } from './state';
-import { screensOf, WORD, type Step } from './steps';
+import { withTokens } from '../../host/run/play-script.ts';
+import type { LabCluster } from '../../labs/writing.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { tokenCommand, type Token } from '../../sim/script/index.ts';
+import { NodeMap } from './node-map.ts';
+import { Shell, type Result } from './shell.ts';
+import { factsOf, identifiersOf, rolesOf } from './state.ts';
+import { screensOf, WORD, type Step } from './steps.ts';
 
 /** Longer pauses are someone's reading time, or a wait for a state. */
 const PAUSE_MAX_US = 15 * SECOND_US;

@@ -3,11 +3,11 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import type { IPty } from '@lydell/node-pty';
-import type { LabCluster, LabTerminal } from '../../labs/writing';
-import { writeFile } from '../../backend/engine/look';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import { ShellMarks } from '../../backend/server/shell-marks';
-import { CommandLog } from '../../sim/loop';
+import type { LabCluster, LabTerminal } from '../../labs/writing.ts';
+import { writeFile } from '../../backend/engine/look.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { ShellMarks } from '../../backend/server/shell-marks.ts';
+import { CommandLog } from '../../sim/loop/index.ts';
 
 const TRY_MS = 50;
 

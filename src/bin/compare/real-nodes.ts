@@ -2,12 +2,12 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
-import { ManagedCluster } from '../../backend/cluster/cluster';
-import { HostDriver } from '../../backend/cluster/host-driver';
-import { prepareGround } from '../../backend/cluster/prepare';
-import type { LabCluster } from '../../labs/writing';
-import { printError } from '../labs/print';
-import { realMachines } from './real-machines';
+import { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { HostDriver } from '../../backend/cluster/host-driver.ts';
+import { prepareGround } from '../../backend/cluster/prepare.ts';
+import type { LabCluster } from '../../labs/writing.ts';
+import { printError } from '../labs/print.ts';
+import { realMachines } from './real-machines.ts';
 
 const DISK_BYTES = 2 ** 32;
 const LIMITS = { memoryBytes: 2 ** 30, pids: 1500, cpus: 0, diskBytesPerSecond: 0 };

@@ -1,8 +1,8 @@
 /** A comparison as text or HTML, with the two outputs of each difference side by side. */
-import { escapeHtml } from '../../labs/markdown';
-import type { Comparison } from './comparison';
-import { normalized, surplus, type Label } from './judge';
-import type { Result } from './shell';
+import { escapeHtml } from '../../labs/markdown.ts';
+import type { Comparison } from './comparison.ts';
+import { normalized, surplus, type Label } from './judge.ts';
+import type { Result } from './shell.ts';
 
 const LABELS: Readonly<Record<Label, string>> = {
   same: 'same',

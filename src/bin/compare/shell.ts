@@ -1,9 +1,9 @@
 /** A terminal whose prompt shows the exit status, and the output of its commands as it ends up on the screen. */
 import headless from '@xterm/headless';
-import { seatAt, typeAndWait } from '../../host/run/play-script';
-import type { LabCluster, LabTerminal } from '../../labs/writing';
-import { SECOND_US } from '../../lib/base';
-import { keysOfLine, stripControls } from '../../sim/script';
+import { seatAt, typeAndWait } from '../../host/run/play-script.ts';
+import type { LabCluster, LabTerminal } from '../../labs/writing.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { keysOfLine, stripControls } from '../../sim/script/index.ts';
 
 const COLUMNS = 200;
 const ROWS = 50;

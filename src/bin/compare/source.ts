@@ -1,17 +1,17 @@
 /** The run to compare: a saved run, or a lab's solution played on the simulator. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { parseRun } from '../../host';
-import { InlineCluster } from '../../host/inline';
-import { decodeTextFile, JSON_MAX_BYTES, RUN_TOO_LARGE } from '../../labs/files';
-import { LAB_FILE } from '../../labs/format/problems';
-import { parseLab } from '../../labs/format/read-lab';
-import type { Lab } from '../../labs/lab/lab';
-import { labAt } from '../../labs/built-in/lab-id';
-import type { SavedRun } from '../../sim/loop';
-import { looksLikeRun, readRun } from '../../ui/state/run/read-run';
-import { readBuiltIn } from '../labs/built-in';
-import { findLabs } from '../labs/find';
-import { verifyAll } from '../labs/inline-machines';
+import { parseRun } from '../../host/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { decodeTextFile, JSON_MAX_BYTES, RUN_TOO_LARGE } from '../../labs/files/index.ts';
+import { LAB_FILE } from '../../labs/format/problems.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import type { Lab } from '../../labs/lab/lab.ts';
+import { labAt } from '../../labs/built-in/lab-id.ts';
+import type { SavedRun } from '../../sim/loop/index.ts';
+import { looksLikeRun, readRun } from '../../ui/state/run/read-run.ts';
+import { readBuiltIn } from '../labs/built-in.ts';
+import { findLabs } from '../labs/find.ts';
+import { verifyAll } from '../labs/inline-machines.ts';
 
 export const MAX_NODES = 7;
 

@@ -1,6 +1,6 @@
 /** Descriptions of a cluster's state that leave out what chance decides: IDs, generated names and placement. */
-import type { ContainerSummary, NodeScreen } from '../../api';
-import { leaderOf } from '../../sim/conditions';
+import type { ContainerSummary, NodeScreen } from '../../api/index.ts';
+import { leaderOf } from '../../sim/conditions/index.ts';
 
 export type Screens = Readonly<Record<string, NodeScreen>>;
 

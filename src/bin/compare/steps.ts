@@ -1,10 +1,15 @@
 /** The steps of a run: its command lines, keys, files and faults, each with the state in which it happened. */
-import { isGeneratedName, type CommandEvent, type CommandTrace, type Input } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import type { OutsideInput, SavedRun } from '../../sim/loop';
-import { tokenCommand, TOKENS } from '../../sim/script/values';
-import { factsOf, identifiersOf, rolesOf, type Role, type Screens } from './state';
+import {
+  isGeneratedName,
+  type CommandEvent,
+  type CommandTrace,
+  type Input,
+} from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { OutsideInput, SavedRun } from '../../sim/loop/index.ts';
+import { tokenCommand, TOKENS } from '../../sim/script/values.ts';
+import { factsOf, identifiersOf, rolesOf, type Role, type Screens } from './state.ts';
 
 export type Act =
   | {

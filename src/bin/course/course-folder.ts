@@ -2,25 +2,25 @@
  * The folder of a course or of one week. It resolves the names and links in its files, and
  * collects what they name.
  */
-import { languageOfFile, poFile } from '../../labs/format/po-files';
+import { languageOfFile, poFile } from '../../labs/format/po-files.ts';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { examSteps, gradableSteps } from '../../labs/class/assigned-lab';
-import { COURSES, type CourseLab, type Week } from '../../labs/format/course';
-import { readDemo } from '../../labs/demos/read-demo';
-import { decodeTextFile } from '../../labs/files';
-import { replaceOutsideCode } from '../../labs/format/fences';
-import { readLab } from '../../labs/format/read-lab';
-import { usedFiles } from '../../labs/format/used-files';
-import { LAB_FILE, plainPath, plainText, Problems, type LabProblem } from '../../labs/markdown';
-import { decodeComponent } from '../../api/http';
-import { puzzleNamed } from '../../sim/experiments/puzzles/catalog';
-import { demoNamed } from '../../sim/loop/demos/catalog';
-import { readTalk } from '../../ui/embed/talk/read-talk';
-import { inertFile } from '../inert-file';
-import { readBuiltIn } from '../labs/built-in';
-import { findLabs, type FoundLab } from '../labs/find';
-import { withLabDiagrams } from './lab-diagrams';
+import { examSteps, gradableSteps } from '../../labs/class/assigned-lab.ts';
+import { COURSES, type CourseLab, type Week } from '../../labs/format/course.ts';
+import { readDemo } from '../../labs/demos/read-demo.ts';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import { replaceOutsideCode } from '../../labs/format/fences.ts';
+import { readLab } from '../../labs/format/read-lab.ts';
+import { usedFiles } from '../../labs/format/used-files.ts';
+import { LAB_FILE, plainPath, plainText, Problems, type LabProblem } from '../../labs/markdown.ts';
+import { decodeComponent } from '../../api/http.ts';
+import { puzzleNamed } from '../../sim/experiments/puzzles/catalog.ts';
+import { demoNamed } from '../../sim/loop/demos/catalog.ts';
+import { readTalk } from '../../ui/embed/talk/read-talk.ts';
+import { inertFile } from '../inert-file.ts';
+import { readBuiltIn } from '../labs/built-in.ts';
+import { findLabs, type FoundLab } from '../labs/find.ts';
+import { withLabDiagrams } from './lab-diagrams.ts';
 
 export const SLIDES_FILE = 'slides.md';
 const FILE_MAX_BYTES = 20_000_000;

@@ -1,7 +1,7 @@
 /** The Markdown files of a course: settings, a title and text, or a plan's sections. */
-import type { PlanSection } from '../../labs/format/course';
-import { formatNamed, markdownNodes, nearest, settingValue } from '../../labs/markdown';
-import type { Problems } from '../../labs/markdown';
+import type { PlanSection } from '../../labs/format/course.ts';
+import { formatNamed, markdownNodes, nearest, settingValue } from '../../labs/markdown.ts';
+import type { Problems } from '../../labs/markdown.ts';
 
 export interface Setting {
   readonly text: string;

@@ -3,15 +3,20 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { strToU8 } from 'fflate';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { copyForTerm, Intake, readAssignment, studentCopy } from '../../labs/class';
-import type { Course } from '../../labs/format/course';
-import { assignmentForWork, fileUploads, Gradebook, replayInto } from '../../labs/gradebook';
-import { doAssignment, handIn } from '../../testing/class/scripted-student';
-import { SMALL_EXAM } from '../../testing/class/small-exam';
-import { readGolden } from '../../testing/compatibility/golden';
-import { assignmentOf } from '../../ui/class/course/assignments';
-import { courseFiles } from './read-course';
-import { writeTeacherCopies } from './teacher-copies';
+import { copyForTerm, Intake, readAssignment, studentCopy } from '../../labs/class/index.ts';
+import type { Course } from '../../labs/format/course.ts';
+import {
+  assignmentForWork,
+  fileUploads,
+  Gradebook,
+  replayInto,
+} from '../../labs/gradebook/index.ts';
+import { doAssignment, handIn } from '../../testing/class/scripted-student.ts';
+import { SMALL_EXAM } from '../../testing/class/small-exam.ts';
+import { readGolden } from '../../testing/compatibility/golden.ts';
+import { assignmentOf } from '../../ui/class/course/assignments.ts';
+import { courseFiles } from './read-course.ts';
+import { writeTeacherCopies } from './teacher-copies.ts';
 
 const WEEK = '---\nexam: midterm.md\n---\n# Midterm\n\n- Pass.\n';
 const QUIZ = SMALL_EXAM.replace(/## Serve a page[^]*(?=## Files)/, '');

@@ -3,23 +3,23 @@
  * its solutions for that. The site gets the students' copy, and the teacher's copy goes beside the exam's source.
  */
 import { join, posix } from 'node:path';
-import { parseRun } from '../../host';
-import { assignedLab, checkedAssignment, gradableSteps } from '../../labs/class/assigned-lab';
-import { readAssignment, writeAssignment, type Assignment } from '../../labs/class/assignment';
-import { courseAssignmentId } from '../../labs/class/every-term';
-import { EXAM_SETTINGS, studentCopy, studentFiles } from '../../labs/class/exam';
-import { beginningOf } from '../../labs/class/run-checks';
-import { COURSES } from '../../labs/format/course';
-import type { Course, CourseLab, Week } from '../../labs/format/course';
-import { isMarkdown, plainPath } from '../../labs/format/paths';
-import { LAB_FILE, SOLUTION_FILE } from '../../labs/format/problems';
-import { parseLab } from '../../labs/format/read-lab';
-import type { Lab } from '../../labs/lab/lab';
-import { filesDigest } from '../../labs/released/digest';
-import { digestIn, NEWEST_LABS } from '../../labs/released/releases';
-import { readRun } from '../../ui/state/run/read-run';
-import { inertFile } from '../inert-file';
-import { readBuiltIn } from '../labs/built-in';
+import { parseRun } from '../../host/index.ts';
+import { assignedLab, checkedAssignment, gradableSteps } from '../../labs/class/assigned-lab.ts';
+import { readAssignment, writeAssignment, type Assignment } from '../../labs/class/assignment.ts';
+import { courseAssignmentId } from '../../labs/class/every-term.ts';
+import { EXAM_SETTINGS, studentCopy, studentFiles } from '../../labs/class/exam.ts';
+import { beginningOf } from '../../labs/class/run-checks.ts';
+import { COURSES } from '../../labs/format/course.ts';
+import type { Course, CourseLab, Week } from '../../labs/format/course.ts';
+import { isMarkdown, plainPath } from '../../labs/format/paths.ts';
+import { LAB_FILE, SOLUTION_FILE } from '../../labs/format/problems.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import type { Lab } from '../../labs/lab/lab.ts';
+import { filesDigest } from '../../labs/released/digest.ts';
+import { digestIn, NEWEST_LABS } from '../../labs/released/releases.ts';
+import { readRun } from '../../ui/state/run/read-run.ts';
+import { inertFile } from '../inert-file.ts';
+import { readBuiltIn } from '../labs/built-in.ts';
 
 /**
  * The release of a built-in lab in an author's exam. It is fixed, so that updating the site changes neither the
@@ -39,7 +39,8 @@ interface Reading {
 type IsSolvable = (variant: Lab) => Promise<boolean>;
 
 // The simulator is large, and only an exam needs it.
-const playsThrough: IsSolvable = async (lab) => (await import('../labs/solvable')).isSolvable(lab);
+const playsThrough: IsSolvable = async (lab) =>
+  (await import('../labs/solvable.ts')).isSolvable(lab);
 
 async function examLab({ id, files: own }: CourseLab, isSolvable: IsSolvable) {
   const files = own ?? [...(await readBuiltIn(id, digestIn(BUILT_IN_RELEASE, id)))];

@@ -1,8 +1,8 @@
 /** The diagrams that a course's slides take from labs. They are filled in when the slides are published. */
-import { fenceLike } from '../../labs/format/fences';
-import type { Lab, PictureBox } from '../../labs/lab/lab';
-import type { Problems } from '../../labs/markdown';
-import type { Talk } from '../../ui/embed/talk/read-talk';
+import { fenceLike } from '../../labs/format/fences.ts';
+import type { Lab, PictureBox } from '../../labs/lab/lab.ts';
+import type { Problems } from '../../labs/markdown.ts';
+import type { Talk } from '../../ui/embed/talk/read-talk.ts';
 
 function boxText({ arrow, name, note, holds }: PictureBox, column: number): string {
   const joint = arrow === undefined ? ' | ' : arrow === '' ? ' -> ' : ` -${arrow}-> `;

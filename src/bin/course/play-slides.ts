@@ -1,18 +1,18 @@
 /**
  * Verification of a talk: the commands of each cluster are typed, and everything that they wait for must happen.
  */
-import { failureText, playAction } from '../../host/run/play-script';
-import { parseCheck } from '../../labs/format/check';
-import { markdownNodes, Problems, type LabProblem } from '../../labs/markdown';
-import { parseLab } from '../../labs/format/read-lab';
-import { Learner } from '../../labs/authoring/verify';
-import { SECOND_US } from '../../lib/base';
-import { commandFacts, failureOf } from '../../model';
-import { parseScript, problemText, type Action } from '../../sim/script';
-import { isCluster, readTalk, type StageCluster } from '../../ui/embed/talk/read-talk';
-import type { FigureBlock } from '../../ui/embed/figure/read-figure';
-import { clusterWith, verifyFigure } from '../article/verify-figure';
-import { inlineMachines } from '../labs/inline-machines';
+import { failureText, playAction } from '../../host/run/play-script.ts';
+import { parseCheck } from '../../labs/format/check.ts';
+import { markdownNodes, Problems, type LabProblem } from '../../labs/markdown.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import { Learner } from '../../labs/authoring/verify.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { commandFacts, failureOf } from '../../model/index.ts';
+import { parseScript, problemText, type Action } from '../../sim/script/index.ts';
+import { isCluster, readTalk, type StageCluster } from '../../ui/embed/talk/read-talk.ts';
+import type { FigureBlock } from '../../ui/embed/figure/read-figure.ts';
+import { clusterWith, verifyFigure } from '../article/verify-figure.ts';
+import { inlineMachines } from '../labs/inline-machines.ts';
 
 class Speaker extends Learner {
   /** Resolves to the reason why the action failed. As in an embed, a wait can also be for printed text. */

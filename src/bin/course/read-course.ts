@@ -4,14 +4,14 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { MAX_LABS } from '../../labs/class/assignment';
-import { COURSE_ID, COURSE_INDEX, courseFile, TERM_MAX } from '../../labs/format/course';
-import type { Course, CourseEntry, Week } from '../../labs/format/course';
-import { listOf } from '../../labs/format/show';
-import { COURSE_FILE, WEEK_FILE } from '../labs/find';
-import { CourseFolder, Findings } from './course-folder';
-import { withoutAnswers } from './exam-copies';
-import { readDocument, readPlan, wholeNumber } from './document';
+import { MAX_LABS } from '../../labs/class/assignment.ts';
+import { COURSE_ID, COURSE_INDEX, courseFile, TERM_MAX } from '../../labs/format/course.ts';
+import type { Course, CourseEntry, Week } from '../../labs/format/course.ts';
+import { listOf } from '../../labs/format/show.ts';
+import { COURSE_FILE, WEEK_FILE } from '../labs/find.ts';
+import { CourseFolder, Findings } from './course-folder.ts';
+import { withoutAnswers } from './exam-copies.ts';
+import { readDocument, readPlan, wholeNumber } from './document.ts';
 
 const PLAN_FILE = 'plan.md';
 const MAX_WEEKS = 60;

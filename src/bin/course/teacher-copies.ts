@@ -1,8 +1,8 @@
 /** The writing of the teacher's copies of a course's exams, which have the answers. */
 import { existsSync, lstatSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
-import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
-import { decodeTextFile } from '../../labs/files';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file.ts';
+import { decodeTextFile } from '../../labs/files/index.ts';
 
 /** No other assignment has this field. */
 const OURS = /^\{"drydock":"assignment",.*"everyTermOf":/;

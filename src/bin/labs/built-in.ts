@@ -1,14 +1,15 @@
 /** The built-in labs, for commands. A checkout has them as files, and the installed package has them bundled. */
 import { existsSync } from 'node:fs';
-import { releasedLabs } from '../../host/node/releases';
-import type { LabFiles } from '../../labs/format/read-lab';
-import { labVersion, type LabArchive } from '../../labs/released/releases';
-import { builtInFolders, CONTENT, labFilesIn } from './content';
+import { releasedLabs } from '../../host/node/releases.ts';
+import type { LabFiles } from '../../labs/format/read-lab.ts';
+import { labVersion, type LabArchive } from '../../labs/released/releases.ts';
+import { builtInFolders, CONTENT, labFilesIn } from './content.ts';
 
 let folders: ReadonlyMap<string, string> | undefined;
 
 async function current(id: string): Promise<LabFiles> {
-  if (!existsSync(CONTENT)) return (await import('../../labs/built-in/library')).builtInFiles(id);
+  if (!existsSync(CONTENT))
+    return (await import('../../labs/built-in/library.ts')).builtInFiles(id);
   const folder = (folders ??= builtInFolders()).get(id);
   return folder === undefined ? new Map() : labFilesIn(folder);
 }

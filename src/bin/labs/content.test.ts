@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { LAB_CATALOG } from '../../labs';
-import { builtInFolders, labFilesIn } from './content';
+import { LAB_CATALOG } from '../../labs/index.ts';
+import { builtInFolders, labFilesIn } from './content.ts';
 
 function contentWith(...paths: string[]): string {
   const content = mkdtempSync(join(tmpdir(), 'drydock-content-'));

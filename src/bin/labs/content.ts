@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { labAt } from '../../labs/built-in/lab-id';
+import { labAt } from '../../labs/built-in/lab-id.ts';
 
 // In a component test, Vite would turn `new URL(path, import.meta.url)` into a web address.
 export const CONTENT = join(fileURLToPath(import.meta.url), '../../../labs/content');

@@ -1,8 +1,8 @@
 /** Finds labs on the local disk: folders with a `lab.md`, Markdown files, and folders that contain either. */
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import { LAB_FILE } from '../../labs/format/problems';
-import type { LabFiles } from '../../labs/format/read-lab';
+import { LAB_FILE } from '../../labs/format/problems.ts';
+import type { LabFiles } from '../../labs/format/read-lab.ts';
 import {
   importLab,
   INDEX_FILE,
@@ -12,11 +12,11 @@ import {
   publishedPages,
   publishedText,
   type LessonHome,
-} from '../../labs/import';
-import { decodeTextFile } from '../../labs/files';
-import { readTalk } from '../../ui/embed/talk/read-talk';
-import { isPacked, labFolders, unpackTexts } from '../../ui/guide/lab-editor/unpack';
-import { FILE_MAX, hiddenOnDisk, withFilesWanted } from './lesson-files';
+} from '../../labs/import/index.ts';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import { readTalk } from '../../ui/embed/talk/read-talk.ts';
+import { isPacked, labFolders, unpackTexts } from '../../ui/guide/lab-editor/unpack.ts';
+import { FILE_MAX, hiddenOnDisk, withFilesWanted } from './lesson-files.ts';
 
 export interface FoundLab {
   /** The lab's path, as the user would type it. */

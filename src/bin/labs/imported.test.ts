@@ -1,11 +1,11 @@
 /** Tests that import third-party lessons and type their commands on simulated nodes. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { parseLab } from '../../labs/format/read-lab';
-import { importLab } from '../../labs/import';
-import { shellName } from '../../labs/lab/lab';
-import { verifyAll } from './inline-machines';
-import { playInline } from './print-verdicts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import { importLab } from '../../labs/import/index.ts';
+import { shellName } from '../../labs/lab/lab.ts';
+import { verifyAll } from './inline-machines.ts';
+import { playInline } from './print-verdicts.ts';
 
 const F = '```';
 

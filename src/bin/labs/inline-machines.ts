@@ -1,10 +1,10 @@
 /** An adapter that lets lab verification control a simulated cluster running on the current thread. */
-import type { InlineCluster, TypedTerminal } from '../../host/inline';
-import type { Lab } from '../../labs/lab/lab';
-import type { ForkableCluster } from '../../labs/slips/careless-learner';
-import type { LessonCluster } from '../../labs/verdicts';
-import { verifyLab, type StepResult } from '../../labs/authoring/verify';
-import { commandFacts, modelOf } from '../../model';
+import type { InlineCluster, TypedTerminal } from '../../host/inline/index.ts';
+import type { Lab } from '../../labs/lab/lab.ts';
+import type { ForkableCluster } from '../../labs/slips/careless-learner.ts';
+import type { LessonCluster } from '../../labs/verdicts/index.ts';
+import { verifyLab, type StepResult } from '../../labs/authoring/verify.ts';
+import { commandFacts, modelOf } from '../../model/index.ts';
 
 export function inlineMachines(cluster: InlineCluster): ForkableCluster & LessonCluster {
   const look: ForkableCluster['look'] = (node, request) =>

@@ -2,13 +2,13 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { parseLab } from '../../labs/format/read-lab';
-import { textOf } from '../../labs/lab/lab';
-import { findLabs, hiddenReport } from './find';
-import { withPagesJoined } from './join-pages';
-import { playInline, VerdictReport } from './print-verdicts';
-import { writeLabs } from './write-labs';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import { textOf } from '../../labs/lab/lab.ts';
+import { findLabs, hiddenReport } from './find.ts';
+import { withPagesJoined } from './join-pages.ts';
+import { playInline, VerdictReport } from './print-verdicts.ts';
+import { writeLabs } from './write-labs.ts';
 
 let root: string;
 beforeEach(() => void (root = mkdtempSync(join(tmpdir(), 'drydock-pages-'))));

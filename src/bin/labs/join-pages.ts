@@ -1,16 +1,16 @@
 /** Joins Markdown pages into lessons that run on one cluster each, because a page builds on those before it. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { readLab } from '../../labs/format/read-lab';
+import { readLab } from '../../labs/format/read-lab.ts';
 import {
   CATEGORY_FILES,
   isLesson,
   isMarkdown,
   NAV_FILES,
   type LessonHome,
-} from '../../labs/import';
-import { DEPTH_MAX, foundLab, hiddenIn, idOf, isCourse, textOf, type FoundLab } from './find';
-import { docsFolderIn, withFilesWanted } from './lesson-files';
+} from '../../labs/import/index.ts';
+import { DEPTH_MAX, foundLab, hiddenIn, idOf, isCourse, textOf, type FoundLab } from './find.ts';
+import { docsFolderIn, withFilesWanted } from './lesson-files.ts';
 
 export interface Checkout {
   readonly repository: string;

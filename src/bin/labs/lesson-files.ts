@@ -1,7 +1,13 @@
 /** The files on disk that a lesson's pages refer to. */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { filesWanted, hiddenPages, isPicture, lessonFile, LessonFiles } from '../../labs/import';
+import {
+  filesWanted,
+  hiddenPages,
+  isPicture,
+  lessonFile,
+  LessonFiles,
+} from '../../labs/import/index.ts';
 
 /** Larger files aren't considered part of a lab. */
 export const FILE_MAX = 16 << 20;

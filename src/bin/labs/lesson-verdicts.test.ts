@@ -1,13 +1,13 @@
 /** Whole lessons from `testdata/lessons`, each with a way to misread it. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { parseLab } from '../../labs/format/read-lab';
-import { importLab } from '../../labs/import';
-import { shellName } from '../../labs/lab/lab';
-import { commentFor, verdictText } from '../../labs/verdicts';
-import { sample } from '../../testing/sample';
-import { playInline } from './print-verdicts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import { importLab } from '../../labs/import/index.ts';
+import { shellName } from '../../labs/lab/lab.ts';
+import { commentFor, verdictText } from '../../labs/verdicts/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { playInline } from './print-verdicts.ts';
 
 const lessonNamed = (name: string) =>
   readFileSync(new URL(`testdata/lessons/${name}.md`, import.meta.url), 'utf8');

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { sample } from '../../testing/sample';
-import { verifyLabs } from './main';
+import { sample } from '../../testing/sample.ts';
+import { verifyLabs } from './main.ts';
 
 async function run(files: Record<string, string | Uint8Array>, ...flags: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-labs-'));

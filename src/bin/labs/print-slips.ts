@@ -1,10 +1,10 @@
 /** The report of `drydock labs --slips` for one lab. */
-import type { InlineCluster } from '../../host/inline';
-import type { Lab } from '../../labs/lab/lab';
-import { findingText } from '../../labs/slips/findings';
-import { findSlips, type Ending } from '../../labs/slips/search';
-import { inlineMachines } from './inline-machines';
-import { print } from './print';
+import type { InlineCluster } from '../../host/inline/index.ts';
+import type { Lab } from '../../labs/lab/lab.ts';
+import { findingText } from '../../labs/slips/findings.ts';
+import { findSlips, type Ending } from '../../labs/slips/search.ts';
+import { inlineMachines } from './inline-machines.ts';
+import { print } from './print.ts';
 
 const ENDINGS: readonly Ending[] = ['harmless', 'retried', 'undone', 'repaired', 'reset', 'stuck'];
 

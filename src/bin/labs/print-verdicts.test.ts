@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { parseLab } from '../../labs/format/read-lab';
-import { importLab } from '../../labs/import';
-import { verdictText } from '../../labs/verdicts';
-import { playInline } from './print-verdicts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import { importLab } from '../../labs/import/index.ts';
+import { verdictText } from '../../labs/verdicts/index.ts';
+import { playInline } from './print-verdicts.ts';
 
 const start = (engineVersion: string) =>
   new InlineCluster({ nodes: 1, hub: 'real', engineVersion });

@@ -1,18 +1,18 @@
 /** `drydock labs --type`: the verdict on each command, as text and as data for `--json`. */
 import { existsSync } from 'node:fs';
-import { versionNamed } from '../../api/versions';
-import type { InlineCluster } from '../../host/inline';
-import { shellName, type Lab, type LabCommand } from '../../labs/lab/lab';
+import { versionNamed } from '../../api/versions/index.ts';
+import type { InlineCluster } from '../../host/inline/index.ts';
+import { shellName, type Lab, type LabCommand } from '../../labs/lab/lab.ts';
 import {
   commentFor,
   playLesson,
   verdictLabel,
   verdictText,
   type Played,
-} from '../../labs/verdicts';
-import { fileOf, type FoundLab } from './find';
-import { inlineMachines } from './inline-machines';
-import { print } from './print';
+} from '../../labs/verdicts/index.ts';
+import { fileOf, type FoundLab } from './find.ts';
+import { inlineMachines } from './inline-machines.ts';
+import { print } from './print.ts';
 
 const LINES_SHOWN = 6;
 const LINE_SHOWN = 300;

@@ -1,10 +1,10 @@
 /** The report of `drydock labs --ways` for one lab. */
-import type { InlineCluster } from '../../host/inline';
-import { rehearse } from '../../labs/effects/rehearse';
-import type { Lab } from '../../labs/lab/lab';
-import { findWays } from '../../labs/ways/search';
-import { inlineMachines } from './inline-machines';
-import { print } from './print';
+import type { InlineCluster } from '../../host/inline/index.ts';
+import { rehearse } from '../../labs/effects/rehearse.ts';
+import type { Lab } from '../../labs/lab/lab.ts';
+import { findWays } from '../../labs/ways/search.ts';
+import { inlineMachines } from './inline-machines.ts';
+import { print } from './print.ts';
 
 /** Resolves to true if nothing was found. */
 export async function printWays(lab: Lab, cluster: InlineCluster): Promise<boolean> {

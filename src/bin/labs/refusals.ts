@@ -2,20 +2,20 @@
  * The reasons why `drydock site` or Assign would refuse something that verifies. Each is the error that their own
  * code throws. None fails `drydock labs`, because a lab needn't be graded or published.
  */
-import { assignedLab, checkedAssignment, gradableSteps } from '../../labs/class/assigned-lab';
-import type { Assignment } from '../../labs/class/assignment';
-import { EXAM_SETTINGS } from '../../labs/class/exam';
-import { SAMPLE_COURSES, type CourseLab, type Week } from '../../labs/format/course';
-import { LAB_FILE } from '../../labs/format/problems';
-import { parseLab, type LabFiles } from '../../labs/format/read-lab';
-import { usedFiles } from '../../labs/format/used-files';
-import { readRun } from '../../ui/state/run/read-run';
-import { articleFiles } from '../article/publish';
-import { servedWeek } from '../course/exam-copies';
-import { nameTaken, type CourseReading } from '../course/read-course';
-import { checkReplaceable } from '../course/teacher-copies';
-import { readBuiltIn } from './built-in';
-import type { FoundLab } from './find';
+import { assignedLab, checkedAssignment, gradableSteps } from '../../labs/class/assigned-lab.ts';
+import type { Assignment } from '../../labs/class/assignment.ts';
+import { EXAM_SETTINGS } from '../../labs/class/exam.ts';
+import { SAMPLE_COURSES, type CourseLab, type Week } from '../../labs/format/course.ts';
+import { LAB_FILE } from '../../labs/format/problems.ts';
+import { parseLab, type LabFiles } from '../../labs/format/read-lab.ts';
+import { usedFiles } from '../../labs/format/used-files.ts';
+import { readRun } from '../../ui/state/run/read-run.ts';
+import { articleFiles } from '../article/publish.ts';
+import { servedWeek } from '../course/exam-copies.ts';
+import { nameTaken, type CourseReading } from '../course/read-course.ts';
+import { checkReplaceable } from '../course/teacher-copies.ts';
+import { readBuiltIn } from './built-in.ts';
+import type { FoundLab } from './find.ts';
 
 const SITE = '"drydock site" would refuse this';
 const ASSIGN = 'Assign would refuse this';

@@ -2,11 +2,11 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { siteLabFiles } from '../../scripts/build/site-lab-files';
-import { ownLabFolder } from '../../testing/own-labs';
-import { unpackTexts } from '../../ui/guide/lab-editor/unpack';
-import { readBuiltIn } from './built-in';
-import { verifyLabs } from './main';
+import { siteLabFiles } from '../../scripts/build/site-lab-files.ts';
+import { ownLabFolder } from '../../testing/own-labs.ts';
+import { unpackTexts } from '../../ui/guide/lab-editor/unpack.ts';
+import { readBuiltIn } from './built-in.ts';
+import { verifyLabs } from './main.ts';
 
 const GOLDEN = 'e2e/golden/samples/translated-lab';
 const PO = readFileSync(`${GOLDEN}/es.po`, 'utf8');

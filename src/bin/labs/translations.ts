@@ -1,18 +1,18 @@
 /** The part of `drydock labs` that updates and verifies a lab's translations. */
 import { existsSync, lstatSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { replaceFileSync } from '../../host/node/write-file';
-import { formatList, LANGUAGES } from '../../i18n';
-import { mergePo, PoError, readPo } from '../../i18n/po';
-import { LAB_FILE } from '../../labs/format/problems';
-import { readLab } from '../../labs/format/read-lab';
-import { labAt } from '../../labs/built-in/lab-id';
-import { headPassages, passagesIn } from '../../labs/translation/passages';
-import { languageOfFile, poFile } from '../../labs/format/po-files';
-import { reviewTranslations } from '../../labs/translation/review';
-import { readBuiltIn } from './built-in';
-import { findLabs, type FoundLab } from './find';
-import { print } from './print';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { formatList, LANGUAGES } from '../../i18n/index.ts';
+import { mergePo, PoError, readPo } from '../../i18n/po.ts';
+import { LAB_FILE } from '../../labs/format/problems.ts';
+import { readLab } from '../../labs/format/read-lab.ts';
+import { labAt } from '../../labs/built-in/lab-id.ts';
+import { headPassages, passagesIn } from '../../labs/translation/passages.ts';
+import { languageOfFile, poFile } from '../../labs/format/po-files.ts';
+import { reviewTranslations } from '../../labs/translation/review.ts';
+import { readBuiltIn } from './built-in.ts';
+import { findLabs, type FoundLab } from './find.ts';
+import { print } from './print.ts';
 
 const MISSING_SHOWN = 5;
 

@@ -1,11 +1,11 @@
 /** Advice on the ordinary Markdown in a lab that the guide shows as text: some tables and links, and images. */
-import { markdownNodes } from '../../labs/format/markdown-nodes';
-import { parser } from '../../labs/format/markdown-parser';
-import type { Lab } from '../../labs/lab/lab';
-import { hasTables, htmlWithTables, LAB_FILE, plainText, Problems } from '../../labs/markdown';
-import { adviseOnTable } from '../../ui/embed/talk/unrendered';
-import { withLocalLinks } from '../../ui/guide/text/local-links';
-import { outsideLink } from '../../ui/guide/text/outside-link';
+import { markdownNodes } from '../../labs/format/markdown-nodes.ts';
+import { parser } from '../../labs/format/markdown-parser.ts';
+import type { Lab } from '../../labs/lab/lab.ts';
+import { hasTables, htmlWithTables, LAB_FILE, plainText, Problems } from '../../labs/markdown.ts';
+import { adviseOnTable } from '../../ui/embed/talk/unrendered.ts';
+import { withLocalLinks } from '../../ui/guide/text/local-links.ts';
+import { outsideLink } from '../../ui/guide/text/outside-link.ts';
 
 const PROSE_BLOCK = /^(task|hint|recap|question|predict)$/i;
 const UPGRADE = 'is shown as text in format 1: put "format: 2" in the front matter';

@@ -2,15 +2,15 @@
  * Verification of a failure demo: it is played on a new cluster, and each of its steps (beats) must go as
  * scripted.
  */
-import { SECOND_US } from '../../lib/base';
-import type { DemoBeat, SourceAnswer } from '../../api';
-import { createHost } from '../../host/create';
-import { computeHere } from '../../host/node/beside';
-import { playSide } from '../../labs/demos/play-sides';
-import { damageOf, prepareDemo } from '../../labs/demos/play-what-if';
-import { readWhatIf } from '../../labs/format/what-if';
-import { InlineCluster, type InlineOptions } from '../../host/inline';
-import { clusterFor, linesOf, playCommand, type Demo } from '../../sim/loop/demos/demo';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { DemoBeat, SourceAnswer } from '../../api/index.ts';
+import { createHost } from '../../host/create.ts';
+import { computeHere } from '../../host/node/beside.ts';
+import { playSide } from '../../labs/demos/play-sides.ts';
+import { damageOf, prepareDemo } from '../../labs/demos/play-what-if.ts';
+import { readWhatIf } from '../../labs/format/what-if.ts';
+import { InlineCluster, type InlineOptions } from '../../host/inline/index.ts';
+import { clusterFor, linesOf, playCommand, type Demo } from '../../sim/loop/demos/demo.ts';
 
 export interface PlayedDemo {
   readonly beats: readonly DemoBeat[];

@@ -1,9 +1,9 @@
 /** Verification of a lab's experiment: both sides must play, at the slider's start and at both of its ends. */
-import { createHost } from '../../host/create';
-import { playSide } from '../../labs/demos/play-sides';
-import { damageOf, prepareExperiment } from '../../labs/demos/play-what-if';
-import { readWhatIf } from '../../labs/format/what-if';
-import type { Lab } from '../../labs/lab/lab';
+import { createHost } from '../../host/create.ts';
+import { playSide } from '../../labs/demos/play-sides.ts';
+import { damageOf, prepareExperiment } from '../../labs/demos/play-what-if.ts';
+import { readWhatIf } from '../../labs/format/what-if.ts';
+import type { Lab } from '../../labs/lab/lab.ts';
 
 export interface ExperimentResult {
   readonly value: number;

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { findLabs } from './find';
-import { writeLabs } from './write-labs';
+import { findLabs } from './find.ts';
+import { writeLabs } from './write-labs.ts';
 
 let root: string;
 const lesson = (title: string) => `# ${title}\n\n## Start\n\n~~~sh\ndocker ps\n~~~\n`;

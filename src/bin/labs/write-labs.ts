@@ -1,12 +1,12 @@
 /** `drydock labs --write`: saves labs as editable files, with a catalog. */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { replaceFileSync } from '../../host/node/write-file';
-import { decodeTextFile } from '../../labs/files';
-import { CATALOG_FILE, writeCollection } from '../../labs/format/collection';
-import { fencesIn } from '../../labs/format/fences';
-import { readLab } from '../../labs/format/read-lab';
-import { fileOf, type FoundLab } from './find';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import { CATALOG_FILE, writeCollection } from '../../labs/format/collection.ts';
+import { fencesIn } from '../../labs/format/fences.ts';
+import { readLab } from '../../labs/format/read-lab.ts';
+import { fileOf, type FoundLab } from './find.ts';
 
 /** Throws before writing anything if that would change a file, such as one of the labs' `sources`. */
 export function writeLabs(

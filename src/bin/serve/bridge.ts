@@ -13,9 +13,9 @@ import {
   type ApiError,
   type ApiHead,
   type ApiRequest,
-} from '../../api';
-import type { ApiExchange, ClusterHost } from '../../host';
-import { InTurn } from './in-turn';
+} from '../../api/index.ts';
+import type { ApiExchange, ClusterHost } from '../../host/index.ts';
+import { InTurn } from './in-turn.ts';
 
 /**
  * Delay between the response headers and the stream data of a hijacked connection. Clients take over the

@@ -1,14 +1,14 @@
 /** Starts the cluster for `serve`, in the requested state. */
-import { RACK_SIZE } from '../../api';
-import type { SimulatedHost } from '../../host';
-import { createHost } from '../../host/create';
-import { onCurrentBuild } from '../../host/older/builds';
-import { installWorkers } from '../../host/node/worker-threads';
-import { fetchWhere } from '../../host/sources/outside';
-import { answerFrom } from '../../host/sources/snapshots';
-import { tuneCompiler } from '../v8-tuning';
-import { prepareHeap } from './memory';
-import type { ServeOptions } from './options';
+import { RACK_SIZE } from '../../api/index.ts';
+import type { SimulatedHost } from '../../host/index.ts';
+import { createHost } from '../../host/create.ts';
+import { onCurrentBuild } from '../../host/older/builds.ts';
+import { installWorkers } from '../../host/node/worker-threads.ts';
+import { fetchWhere } from '../../host/sources/outside.ts';
+import { answerFrom } from '../../host/sources/snapshots.ts';
+import { tuneCompiler } from '../v8-tuning.ts';
+import { prepareHeap } from './memory.ts';
+import type { ServeOptions } from './options.ts';
 
 /** Starts the cluster. Until its initial state has settled, it runs without waiting for the wall clock. */
 export async function startCluster(options: ServeOptions): Promise<SimulatedHost> {

@@ -2,7 +2,7 @@
  * Wait conditions, such as "service web 3/3". They are polled with the same docker commands that were used
  * when the conformance tests were recorded on real Docker.
  */
-import { wordTable } from '../../lib/base';
+import { wordTable } from '../../lib/base/index.ts';
 
 /** The polling interval and the timeout for a wait condition, in seconds of virtual time. */
 const ASK_EVERY = 0.25;

@@ -18,15 +18,15 @@
  * repeating a sequence of requests always produces the same cluster state.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { stateAt, type SimulatedHost } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import { parseSubject, SUBJECT_TYPES } from '../../model/why';
-import { writeRun } from '../../ui/state/run/write-run';
-import { UnknownWait } from './conditions';
-import { readBody, type Surroundings } from './bridge';
-import { namesOf } from './cluster';
-import { waitOn } from './wait';
-import { explainOn } from './why';
+import { stateAt, type SimulatedHost } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { parseSubject, SUBJECT_TYPES } from '../../model/why/index.ts';
+import { writeRun } from '../../ui/state/run/write-run.ts';
+import { UnknownWait } from './conditions.ts';
+import { readBody, type Surroundings } from './bridge.ts';
+import { namesOf } from './cluster.ts';
+import { waitOn } from './wait.ts';
+import { explainOn } from './why.ts';
 
 /** The default timeout, in seconds of cluster time. */
 const PATIENCE = 90;

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ENGINE_ROUTES } from '../../docker/engine';
-import { SWARM_ROUTES } from '../../cluster/swarm';
+import { ENGINE_ROUTES } from '../../docker/engine/index.ts';
+import { SWARM_ROUTES } from '../../cluster/swarm/index.ts';
 
 test('every endpoint in the API reference exists', () => {
   const file = join(import.meta.dirname, 'testdata/endpoints-1.51.txt');

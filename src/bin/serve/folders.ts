@@ -6,14 +6,14 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { posix, resolve } from 'node:path';
-import type { ApiError, ApiRequest, ContainerSummary } from '../../api';
-import { NO_BYTES, singleQuote } from '../../lib/base';
-import type { SimulatedHost } from '../../host';
-import { InTurn } from './in-turn';
-import { LIMIT, resolvePath } from './local-files';
-import { isWithin, nodePathOf, readMounts } from './mount-paths';
-import { MountedFolder, type Lending } from './mounted-folder';
-import { namedPaths } from './named-paths';
+import type { ApiError, ApiRequest, ContainerSummary } from '../../api/index.ts';
+import { NO_BYTES, singleQuote } from '../../lib/base/index.ts';
+import type { SimulatedHost } from '../../host/index.ts';
+import { InTurn } from './in-turn.ts';
+import { LIMIT, resolvePath } from './local-files.ts';
+import { isWithin, nodePathOf, readMounts } from './mount-paths.ts';
+import { MountedFolder, type Lending } from './mounted-folder.ts';
+import { namedPaths } from './named-paths.ts';
 
 /**
  * The pause between scans for local changes lasts at least `PAUSE_MS`, and at least `PAUSES` times as long as

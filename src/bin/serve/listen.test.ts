@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import { connect, type AddressInfo } from 'node:net';
 import type { Server } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO } from '../../sim/loop';
-import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
-import { connectLocal } from '../../host/connections/local-connection';
-import { MessageHost } from '../../host/client/message-host';
-import { objection } from './guard';
-import { listen } from './listen';
+import { DEFAULT_SCENARIO } from '../../sim/loop/index.ts';
+import { createToyMachine } from '../../sim/loop/testdata/toy-machine.ts';
+import { connectLocal } from '../../host/connections/local-connection.ts';
+import { MessageHost } from '../../host/client/message-host.ts';
+import { objection } from './guard.ts';
+import { listen } from './listen.ts';
 
 const host = new MessageHost(
   { scenario: DEFAULT_SCENARIO, speed: 1, paused: false, workers: 0 },

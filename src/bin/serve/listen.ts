@@ -1,10 +1,10 @@
 /** The listeners of a served cluster: one HTTP server per node, on the loopback interface by default. */
 import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
-import { NO_BYTES, decodeUtf8 } from '../../lib/base';
-import type { SimulatedHost } from '../../host';
-import { bridgeRequest, bridgeUpgrade, spokenPath, type Surroundings } from './bridge';
-import { serveControl } from './control';
-import { objection } from './guard';
+import { NO_BYTES, decodeUtf8 } from '../../lib/base/index.ts';
+import type { SimulatedHost } from '../../host/index.ts';
+import { bridgeRequest, bridgeUpgrade, spokenPath, type Surroundings } from './bridge.ts';
+import { serveControl } from './control.ts';
+import { objection } from './guard.ts';
 
 /** Listens for one node, on a port or a socket path. Rejects if the port is in use. */
 export async function listen(

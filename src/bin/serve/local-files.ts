@@ -4,8 +4,8 @@
  */
 import * as fs from 'node:fs';
 import native, { dirname, join, sep, win32 } from 'node:path';
-import { isOfClass, isTeacherOnly } from '../../backend/snapshots/disk-folder';
-import { replaceFileSync } from '../../host/node/write-file';
+import { isOfClass, isTeacherOnly } from '../../backend/snapshots/disk-folder.ts';
+import { replaceFileSync } from '../../host/node/write-file.ts';
 
 export const LIMIT = 'it contains more than 64 MiB or 5000 files';
 const MAX_BYTES = 64 * 1024 * 1024;

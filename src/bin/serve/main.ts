@@ -4,12 +4,12 @@
  * everything is ready.
  */
 import type { AddressInfo } from 'node:net';
-import { reachableName } from '../../backend/reachable-name';
-import type { SimulatedHost } from '../../host';
-import { namesOf, startCluster } from './cluster';
-import { listen } from './listen';
-import { readServeOptions, usageOf, type ServeOptions } from './options';
-import { ThisComputer } from './this-computer';
+import { reachableName } from '../../backend/reachable-name.ts';
+import type { SimulatedHost } from '../../host/index.ts';
+import { namesOf, startCluster } from './cluster.ts';
+import { listen } from './listen.ts';
+import { readServeOptions, usageOf, type ServeOptions } from './options.ts';
+import { ThisComputer } from './this-computer.ts';
 
 /** Serves a cluster until the process is stopped. `calledAs` is the command name shown in the usage text. */
 export async function serve(args: readonly string[], calledAs: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkMemory } from './memory';
-import { readServeOptions } from './options';
+import { checkMemory } from './memory.ts';
+import { readServeOptions } from './options.ts';
 
 test('refuses a cluster that is too large for the computer or the simulator', () => {
   expect(() => checkMemory(1000, 4096)).not.toThrow();

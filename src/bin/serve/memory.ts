@@ -1,7 +1,7 @@
 /** Memory for a large served cluster, which can exceed Node's default heap limit. */
 import { totalmem } from 'node:os';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import { enlargeYoungHeap, limitHeapGrowth } from '../v8-tuning';
+import { enlargeYoungHeap, limitHeapGrowth } from '../v8-tuning.ts';
 
 const MEGABYTE = 1024 * 1024;
 /** From this size on, the nodes' pending timers and messages outlive two collections of the default young heap. */

@@ -1,8 +1,8 @@
 import { posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { modeOnNode, placeOf } from './local-files';
-import { isWithin, readMounts } from './mount-paths';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { modeOnNode, placeOf } from './local-files.ts';
+import { isWithin, readMounts } from './mount-paths.ts';
 
 function read(body: unknown, paths: typeof posix = win32) {
   const mounts = readMounts(encodeUtf8(JSON.stringify(body)), paths);

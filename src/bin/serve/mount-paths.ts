@@ -3,7 +3,7 @@
  * `C:\Users\a` is `/c/Users/a` on a node, a spelling that Docker Desktop accepts too.
  */
 import native, { posix, win32 } from 'node:path';
-import type { ApiError } from '../../api';
+import type { ApiError } from '../../api/index.ts';
 
 const OF_THE_MACHINE =
   /^\/(bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|usr|var\/(lib|log|run))(\/|$)/;

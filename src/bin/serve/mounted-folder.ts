@@ -6,10 +6,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import type { SharingRequest, TreeEntry } from '../../api';
-import { NO_BYTES, concatBytes } from '../../lib/base';
-import type { SimulatedHost } from '../../host';
-import { LIMIT, readTree, removeLocal, writeLocal, type LocalFile } from './local-files';
+import type { SharingRequest, TreeEntry } from '../../api/index.ts';
+import { NO_BYTES, concatBytes } from '../../lib/base/index.ts';
+import type { SimulatedHost } from '../../host/index.ts';
+import { LIMIT, readTree, removeLocal, writeLocal, type LocalFile } from './local-files.ts';
 
 /** The maximum file content sent to a node in one request. */
 const GIVEN_BYTES = 8 * 1024 * 1024;

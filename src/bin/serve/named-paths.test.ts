@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { namedPaths } from './named-paths';
+import { namedPaths } from './named-paths.ts';
 
 test.each([
   ['docker run -v /a/b/:/src:ro -v data:/data -v /anonymous alpine ls /a/c', ['mount /a/b']],

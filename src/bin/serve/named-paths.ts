@@ -3,10 +3,10 @@
  * engine can read only that node's disk.
  */
 import { posix } from 'node:path';
-import { callsIn, type Call } from '../../labs/commands/command-calls';
-import { isYaml } from '../../labs/folders/named';
-import { commandsOfScript, scriptsIn } from '../../linux/shell/syntax/script-commands';
-import { localPathOf, normalized } from './mount-paths';
+import { callsIn, type Call } from '../../labs/commands/command-calls.ts';
+import { isYaml } from '../../labs/folders/named.ts';
+import { commandsOfScript, scriptsIn } from '../../linux/shell/syntax/script-commands.ts';
+import { localPathOf, normalized } from './mount-paths.ts';
 
 export interface NamedPath {
   /** The path on a node. */

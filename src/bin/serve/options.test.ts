@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readServeOptions } from './options';
+import { readServeOptions } from './options.ts';
 
 const read = (line: string) => readServeOptions(line.split(' '));
 

@@ -2,13 +2,17 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../api';
-import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, type SourceSnapshot } from '../../host/node/snapshots';
-import { checkedSnapshots } from '../snapshots';
-import { NEWEST, versionNamed } from '../../api/versions';
-import { readRun } from '../../ui/state/run/read-run';
-import { decodeTextFile } from '../../labs/files';
-import { checkMemory } from './memory';
+import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../api/index.ts';
+import {
+  SNAPSHOT_OPTIONS,
+  SNAPSHOT_USAGE,
+  type SourceSnapshot,
+} from '../../host/node/snapshots.ts';
+import { checkedSnapshots } from '../snapshots.ts';
+import { NEWEST, versionNamed } from '../../api/versions/index.ts';
+import { readRun } from '../../ui/state/run/read-run.ts';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import { checkMemory } from './memory.ts';
 
 export interface ServeOptions {
   readonly nodes: number;

@@ -3,11 +3,11 @@
  * that `serve` listens on. If several nodes publish the same port, the first node wins.
  */
 import { createServer, type Server, type Socket } from 'node:net';
-import { tcpPortsOf, type ContainerSummary, type NodeScreen } from '../../api';
-import { NO_BYTES } from '../../lib/base';
-import type { SimulatedHost } from '../../host';
-import type { Folders } from './folders';
-import { portObjection } from './guard';
+import { tcpPortsOf, type ContainerSummary, type NodeScreen } from '../../api/index.ts';
+import { NO_BYTES } from '../../lib/base/index.ts';
+import type { SimulatedHost } from '../../host/index.ts';
+import type { Folders } from './folders.ts';
+import { portObjection } from './guard.ts';
 
 /** The maximum size of the request line and headers to inspect, in bytes. No browser sends more. */
 const MAX_HEAD = 64 * 1024;

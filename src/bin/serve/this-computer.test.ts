@@ -5,11 +5,11 @@ import { connect, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { createHost } from '../../host/create';
+import { createHost } from '../../host/create.ts';
 // Imported up front, because `createHost` would otherwise load this module only when the cluster starts.
-import '../../host/connections/inline-connection';
-import { listen } from './listen';
-import { ThisComputer } from './this-computer';
+import '../../host/connections/inline-connection.ts';
+import { listen } from './listen.ts';
+import { ThisComputer } from './this-computer.ts';
 
 const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 50 });
 const around = new ThisComputer(host, ['node1'], () => undefined);

@@ -1,10 +1,10 @@
 /** The resources of this computer that a served cluster uses: folders to mount, and ports. */
-import type { ApiError, ApiRequest } from '../../api';
-import type { SimulatedHost } from '../../host';
-import type { Surroundings } from './bridge';
-import { Folders } from './folders';
-import { isBeyond } from './guard';
-import { PublishedPorts } from './published';
+import type { ApiError, ApiRequest } from '../../api/index.ts';
+import type { SimulatedHost } from '../../host/index.ts';
+import type { Surroundings } from './bridge.ts';
+import { Folders } from './folders.ts';
+import { isBeyond } from './guard.ts';
+import { PublishedPorts } from './published.ts';
 
 export interface Lent {
   /** Files are written only under these folders. */

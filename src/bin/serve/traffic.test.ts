@@ -1,9 +1,9 @@
 /** Tests that the request counts of `chaos traffic` reach wait conditions, lab checks and the page. */
 import { expect, onTestFinished, test } from 'vitest';
-import { stateAt } from '../../host';
-import { createHost } from '../../host/create';
-import '../../host/connections/inline-connection';
-import { waitOn } from './wait';
+import { stateAt } from '../../host/index.ts';
+import { createHost } from '../../host/create.ts';
+import '../../host/connections/inline-connection.ts';
+import { waitOn } from './wait.ts';
 
 test('check sentences read the counts, and a seek restores them', async () => {
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });

@@ -1,12 +1,12 @@
 /** `swarm.wait` and lab checks accept each other's conditions, and agree on them. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { SimulatedHost } from '../../host';
-import { createHost } from '../../host/create';
-import '../../host/connections/inline-connection';
-import type { LabView } from '../../labs';
-import { CONDITIONS } from '../../sim/conditions';
-import { parseCheck, parseLab, plainSentence } from '../../labs/texts';
-import { waitOn } from './wait';
+import type { SimulatedHost } from '../../host/index.ts';
+import { createHost } from '../../host/create.ts';
+import '../../host/connections/inline-connection.ts';
+import type { LabView } from '../../labs/index.ts';
+import { CONDITIONS } from '../../sim/conditions/index.ts';
+import { parseCheck, parseLab, plainSentence } from '../../labs/texts.ts';
+import { waitOn } from './wait.ts';
 
 let host: SimulatedHost;
 let screens: LabView['screens'] = {};

@@ -2,11 +2,11 @@
  * Waiting for a condition on a cluster started by `drydock serve`: virtual time runs at full speed until the
  * wait condition or lab check is true.
  */
-import { SECOND_US } from '../../lib/base';
-import { stateAt, type SimulatedHost } from '../../host';
-import type { Check } from '../../labs';
-import { parseSentence, plainSentence } from '../../labs/format/check';
-import { waiting } from './conditions';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { stateAt, type SimulatedHost } from '../../host/index.ts';
+import type { Check } from '../../labs/index.ts';
+import { parseSentence, plainSentence } from '../../labs/format/check.ts';
+import { waiting } from './conditions.ts';
 
 /** The exit code reported for a command that didn't finish, the same as that of the `timeout` utility. */
 const TIMED_OUT = 124;

@@ -2,11 +2,11 @@
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { jsonRequest } from '../../api';
-import { connectInline } from '../../host/connections/inline-connection';
-import { MessageHost } from '../../host/client/message-host';
-import { DEFAULT_SCENARIO } from '../../sim/loop';
-import { listen } from './listen';
+import { jsonRequest } from '../../api/index.ts';
+import { connectInline } from '../../host/connections/inline-connection.ts';
+import { MessageHost } from '../../host/client/message-host.ts';
+import { DEFAULT_SCENARIO } from '../../sim/loop/index.ts';
+import { listen } from './listen.ts';
 
 it('sends input to a container and receives its output', { timeout: 60_000 }, async () => {
   const host = new MessageHost(

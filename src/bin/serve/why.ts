@@ -1,6 +1,6 @@
 /** Explanations for `GET /_drydock/why` and `swarm.why`. */
-import type { SimulatedHost } from '../../host';
-import type { ClusterModel } from '../../model';
+import type { SimulatedHost } from '../../host/index.ts';
+import type { ClusterModel } from '../../model/index.ts';
 import {
   VERDICT_TEXT,
   canTryFixes,
@@ -11,8 +11,8 @@ import {
   tryFixes,
   type Fix,
   type Subject,
-} from '../../model/why';
-import type { Explanation } from '../testing';
+} from '../../model/why/index.ts';
+import type { Explanation } from '../testing.ts';
 
 /** Resolves to undefined if the subject doesn't exist, and left no evidence. */
 export async function explainOn(

@@ -3,12 +3,12 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import { createHost } from '../../host/create';
+import { createHost } from '../../host/create.ts';
 // Imported up front, because `createHost` would otherwise load this module only when the cluster starts.
-import '../../host/connections/inline-connection';
-import type { SimulatedHost } from '../../host';
-import { encodeUtf8 } from '../../lib/base';
-import { ThisComputer } from './this-computer';
+import '../../host/connections/inline-connection.ts';
+import type { SimulatedHost } from '../../host/index.ts';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { ThisComputer } from './this-computer.ts';
 
 const cluster = () => createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 50 });
 const host = cluster();

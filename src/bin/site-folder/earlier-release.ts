@@ -1,13 +1,13 @@
 /** The files of a site that release 1.4 or earlier wrote. It has no record, but its own lists name them. */
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { decodeComponent } from '../../api/http';
-import { SNAPSHOT_FILE, SNAPSHOT_INDEX, SNAPSHOTS } from '../../host/sources/snapshots';
-import { LANGUAGES } from '../../i18n';
-import { COURSE_ID, COURSE_INDEX, courseFile, COURSES } from '../../labs/format/course';
-import { poFile } from '../../labs/format/po-files';
-import { LAB_FILE } from '../../labs/format/problems';
-import { ARTICLE_PAGE, ARTICLES, articlesOf } from '../article/published';
+import { decodeComponent } from '../../api/http.ts';
+import { SNAPSHOT_FILE, SNAPSHOT_INDEX, SNAPSHOTS } from '../../host/sources/snapshots.ts';
+import { LANGUAGES } from '../../i18n/index.ts';
+import { COURSE_ID, COURSE_INDEX, courseFile, COURSES } from '../../labs/format/course.ts';
+import { poFile } from '../../labs/format/po-files.ts';
+import { LAB_FILE } from '../../labs/format/problems.ts';
+import { ARTICLE_PAGE, ARTICLES, articlesOf } from '../article/published.ts';
 
 /** The files that name the others, in the order in which they are replaced. */
 export const INDEXES = [COURSE_INDEX, SNAPSHOT_INDEX, 'index.html', 'sw.js'];

@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { scratchFolder } from '../../testing/compatibility/commands';
-import { readGolden } from '../../testing/compatibility/golden';
-import { fillDisk } from '../../testing/full-disk';
-import { planUpdate } from './update';
+import { scratchFolder } from '../../testing/compatibility/commands.ts';
+import { readGolden } from '../../testing/compatibility/golden.ts';
+import { fillDisk } from '../../testing/full-disk.ts';
+import { planUpdate } from './update.ts';
 
 const PAGE = '<title>Drydock</title>\n';
 let site: string;

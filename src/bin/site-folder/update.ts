@@ -15,8 +15,8 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as z from 'zod/mini';
-import { removeLeftovers, replaceFileSync, TEMPORARY_FILE } from '../../host/node/write-file';
-import { filesOfEarlierRelease, INDEXES, isDrydockPage } from './earlier-release';
+import { removeLeftovers, replaceFileSync, TEMPORARY_FILE } from '../../host/node/write-file.ts';
+import { filesOfEarlierRelease, INDEXES, isDrydockPage } from './earlier-release.ts';
 
 type Content = string | Uint8Array;
 /** The hashes that each file may have, by its path in the site. */

@@ -2,7 +2,7 @@
 import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { replaceFileSync } from '../../host/node/write-file';
+import { replaceFileSync } from '../../host/node/write-file.ts';
 import {
   composeIntro,
   composeText,
@@ -12,10 +12,10 @@ import {
   questionText,
   readStack,
   STACK_LIMITS,
-} from '../../model/stack';
-import type { Conversion, StackPlan } from '../../model/stack';
-import { printError } from '../labs/print';
-import type { Options } from './options';
+} from '../../model/stack/index.ts';
+import type { Conversion, StackPlan } from '../../model/stack/index.ts';
+import { printError } from '../labs/print.ts';
+import type { Options } from './options.ts';
 
 const USUAL_NAMES = ['docker-stack', 'stack', 'compose', 'docker-compose'].flatMap((name) => [
   `${name}.yml`,

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
-import { replanned } from '../../model/try/advice';
-import { inlinePool, trickyStack } from '../../testing/stack-trials';
-import { planOf } from './input';
-import { runTry } from './main';
-import { parseOptions } from './options';
-import { reportJson } from './output';
+import { replanned } from '../../model/try/advice.ts';
+import { inlinePool, trickyStack } from '../../testing/stack-trials.ts';
+import { planOf } from './input.ts';
+import { runTry } from './main.ts';
+import { parseOptions } from './options.ts';
+import { reportJson } from './output.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'drydock-try-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -2,18 +2,25 @@
 import { accessSync, constants } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { dirname } from 'node:path';
-import { installWorkers } from '../../host/node/worker-threads';
-import { replaceFileSync } from '../../host/node/write-file';
-import { conversionAfterRefusal, type StackPlan } from '../../model/stack';
-import { headline, isWorse, StackTrial, warningsIn, workerPool, workersFor } from '../../model/try';
-import type { Advice, Finding, Pool, Report } from '../../model/try';
-import { groupsOf, worstByService } from '../../model/try/groups';
-import { reportHtml } from '../../model/try/html';
-import { print, printError, visible } from '../labs/print';
-import { tuneCompiler } from '../v8-tuning';
-import { NoReport, planOf, refusal } from './input';
-import { parseOptions, USAGE, type Options } from './options';
-import { reportJson, reportText } from './output';
+import { installWorkers } from '../../host/node/worker-threads.ts';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { conversionAfterRefusal, type StackPlan } from '../../model/stack/index.ts';
+import {
+  headline,
+  isWorse,
+  StackTrial,
+  warningsIn,
+  workerPool,
+  workersFor,
+} from '../../model/try/index.ts';
+import type { Advice, Finding, Pool, Report } from '../../model/try/index.ts';
+import { groupsOf, worstByService } from '../../model/try/groups.ts';
+import { reportHtml } from '../../model/try/html.ts';
+import { print, printError, visible } from '../labs/print.ts';
+import { tuneCompiler } from '../v8-tuning.ts';
+import { NoReport, planOf, refusal } from './input.ts';
+import { parseOptions, USAGE, type Options } from './options.ts';
+import { reportJson, reportText } from './output.ts';
 
 const EXIT = { passed: 0, failed: 1, noReport: 2, interrupted: 130 };
 const MAX_WORKERS = 16;

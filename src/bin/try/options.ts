@@ -1,8 +1,8 @@
 /** The options of `drydock try`. */
 import { parseArgs } from 'node:util';
-import { NEWEST, releaseNamed, RELEASES } from '../../api/versions';
-import { STACK_LIMITS } from '../../model/stack';
-import { VERDICTS } from '../../model/try';
+import { NEWEST, releaseNamed, RELEASES } from '../../api/versions/index.ts';
+import { STACK_LIMITS } from '../../model/stack/index.ts';
+import { VERDICTS } from '../../model/try/index.ts';
 
 const THRESHOLDS = VERDICTS.filter((verdict) => verdict !== 'unaffected');
 const ENGINES = RELEASES.toReversed().join(', ');

@@ -1,11 +1,11 @@
 /** A stack's report as text for a terminal, and as JSON. */
-import { changedLines, quoteMasker, warningGroups } from '../../model/stack';
-import type { StackPlan } from '../../model/stack';
-import { todoOf } from '../../model/try';
-import type { Advice, Finding, Fix, Patch, Range, Report } from '../../model/try';
-import { assumptionsOf, groupLines, groupsOf, hurts, type Group } from '../../model/try/groups';
-import { unifiedDiff } from '../../model/try/patch';
-import * as words from '../../model/try/words';
+import { changedLines, quoteMasker, warningGroups } from '../../model/stack/index.ts';
+import type { StackPlan } from '../../model/stack/index.ts';
+import { todoOf } from '../../model/try/index.ts';
+import type { Advice, Finding, Fix, Patch, Range, Report } from '../../model/try/index.ts';
+import { assumptionsOf, groupLines, groupsOf, hurts, type Group } from '../../model/try/groups.ts';
+import { unifiedDiff } from '../../model/try/patch.ts';
+import * as words from '../../model/try/words.ts';
 
 const sourceOf = ({ input }: StackPlan) => input.files[input.main]!;
 const indented = (lines: readonly string[]) => lines.filter(Boolean).map((line) => `  ${line}`);

@@ -1,8 +1,8 @@
 /** One node's knowledge of which nodes are on which networks (networkdb's `networks` and `networkNodes`). */
-import { SharedMap, type Mask, type RandomStream } from '../../lib/base';
-import type { Baseline } from './baseline';
-import type { NetworkAttachmentRecord } from './messages';
-import { isGone, type Member, type Roster } from './roster';
+import { SharedMap, type Mask, type RandomStream } from '../../lib/base/index.ts';
+import type { Baseline } from './baseline.ts';
+import type { NetworkAttachmentRecord } from './messages.ts';
+import { isGone, type Member, type Roster } from './roster.ts';
 
 /**
  * In a large swarm, if a network has more nodes than this, a node picks a few random peers instead of listing

@@ -3,9 +3,9 @@
  * would take time and memory proportional to the square of the cluster's size. Instead, the nodes share one
  * baseline, and store and send only their differences from it.
  */
-import { SharedBase, deepFreeze, oncePer } from '../../lib/base';
-import type { MemberRecord, NetworkAttachmentRecord, TableEntry } from './messages';
-import { memberOf, type Member } from './roster';
+import { SharedBase, deepFreeze, oncePer } from '../../lib/base/index.ts';
+import type { MemberRecord, NetworkAttachmentRecord, TableEntry } from './messages.ts';
+import { memberOf, type Member } from './roster.ts';
 
 /** One node's part of the initial gossip state that all nodes of a large swarm share. */
 export interface NodeReport {

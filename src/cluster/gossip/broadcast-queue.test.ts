@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { BroadcastQueue } from './broadcast-queue';
-import { retransmitLimit } from './formulas';
+import { RandomStream } from '../../lib/base/index.ts';
+import { BroadcastQueue } from './broadcast-queue.ts';
+import { retransmitLimit } from './formulas.ts';
 
 const MEMBERS = 30;
 const ROUNDS = 2000;

@@ -2,8 +2,8 @@
  * The gossip broadcast queue: each item is transmitted a limited number of times, least transmitted first
  * (memberlist `queue.go`, TransmitLimitedQueue, which keeps its items in a tree).
  */
-import { LAN_CONFIG } from './config';
-import { retransmitLimit } from './formulas';
+import { LAN_CONFIG } from './config.ts';
+import { retransmitLimit } from './formulas.ts';
 
 /**
  * The items that have been transmitted equally often, in ascending order of rank. A rack failure moves millions of

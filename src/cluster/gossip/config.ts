@@ -1,5 +1,5 @@
 /** memberlist's settings (`config.go`). Docker leaves them at the LAN defaults. */
-import { MILLISECOND_US, SECOND_US } from '../../lib/base';
+import { MILLISECOND_US, SECOND_US } from '../../lib/base/index.ts';
 
 export interface GossipConfig {
   readonly probeIntervalUs: number;

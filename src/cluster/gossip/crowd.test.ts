@@ -3,9 +3,9 @@
  * positives.
  */
 import { expect, test } from 'vitest';
-import { LAN_CONFIG, PLAIN_SWIM, type GossipConfig } from './config';
-import { Crowd } from './crowd';
-import { predictFailedProbe, predictFirstProbe, predictSpread } from './predictions';
+import { LAN_CONFIG, PLAIN_SWIM, type GossipConfig } from './config.ts';
+import { Crowd } from './crowd.ts';
+import { predictFailedProbe, predictFirstProbe, predictSpread } from './predictions.ts';
 
 const SECOND = 1_000_000;
 

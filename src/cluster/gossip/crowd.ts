@@ -3,11 +3,11 @@
  * Docker engines. Used by diagrams, tests and the web UI's experiments. Each member runs the full
  * implementation (`memberlist.ts`).
  */
-import { RandomStream, Runtime, type Wakeable } from '../../lib/base';
-import { LAN_CONFIG, type GossipConfig } from './config';
-import { Memberlist, type MemberDelegate } from './memberlist';
-import type { ClusterState, GossipMessage, GossipTransport } from './messages';
-import { memberOf, type Member } from './roster';
+import { RandomStream, Runtime, type Wakeable } from '../../lib/base/index.ts';
+import { LAN_CONFIG, type GossipConfig } from './config.ts';
+import { Memberlist, type MemberDelegate } from './memberlist.ts';
+import type { ClusterState, GossipMessage, GossipTransport } from './messages.ts';
+import { memberOf, type Member } from './roster.ts';
 
 export interface CrowdOptions {
   readonly members: number;

@@ -1,5 +1,5 @@
 /** Descriptions of gossip messages for display. Their type is `MessageContent` in api/. */
-import type { GossipMessage, News } from './messages';
+import type { GossipMessage, News } from './messages.ts';
 
 interface Names {
   /** The name to show for a member. */

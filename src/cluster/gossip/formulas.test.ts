@@ -6,7 +6,7 @@ import {
   retransmitLimit,
   suspicionMinUs,
   suspicionTimeoutUs,
-} from './formulas';
+} from './formulas.ts';
 
 /**
  * Columns: members, confirmations needed, push/pull interval in s, retransmits, timeouts in ms by

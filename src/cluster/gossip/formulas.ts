@@ -2,8 +2,8 @@
  * memberlist's formulas (`util.go`, `suspicion.go`). Logarithms are computed with only additions and
  * multiplications, so the results are deterministic across browsers.
  */
-import { MILLISECOND_US, memoized } from '../../lib/base';
-import { LAN_CONFIG, type GossipConfig } from './config';
+import { MILLISECOND_US, memoized } from '../../lib/base/index.ts';
+import { LAN_CONFIG, type GossipConfig } from './config.ts';
 
 /** The maximum size of one datagram. */
 export const PACKET_BYTES_MAX = 1400;

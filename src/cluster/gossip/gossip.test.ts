@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
-import { Runtime, type Wakeable, deepClone } from '../../lib/base';
-import { runFor } from '../../testing/run-timers';
-import type { GossipMessage, GossipTransport } from './messages';
-import { NetworkDb } from './network-db';
-import type { EntryEvent, GossipListener } from './options';
+import { Runtime, type Wakeable, deepClone } from '../../lib/base/index.ts';
+import { runFor } from '../../testing/run-timers.ts';
+import type { GossipMessage, GossipTransport } from './messages.ts';
+import { NetworkDb } from './network-db.ts';
+import type { EntryEvent, GossipListener } from './options.ts';
 
 const SECOND = 1_000_000;
 

@@ -6,10 +6,10 @@
  * Differences from memberlist: a TCP exchange is modeled as one message, there are no protocol versions or
  * node metadata, and the 200 ms gossip timer runs only while there are updates to send.
  */
-import type { ReadonlySharedMap, Runtime, TimerHandle, Wakeable } from '../../lib/base';
-import { BroadcastQueue } from './broadcast-queue';
-import { LAN_CONFIG, type GossipConfig } from './config';
-import { PACKET_BYTES_MAX, pushPullIntervalUs } from './formulas';
+import type { ReadonlySharedMap, Runtime, TimerHandle, Wakeable } from '../../lib/base/index.ts';
+import { BroadcastQueue } from './broadcast-queue.ts';
+import { LAN_CONFIG, type GossipConfig } from './config.ts';
+import { PACKET_BYTES_MAX, pushPullIntervalUs } from './formulas.ts';
 import {
   ACK_BYTES,
   NO_NEWS,
@@ -22,11 +22,11 @@ import {
   type MemberNews,
   type MemberState,
   type News,
-} from './messages';
-import { Prober, type PacketMessage, type ProbingNode } from './prober';
-import { Roster, isGone, memberOf, sharedRecord, type Member } from './roster';
-import { Settled } from './settled';
-import { Suspicions } from './suspicion';
+} from './messages.ts';
+import { Prober, type PacketMessage, type ProbingNode } from './prober.ts';
+import { Roster, isGone, memberOf, sharedRecord, type Member } from './roster.ts';
+import { Settled } from './settled.ts';
+import { Suspicions } from './suspicion.ts';
 
 /** The callbacks from memberlist to networkdb, the layer above it (memberlist's "delegate"). */
 export interface MemberDelegate {

@@ -1,5 +1,5 @@
 /** Gossip messages: memberlist's (`net.go`) and networkdb's (`networkdb.proto`), as immutable plain data. */
-import type { Mask } from '../../lib/base';
+import type { Mask } from '../../lib/base/index.ts';
 
 export type MemberState = 'alive' | 'suspect' | 'dead' | 'left';
 

@@ -6,22 +6,22 @@
  * joins a network syncs with three of the nodes on it instead of all, and doesn't gossip about the baseline's
  * members when it learns of them.
  */
-import { SECOND_US, SharedMap } from '../../lib/base';
-import type { Mask, RandomStream, Runtime, TimerHandle, Wakeable } from '../../lib/base';
-import { Attachments } from './attachments';
-import type { Baseline, NodeReport } from './baseline';
-import { LAN_CONFIG } from './config';
-import { Memberlist, type MemberDelegate } from './memberlist';
+import { SECOND_US, SharedMap } from '../../lib/base/index.ts';
+import type { Mask, RandomStream, Runtime, TimerHandle, Wakeable } from '../../lib/base/index.ts';
+import { Attachments } from './attachments.ts';
+import type { Baseline, NodeReport } from './baseline.ts';
+import { LAN_CONFIG } from './config.ts';
+import { Memberlist, type MemberDelegate } from './memberlist.ts';
 import type {
   ClusterNews,
   ClusterState,
   EntryNews,
   GossipMessage,
   NetworkAttachmentRecord,
-} from './messages';
-import type { GossipOptions } from './options';
-import { isGone, type Member } from './roster';
-import { Tables } from './tables';
+} from './messages.ts';
+import type { GossipOptions } from './options.ts';
+import { isGone, type Member } from './roster.ts';
+import { Tables } from './tables.ts';
 
 const RECONNECT_US = SECOND_US;
 /** networkdb `nodeReapInterval`: a dead node is dropped after this time. */

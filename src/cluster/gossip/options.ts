@@ -1,7 +1,7 @@
 /** The interface between NetworkDB and the node that runs it. */
-import type { Mask, Runtime } from '../../lib/base';
-import type { Baseline } from './baseline';
-import type { GossipTransport } from './messages';
+import type { Mask, Runtime } from '../../lib/base/index.ts';
+import type { Baseline } from './baseline.ts';
+import type { GossipTransport } from './messages.ts';
 
 /** A table change made by another node. */
 export interface EntryEvent {

@@ -2,7 +2,7 @@
  * Theoretical predictions for gossip, from the SWIM paper (Das, Gupta, Motivala 2002), to plot next to the
  * members' actual behavior.
  */
-import { exponential, power } from '../../lib/base';
+import { exponential, power } from '../../lib/base/index.ts';
 
 /**
  * The fraction of members that know an update after each round. Index 0 is the start, when one member knows

@@ -1,11 +1,11 @@
 /** One member's probes, as in memberlist's `probeNode` and `handleIndirectPing` with the LAN defaults. */
 import { describe, expect, test } from 'vitest';
-import { MILLISECOND_US, Runtime } from '../../lib/base';
-import { runFor } from '../../testing/run-timers';
-import { LAN_CONFIG, type GossipConfig } from './config';
-import { PING_BYTES, type GossipMessage, type GossipStep, type MemberState } from './messages';
-import { Prober, type ProbingNode } from './prober';
-import { memberOf, Roster } from './roster';
+import { MILLISECOND_US, Runtime } from '../../lib/base/index.ts';
+import { runFor } from '../../testing/run-timers.ts';
+import { LAN_CONFIG, type GossipConfig } from './config.ts';
+import { PING_BYTES, type GossipMessage, type GossipStep, type MemberState } from './messages.ts';
+import { Prober, type ProbingNode } from './prober.ts';
+import { memberOf, Roster } from './roster.ts';
 
 const member = (name: string, state: MemberState = 'alive') =>
   memberOf({ name, address: `${name}:7946`, incarnation: 7, state }, 0);

@@ -3,16 +3,16 @@
  * others (memberlist `state.go`: `probe`, `probeNode`; `net.go`: `handleIndirectPing`). Also tracks this
  * node's local health score (`awareness.go`), which is part of Lifeguard, HashiCorp's extension of SWIM.
  */
-import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
-import type { GossipConfig } from './config';
+import type { Runtime, TimerHandle, Wakeable } from '../../lib/base/index.ts';
+import type { GossipConfig } from './config.ts';
 import {
   ACK_BYTES,
   NO_NEWS,
   PING_BYTES,
   type GossipMessage,
   type GossipTransport,
-} from './messages';
-import type { Member, Roster } from './roster';
+} from './messages.ts';
+import type { Member, Roster } from './roster.ts';
 
 /** The interface that the prober needs from its memberlist. */
 export interface ProbingNode {

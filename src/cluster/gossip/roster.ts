@@ -2,8 +2,8 @@
  * The members that one node knows, with its probe order and random selection (memberlist `state.go`: `probe`,
  * `resetNodes`; `util.go`: `kRandomNodes`).
  */
-import { SharedMap, type Mask, type RandomStream, type SharedBase } from '../../lib/base';
-import type { MemberRecord, MemberState } from './messages';
+import { SharedMap, type Mask, type RandomStream, type SharedBase } from '../../lib/base/index.ts';
+import type { MemberRecord, MemberState } from './messages.ts';
 
 /**
  * A node's view of one member. It is immutable, so nodes with the same view can share one record. Otherwise,

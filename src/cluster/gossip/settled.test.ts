@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { RandomStream, SharedBase } from '../../lib/base';
-import { Roster, memberOf } from './roster';
-import { Settled } from './settled';
+import { RandomStream, SharedBase } from '../../lib/base/index.ts';
+import { Roster, memberOf } from './roster.ts';
+import { Settled } from './settled.ts';
 
 const NAMES = Array.from({ length: 40 }, (_, i) => `member${i}`);
 const IGNORED = { open: [], confirmed: ['suspect'], gone: ['suspect', 'dead'] };

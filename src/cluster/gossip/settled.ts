@@ -2,7 +2,7 @@
  * The accusations that can tell a node nothing new. When a rack of a large swarm fails, each node hears the same
  * ones dozens of times. These bits fit in the CPU's cache, and the records that they summarize don't.
  */
-import type { Roster } from './roster';
+import type { Roster } from './roster.ts';
 
 /** What a node has finished hearing about a member, as bits. A dead member can't be suspected either. */
 const BITS = { suspect: 0b01, dead: 0b10 } as const;

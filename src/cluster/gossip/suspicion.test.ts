@@ -1,9 +1,9 @@
 /** Suspicion timers, with the timeouts that hashicorp/memberlist v0.4.0 prints for its LAN defaults. */
 import { expect, test } from 'vitest';
-import { MILLISECOND_US, Runtime } from '../../lib/base';
-import { runFor } from '../../testing/run-timers';
-import { LAN_CONFIG } from './config';
-import { Suspicions } from './suspicion';
+import { MILLISECOND_US, Runtime } from '../../lib/base/index.ts';
+import { runFor } from '../../testing/run-timers.ts';
+import { LAN_CONFIG } from './config.ts';
+import { Suspicions } from './suspicion.ts';
 
 function setUp() {
   const runtime = new Runtime(1, 'test');

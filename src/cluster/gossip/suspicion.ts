@@ -3,9 +3,9 @@
  * confirmations from other members shorten that timer (memberlist `suspicion.go`; part of Lifeguard,
  * HashiCorp's extension of SWIM).
  */
-import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
-import type { GossipConfig } from './config';
-import { confirmationsNeeded, suspicionTimeoutUs } from './formulas';
+import type { Runtime, TimerHandle, Wakeable } from '../../lib/base/index.ts';
+import type { GossipConfig } from './config.ts';
+import { confirmationsNeeded, suspicionTimeoutUs } from './formulas.ts';
 
 export interface Suspicion {
   readonly startedAt: number;

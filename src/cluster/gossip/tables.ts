@@ -4,16 +4,16 @@
  *
  * Unlike in networkdb, tombstones are reaped by a single timer set for the earliest one.
  */
-import { SECOND_US, SharedMap } from '../../lib/base';
-import type { Mask, Runtime, TimerHandle, Wakeable } from '../../lib/base';
-import type { Attachments } from './attachments';
-import { pathOf, type Baseline } from './baseline';
-import { BroadcastQueue } from './broadcast-queue';
-import { PACKET_BYTES_MAX } from './formulas';
-import { newsBytes, type EntryNews, type GossipMessage, type TableEntry } from './messages';
-import type { Memberlist } from './memberlist';
-import type { GossipOptions } from './options';
-import type { Member } from './roster';
+import { SECOND_US, SharedMap } from '../../lib/base/index.ts';
+import type { Mask, Runtime, TimerHandle, Wakeable } from '../../lib/base/index.ts';
+import type { Attachments } from './attachments.ts';
+import { pathOf, type Baseline } from './baseline.ts';
+import { BroadcastQueue } from './broadcast-queue.ts';
+import { PACKET_BYTES_MAX } from './formulas.ts';
+import { newsBytes, type EntryNews, type GossipMessage, type TableEntry } from './messages.ts';
+import type { Memberlist } from './memberlist.ts';
+import type { GossipOptions } from './options.ts';
+import type { Member } from './roster.ts';
 
 interface OwnNetwork {
   readonly queue: BroadcastQueue<EntryNews>;

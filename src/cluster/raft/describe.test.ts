@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { describeRaft } from './describe';
-import { message } from './message';
-import { entriesOf, snapshotAt } from './testdata/members';
+import { describeRaft } from './describe.ts';
+import { message } from './message.ts';
+import { entriesOf, snapshotAt } from './testdata/members.ts';
 
 test.each([
   ['vote', { index: 7, logTerm: 2 }, { kind: 'vote', lastIndex: 7, lastTerm: 2 }],

@@ -1,5 +1,5 @@
 /** Descriptions of Raft messages for display. Their type is `MessageContent` in api/. */
-import type { RaftMessage } from './message';
+import type { RaftMessage } from './message.ts';
 
 /** Undefined for pre-votes, reads and forwarded requests, which Swarm doesn't use. */
 export function describeRaft(message: RaftMessage) {

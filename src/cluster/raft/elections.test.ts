@@ -1,6 +1,6 @@
 /** Terms, votes, timers and leadership transfers, as in etcd-io/raft `raft.go` 3.6. */
 import { describe, expect, test } from 'vitest';
-import type { Raft } from './raft';
+import type { Raft } from './raft.ts';
 import {
   ack,
   elect,
@@ -13,7 +13,7 @@ import {
   sent,
   snapshotAt,
   tick,
-} from './testdata/members';
+} from './testdata/members.ts';
 
 /** The distinct timeouts of many elections, in ascending order. */
 function timeouts(raft: Raft, restart: () => void): number[] {

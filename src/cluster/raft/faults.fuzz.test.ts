@@ -2,9 +2,9 @@
  * Fuzz test with random elections, proposals, message loss, crashes and compactions, checked against the
  * invariants.
  */
-import { fc } from '../../testing/properties';
+import { fc } from '../../testing/properties.ts';
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
+import { RandomStream } from '../../lib/base/index.ts';
 import {
   EMPTY_SNAPSHOT,
   RaftNode,
@@ -12,8 +12,8 @@ import {
   type HardState,
   type RaftMessage,
   type Snapshot,
-} from '.';
-import { Invariants, type Observed } from './testdata/invariants';
+} from './index.ts';
+import { Invariants, type Observed } from './testdata/invariants.ts';
 
 class Member implements Observed {
   raft: RaftNode;

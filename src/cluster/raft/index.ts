@@ -1,6 +1,6 @@
-export { describeRaft } from './describe';
-export * from './message';
-export * from './node';
-export * from './quorum';
-export { EMPTY_SNAPSHOT, Raft } from './raft';
-export type { HardState, RaftConfig, StoredState } from './raft';
+export { describeRaft } from './describe.ts';
+export * from './message.ts';
+export * from './node.ts';
+export * from './quorum.ts';
+export { EMPTY_SNAPSHOT, Raft } from './raft.ts';
+export type { HardState, RaftConfig, StoredState } from './raft.ts';

@@ -1,9 +1,9 @@
 /** The Raft log's rules, as in etcd-io/raft `log.go`. */
 import { describe, expect, test } from 'vitest';
-import { RaftLog } from './log';
-import type { Entry } from './message';
-import { EMPTY_SNAPSHOT } from './raft';
-import { entriesOf, snapshotAt } from './testdata/members';
+import { RaftLog } from './log.ts';
+import type { Entry } from './message.ts';
+import { EMPTY_SNAPSHOT } from './raft.ts';
+import { entriesOf, snapshotAt } from './testdata/members.ts';
 
 const logOf = (terms: number[], commit = 0) =>
   new RaftLog(EMPTY_SNAPSHOT, entriesOf(terms), commit);

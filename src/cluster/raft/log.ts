@@ -2,8 +2,8 @@
  * One member's replicated log (etcd-io/raft `log.go`, `log_unstable.go`): the entries after the last
  * snapshot, and three indexes with `applied <= committed <= lastIndex`, `stable <= lastIndex`.
  */
-import { assert } from '../../lib/base';
-import { NO_ENTRIES, type Entry, type Snapshot } from './message';
+import { assert } from '../../lib/base/index.ts';
+import { NO_ENTRIES, type Entry, type Snapshot } from './message.ts';
 
 export class RaftLog {
   /** entries[i] has index offset + 1 + i. */

@@ -1,9 +1,9 @@
 /** The contract between Raft and its caller, as in etcd-io/raft `rawnode.go`. */
 import { describe, expect, test } from 'vitest';
-import { message, type MessageType, type RaftMessage } from './message';
-import { RaftNode, type Ready } from './node';
-import { EMPTY_SNAPSHOT } from './raft';
-import { argumentsOf, entriesOf, snapshotAt, type Setup } from './testdata/members';
+import { message, type MessageType, type RaftMessage } from './message.ts';
+import { RaftNode, type Ready } from './node.ts';
+import { EMPTY_SNAPSHOT } from './raft.ts';
+import { argumentsOf, entriesOf, snapshotAt, type Setup } from './testdata/members.ts';
 
 const nodeOf = (setup: Setup = {}) => new RaftNode(...argumentsOf(setup));
 

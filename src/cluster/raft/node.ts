@@ -2,8 +2,8 @@
  * The interface to the Raft core (etcd-io/raft `rawnode.go`). Call `tick`, `step` and `propose`. While
  * `hasReady`, take a `Ready`, persist its state, send its messages, apply its entries, then call `advance`.
  */
-import type { ConfChange, Entry, Membership, RaftId, RaftMessage, Snapshot } from './message';
-import { Raft, type HardState, type RaftConfig, type ReadState, type StoredState } from './raft';
+import type { ConfChange, Entry, Membership, RaftId, RaftMessage, Snapshot } from './message.ts';
+import { Raft, type HardState, type RaftConfig, type ReadState, type StoredState } from './raft.ts';
 
 /**
  * A batch of work for the caller, to be done in this order: persist the state and entries, send the messages,

@@ -1,6 +1,6 @@
 /** A leader's record of one follower, as in etcd-io/raft `tracker/progress.go`. */
 import { expect, test } from 'vitest';
-import { Progress } from './progress';
+import { Progress } from './progress.ts';
 
 /** A follower that has entries up to 5, and was sent entries and the commit index up to 9. */
 function progressIn(state: Progress['state']): Progress {

@@ -1,6 +1,6 @@
 /** Majorities, compared with their definitions for every small cluster. */
 import { expect, test } from 'vitest';
-import { committedIndex, voteResult } from './quorum';
+import { committedIndex, voteResult } from './quorum.ts';
 
 /** Every list of one to five of these values. */
 function listsOf<T>(values: readonly T[], length = 5): T[][] {

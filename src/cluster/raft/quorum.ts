@@ -1,5 +1,5 @@
 /** Majority arithmetic over a set of voters (etcd-io/raft `quorum/majority.go`). */
-import type { RaftId } from './message';
+import type { RaftId } from './message.ts';
 
 /** The size of a majority of `voters`. */
 export function majority(voters: number): number {

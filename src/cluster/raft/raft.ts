@@ -7,8 +7,8 @@
  * records. A member accepts a snapshot from before it joined, whereas etcd refuses one, and swarmkit therefore
  * sends each with the current members. Swarm runs it with checkQuorum on, preVote off and 10 election ticks.
  */
-import { assert, type RandomStream } from '../../lib/base';
-import { RaftLog } from './log';
+import { assert, type RandomStream } from '../../lib/base/index.ts';
+import { RaftLog } from './log.ts';
 import {
   NOBODY,
   message,
@@ -18,10 +18,10 @@ import {
   type RaftId,
   type RaftMessage,
   type Snapshot,
-} from './message';
-import { Progress } from './progress';
-import { committedIndex, majority, voteResult } from './quorum';
-import { ReadOnly } from './read-only';
+} from './message.ts';
+import { Progress } from './progress.ts';
+import { committedIndex, majority, voteResult } from './quorum.ts';
+import { ReadOnly } from './read-only.ts';
 
 export interface RaftConfig {
   readonly id: RaftId;

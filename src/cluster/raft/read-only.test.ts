@@ -1,6 +1,6 @@
 /** Linearizable reads, as in section 8 of the Raft paper and etcd-io/raft's `ReadOnlySafe`. */
 import { expect, test } from 'vitest';
-import type { Raft } from './raft';
+import type { Raft } from './raft.ts';
 import {
   ack,
   elect,
@@ -12,7 +12,7 @@ import {
   receive,
   sent,
   tick,
-} from './testdata/members';
+} from './testdata/members.ts';
 
 const confirm = (raft: Raft, from: string, context: string) =>
   receive(raft, 'heartbeat-response', from, { context });

@@ -2,7 +2,7 @@
  * Linearizable reads without log entries (paper, section 8; etcd-io/raft `read_only.go`): the leader records
  * its commit index, confirms its leadership with a round of heartbeats, and then responds.
  */
-import type { RaftId, RaftMessage } from './message';
+import type { RaftId, RaftMessage } from './message.ts';
 
 interface PendingRead {
   readonly request: RaftMessage;

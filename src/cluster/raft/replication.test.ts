@@ -1,7 +1,7 @@
 /** Appends, flow control, snapshots and membership changes, as in etcd-io/raft `raft.go` 3.6. */
 import { describe, expect, test } from 'vitest';
-import type { ConfChange, RaftMessage } from './message';
-import type { Raft } from './raft';
+import type { ConfChange, RaftMessage } from './message.ts';
+import type { Raft } from './raft.ts';
 import {
   ack,
   elect,
@@ -15,7 +15,7 @@ import {
   sent,
   snapshotAt,
   tick,
-} from './testdata/members';
+} from './testdata/members.ts';
 
 /** The indexes of the entries in each message to b. */
 const toB = (messages: readonly RaftMessage[]) =>

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { isRaftFile, runRaftCase } from '../../testing/conformance/raft';
+import { isRaftFile, runRaftCase } from '../../testing/conformance/raft.ts';
 
 const file = new URL('./testdata/scenarios.json', import.meta.url);
 const content: unknown = JSON.parse(readFileSync(file, 'utf8'));

@@ -3,20 +3,20 @@
  * dispatcher, log broker, allocator, scheduler, constraint enforcer, task reaper, the replicated, jobs and
  * global orchestrators, and root rotation. The CA server and the role manager are in cluster/.
  */
-import { Agent } from './agent';
-import { Allocator } from './allocator';
-import { RootRotation } from './ca';
-import { AgentStreams, Dispatcher } from './dispatcher';
-import type { LeaderComponentConstructor, NodeAgentConstructor } from './leader';
-import { LogBroker } from './logbroker';
+import { Agent } from './agent/index.ts';
+import { Allocator } from './allocator/index.ts';
+import { RootRotation } from './ca/index.ts';
+import { AgentStreams, Dispatcher } from './dispatcher/index.ts';
+import type { LeaderComponentConstructor, NodeAgentConstructor } from './leader.ts';
+import { LogBroker } from './logbroker/index.ts';
 import {
   ConstraintEnforcer,
   GlobalOrchestrator,
   JobsOrchestrator,
   ReplicatedOrchestrator,
   TaskReaper,
-} from './orchestrator';
-import { Scheduler } from './scheduler';
+} from './orchestrator/index.ts';
+import { Scheduler } from './scheduler/index.ts';
 
 export const LEADER_COMPONENTS: readonly LeaderComponentConstructor[] = [
   AgentStreams,

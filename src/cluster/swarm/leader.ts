@@ -2,11 +2,11 @@
  * The dependencies of the leader's components and of a node's agent, and the components that a leader runs.
  * Models the fields of swarmkit's `manager.Manager` that `becomeLeader` passes on, and `agent.Config`.
  */
-import type { NodeDescription, PlacementXray } from '../../api';
-import type { PublicRoot } from './ca/root';
-import type { Runtime } from '../../lib/base';
-import type { Executor, ExecutorListener, LogLine, LogOptions } from './seams';
-import type { Store, StoredNetwork, StoredNode, StoredTask, SwarmClock } from './store';
+import type { NodeDescription, PlacementXray } from '../../api/index.ts';
+import type { PublicRoot } from './ca/root.ts';
+import type { Runtime } from '../../lib/base/index.ts';
+import type { Executor, ExecutorListener, LogLine, LogOptions } from './seams.ts';
+import type { Store, StoredNetwork, StoredNode, StoredTask, SwarmClock } from './store/index.ts';
 
 /**
  * The route to an agent, as its dispatcher sees it. An agent may have reached us through another manager that

@@ -2,7 +2,7 @@
  * The interfaces the swarm needs from other modules. node/ connects them: `Proposer` to raft/, `Executor` to
  * engine/, `SwarmTransport` to the LAN.
  */
-import type { RaftScreen, Task, TaskState } from '../../api';
+import type { RaftScreen, Task, TaskState } from '../../api/index.ts';
 
 /**
  * The replicated log that the store writes through (swarmkit `manager/state/proposer.go`). Each `propose` is

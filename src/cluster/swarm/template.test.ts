@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { StoredTask } from './store';
-import { expandContainer, expandPayload } from './template';
+import type { StoredTask } from './store/index.ts';
+import { expandContainer, expandPayload } from './template.ts';
 
 const NODE = { hostname: 'node1', architecture: 'x86_64', os: 'linux' };
 

@@ -3,7 +3,7 @@
  * `template/context.go`, `expand.go`). These are Go templates over the task and its node. The leader
  * validates them when it accepts a service, and the node expands them before it creates the container.
  */
-import { type ContainerSpec, type Mount } from '../../api';
+import { type ContainerSpec, type Mount } from '../../api/index.ts';
 import {
   FunctionError,
   type GoObject,
@@ -11,8 +11,8 @@ import {
   Template,
   TemplateError,
   type TemplateFunctions,
-} from '../../lib/go-compat';
-import type { StoredTask } from './store';
+} from '../../lib/go-compat/index.ts';
+import type { StoredTask } from './store/index.ts';
 
 export interface TemplateNode {
   readonly hostname: string;

@@ -2,8 +2,8 @@
  * Client-side tar helpers: detecting and reading archives, and stripping the end-of-archive marker, which the
  * real client omits in some requests.
  */
-import { ArchiveError, isTar, readTar, type ReadEntry } from '../../lib/go-compat';
-import { CliError } from './errors';
+import { ArchiveError, isTar, readTar, type ReadEntry } from '../../lib/go-compat/index.ts';
+import { CliError } from './errors.ts';
 
 const BLOCK = 512;
 

@@ -2,11 +2,11 @@
  * Aliases for buildx. Since 23.0, `docker build`, `docker bake` and `docker builder` run buildx unless
  * BuildKit is disabled (docker/cli `cmd/docker/builder.go`).
  */
-import { BUILDX_BUILDS } from '../../api/versions';
-import { parseBoolean } from '../../lib/go-compat';
-import type { Command, Flag, Group } from './command';
-import { CliError } from './errors';
-import { inRelease } from './release';
+import { BUILDX_BUILDS } from '../../api/versions/index.ts';
+import { parseBoolean } from '../../lib/go-compat/index.ts';
+import type { Command, Flag, Group } from './command.ts';
+import { CliError } from './errors.ts';
+import { inRelease } from './release.ts';
 
 type Environment = Readonly<Record<string, string>>;
 

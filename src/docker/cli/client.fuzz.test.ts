@@ -5,10 +5,10 @@
  * `SEEDS=1-500 npx vitest run src/docker/cli/client.fuzz.test.ts`
  */
 import { expect, test } from 'vitest';
-import { RandomStream, SECOND_US, takeFaults } from '../../lib/base';
-import { randomLine } from '../../testing/fuzz/lines';
-import { InlineCluster } from '../../host/inline';
-import { oddComposeFile, oddTemplate } from './testdata/odd-files';
+import { RandomStream, SECOND_US, takeFaults } from '../../lib/base/index.ts';
+import { randomLine } from '../../testing/fuzz/lines.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { oddComposeFile, oddTemplate } from './testdata/odd-files.ts';
 
 const [FIRST = 1, LAST = 3] = (process.env['SEEDS'] ?? '1-3').split('-').map(Number);
 const ROUNDS = 12;

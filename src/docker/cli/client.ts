@@ -8,10 +8,10 @@ import {
   API,
   BUILDS,
   EXPLAINS_CONNECTION,
-} from '../../api/versions';
-import { joinPath } from '../../lib/go-compat';
-import { inRelease } from './release';
-import { readJson } from './json';
+} from '../../api/versions/index.ts';
+import { joinPath } from '../../lib/go-compat/index.ts';
+import { inRelease } from './release.ts';
+import { readJson } from './json.ts';
 import {
   NO_BYTES,
   concatBytes,
@@ -21,13 +21,13 @@ import {
   encodeUtf8,
   decodeGoJson,
   recordOf,
-} from '../../lib/base';
-import { rejection, type ApiRequest, type ContainerOrigin } from '../../api';
-import { SysError, sys, type ApiOpened, type Sys } from '../../linux/kernel';
-import { CliError, ConnectionError } from './errors';
-import { checkedAnswer, checkedPath } from './object-path';
-import { LOCAL_HOST } from './remote/host';
-import { unreachable } from './remote/unreachable';
+} from '../../lib/base/index.ts';
+import { rejection, type ApiRequest, type ContainerOrigin } from '../../api/index.ts';
+import { SysError, sys, type ApiOpened, type Sys } from '../../linux/kernel/index.ts';
+import { CliError, ConnectionError } from './errors.ts';
+import { checkedAnswer, checkedPath } from './object-path.ts';
+import { LOCAL_HOST } from './remote/host.ts';
+import { unreachable } from './remote/unreachable.ts';
 
 export type Query = Readonly<
   Record<string, string | number | boolean | readonly string[] | undefined>

@@ -2,12 +2,12 @@
  * Command declarations. Parsing, help, completion and the table of supported flags are all derived from one
  * declaration per command (the subset of cobra and pflag that docker/cli uses).
  */
-import type { NoticeName } from '../../api';
-import type { Sys } from '../../linux/kernel';
-import type { CheckName } from './flag-checks';
-import type { FlagType } from './flag-values';
-import type { FlagSet } from './flags';
-import type { Invocation } from './invocation';
+import type { NoticeName } from '../../api/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { CheckName } from './flag-checks.ts';
+import type { FlagType } from './flag-values.ts';
+import type { FlagSet } from './flags.ts';
+import type { Invocation } from './invocation.ts';
 
 export interface Flag {
   readonly name: string;

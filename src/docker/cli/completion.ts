@@ -5,19 +5,19 @@
  *
  * Unlike the real client, this offers the same candidates in every release and completes more flags.
  */
-import { wordTable } from '../../lib/base';
-import type { ContainerSummary, ImageSummary, Node, Service, Task } from '../../api';
-import type { Sys } from '../../linux/kernel';
-import { compareText } from '../../lib/go-compat';
-import { get } from './client';
-import type { ArgumentKind, Command, Flag, Group } from './command';
-import { loadProject } from './compose';
-import { projectOptions } from './compose/converge/session';
-import { CliError } from './errors';
-import { FlagError, parseFlags } from './flags';
-import { commandTree } from './tree';
-import { globalFlags } from './global-flags';
-import { err, out } from './invocation';
+import { wordTable } from '../../lib/base/index.ts';
+import type { ContainerSummary, ImageSummary, Node, Service, Task } from '../../api/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { compareText } from '../../lib/go-compat/index.ts';
+import { get } from './client.ts';
+import type { ArgumentKind, Command, Flag, Group } from './command.ts';
+import { loadProject } from './compose/index.ts';
+import { projectOptions } from './compose/converge/session.ts';
+import { CliError } from './errors.ts';
+import { FlagError, parseFlags } from './flags.ts';
+import { commandTree } from './tree.ts';
+import { globalFlags } from './global-flags.ts';
+import { err, out } from './invocation.ts';
 
 type Environment = Readonly<Record<string, string>>;
 

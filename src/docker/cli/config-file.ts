@@ -1,8 +1,8 @@
 /** The client's own configuration, `~/.docker/config.json` (docker/cli: cli/config). */
-import { decodeFirstJson, isJsonFailure } from '../../lib/go-compat';
-import { encodeUtf8, english } from '../../lib/base';
-import { errnoText, SysError, sys, type Sys } from '../../linux/kernel';
-import { err } from './invocation';
+import { decodeFirstJson, isJsonFailure } from '../../lib/go-compat/index.ts';
+import { encodeUtf8, english } from '../../lib/base/index.ts';
+import { errnoText, SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { err } from './invocation.ts';
 
 export type Environment = Readonly<Record<string, string>>;
 

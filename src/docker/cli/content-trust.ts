@@ -4,11 +4,11 @@
  * registry that acts as its own notary server does not speak TLS. So signing, and anything that requires
  * signatures, fails with the real client's error messages.
  */
-import { HAS_CONTENT_TRUST } from '../../api/versions';
-import { DEFAULT_DOMAIN, isReferenceError, parseReference } from '../../api';
-import { sys, SysError, type Sys } from '../../linux/kernel';
-import { CliError } from './errors';
-import { inRelease } from './release';
+import { HAS_CONTENT_TRUST } from '../../api/versions/index.ts';
+import { DEFAULT_DOMAIN, isReferenceError, parseReference } from '../../api/index.ts';
+import { sys, SysError, type Sys } from '../../linux/kernel/index.ts';
+import { CliError } from './errors.ts';
+import { inRelease } from './release.ts';
 
 const NOTARY = 'notary.docker.io';
 

@@ -1,9 +1,9 @@
 /** `ctr`, containerd's debugging client. Only its lists are simulated. */
-import { tabulate } from '../../lib/go-compat';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { get, pingDaemon } from './client';
-import { CliError, notSimulated } from './errors';
-import { err } from './invocation';
+import { tabulate } from '../../lib/go-compat/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { get, pingDaemon } from './client.ts';
+import { CliError, notSimulated } from './errors.ts';
+import { err } from './invocation.ts';
 
 const LISTS = [
   { names: ['namespaces', 'namespace', 'ns'], header: 'NAME LABELS', padding: 1 },

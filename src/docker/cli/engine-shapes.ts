@@ -3,11 +3,11 @@
  * api/types), used by typed.ts. If a field's JSON name differs from its Go name, the JSON name is written
  * after the field's type code.
  */
-import { GO_TYPES, type ByRelease } from '../../api/versions';
-import { MOUNT_SHAPES } from './mount-shapes';
-import { inRelease } from './release';
-import { TypedStruct, type Shapes, shapesHere } from './typed';
-import { OCI_PLATFORM } from './platform-shape';
+import { GO_TYPES, type ByRelease } from '../../api/versions/index.ts';
+import { MOUNT_SHAPES } from './mount-shapes.ts';
+import { inRelease } from './release.ts';
+import { TypedStruct, type Shapes, shapesHere } from './typed.ts';
+import { OCI_PLATFORM } from './platform-shape.ts';
 
 const BASE_SHAPES: Shapes = {
   ContainerJSON: {

@@ -1,7 +1,7 @@
 /** Tests of how docker client 20.10.24 handles `--env-file`. */
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../lib/base';
-import { envLines } from './env-file';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { envLines } from './env-file.ts';
 
 const read = (text: string) => envLines(encodeUtf8(text), { KNOWN: 'own' });
 

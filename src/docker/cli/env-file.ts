@@ -2,9 +2,9 @@
  * Env files with one variable per line (docker/cli: opts/file.go), as used by `--env-file`, `--label-file`
  * and Compose files.
  */
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { trimLeft, trimSpace } from '../../lib/go-compat';
-import { CliError } from './errors';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { trimLeft, trimSpace } from '../../lib/go-compat/index.ts';
+import { CliError } from './errors.ts';
 
 type Environment = Readonly<Record<string, string>>;
 

@@ -2,8 +2,8 @@
  * The only error that a command throws (docker/cli: both cli.StatusError and plain errors). program.ts
  * catches it, prints its message and a newline to stderr, and exits with its code.
  */
-import { refusalText, type FatalReason, type SwarmRefusal } from '../../api';
-import { sys, type Sys } from '../../linux/kernel';
+import { refusalText, type FatalReason, type SwarmRefusal } from '../../api/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
 
 export class CliError extends Error {
   override readonly name = 'CliError';

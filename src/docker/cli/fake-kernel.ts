@@ -2,11 +2,11 @@
  * A fake kernel for CLI tests. It runs the program to completion, answers its API calls from a function, and
  * captures its output. Time passes only when the program sleeps.
  */
-import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../../lib/base';
-import type { ApiRequest } from '../../api';
-import { SysError, type Syscall } from '../../linux/kernel';
-import { OLDEST, type Release } from '../../api/versions';
-import { dockerOf } from './program';
+import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../../lib/base/index.ts';
+import type { ApiRequest } from '../../api/index.ts';
+import { SysError, type Syscall } from '../../linux/kernel/index.ts';
+import { OLDEST, type Release } from '../../api/versions/index.ts';
+import { dockerOf } from './program.ts';
 
 export interface FakeAnswer {
   readonly status: number;

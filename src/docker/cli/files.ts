@@ -1,7 +1,7 @@
 /** Reading of user-specified files, with Go's error messages. */
-import { decodeUtf8 } from '../../lib/base';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { CliError } from './errors';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { CliError } from './errors.ts';
 
 /** Reads a user-specified file as text, or throws Go's error message. */
 export function* readUserFile(path: string): Sys<string> {

@@ -1,6 +1,6 @@
 /** Lookup of commands and groups by command path. */
-import type { Command, Group } from './command';
-import { commandTree, treeFor } from './tree';
+import type { Command, Group } from './command.ts';
+import { commandTree, treeFor } from './tree.ts';
 
 /** Finds a command or group by its path; undefined if there is none. */
 export function find(

@@ -1,11 +1,15 @@
 /** Validators for the values of some repeatable flags (docker/cli: opts/opts.go and hosts.go). */
-import { goQuote, parseDuration, readRamSize } from '../../lib/go-compat';
-import { BAD_IP, BAD_SYSCTL, EXTRA_HOST, IN_BRACKETS } from '../../api/versions';
-import { isReferenceError, parseReference } from '../../api';
-import { ValueError, checked } from './value-error';
-import { parseDeviceBytes, parseDeviceOperations, parseDeviceWeight } from './values/device-rate';
-import { isIp } from './values/ip';
-import { inRelease } from './release';
+import { goQuote, parseDuration, readRamSize } from '../../lib/go-compat/index.ts';
+import { BAD_IP, BAD_SYSCTL, EXTRA_HOST, IN_BRACKETS } from '../../api/versions/index.ts';
+import { isReferenceError, parseReference } from '../../api/index.ts';
+import { ValueError, checked } from './value-error.ts';
+import {
+  parseDeviceBytes,
+  parseDeviceOperations,
+  parseDeviceWeight,
+} from './values/device-rate.ts';
+import { isIp } from './values/ip.ts';
+import { inRelease } from './release.ts';
 
 export type CheckName =
   | 'extra-host'

@@ -2,7 +2,7 @@
  * Flag value types, with their accepted input and error messages (pflag's own types and those of docker/cli
  * `opts`). Each type defines how text is parsed and how repeated flags accumulate.
  */
-import { subnetOf } from '../../linux/kernel';
+import { subnetOf } from '../../linux/kernel/index.ts';
 import {
   goQuote,
   parseBoolean,
@@ -12,19 +12,19 @@ import {
   parseRamSize,
   parseUnsigned,
   readRamSize,
-} from '../../lib/go-compat';
-import { REPORTS_WRONG_SUFFIX, PARSES_ADDRESSES } from '../../api/versions';
-import { inRelease } from './release';
-import { parseGpus } from './values/gpu';
-import { parseMount, type MountFlag } from './values/mount'; // deferred
-import { parseNetworkAttachment, type NetworkFlag } from './values/network';
-import { parseCpus } from './values/cpus';
-import { parsePorts } from './values/port'; // deferred
-import { parseFileReference } from './values/file-reference';
-import { parseUlimit } from './values/ulimit';
-import { csvFields, splitCommand } from './values/words';
-import { ValueError, checked } from './value-error';
-import { isIp } from './values/ip';
+} from '../../lib/go-compat/index.ts';
+import { REPORTS_WRONG_SUFFIX, PARSES_ADDRESSES } from '../../api/versions/index.ts';
+import { inRelease } from './release.ts';
+import { parseGpus } from './values/gpu.ts';
+import { parseMount, type MountFlag } from './values/mount.ts'; // deferred
+import { parseNetworkAttachment, type NetworkFlag } from './values/network.ts';
+import { parseCpus } from './values/cpus.ts';
+import { parsePorts } from './values/port.ts'; // deferred
+import { parseFileReference } from './values/file-reference.ts';
+import { parseUlimit } from './values/ulimit.ts';
+import { csvFields, splitCommand } from './values/words.ts';
+import { ValueError, checked } from './value-error.ts';
+import { isIp } from './values/ip.ts';
 
 export { ValueError };
 

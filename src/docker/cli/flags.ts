@@ -2,12 +2,12 @@
  * Flag parsing (spf13/pflag): long and short flags, separate or attached values, combined short flags, `--`,
  * and interspersed arguments. Errors carry pflag's messages; program.ts adds the rest.
  */
-import { compareText, goQuote } from '../../lib/go-compat';
-import { HELP_SHORTHAND_ADVICE } from '../../api/versions';
-import type { Flag } from './command';
-import { checkText } from './flag-checks';
-import { ValueError, valueType, zeroValue } from './flag-values';
-import { inRelease } from './release';
+import { compareText, goQuote } from '../../lib/go-compat/index.ts';
+import { HELP_SHORTHAND_ADVICE } from '../../api/versions/index.ts';
+import type { Flag } from './command.ts';
+import { checkText } from './flag-checks.ts';
+import { ValueError, valueType, zeroValue } from './flag-values.ts';
+import { inRelease } from './release.ts';
 
 /** The error for an invalid flag. The CLI prints it with a hint to use `--help`, and exits with code 125. */
 export class FlagError extends Error {

@@ -1,8 +1,8 @@
 /** Flags of `docker` itself, before any command. */
-import { COMMAND_CHANGES } from '../../api/versions';
-import type { Flag } from './command';
-import { inRelease } from './release';
-import { changedFlags } from './tree';
+import { COMMAND_CHANGES } from '../../api/versions/index.ts';
+import type { Flag } from './command.ts';
+import { inRelease } from './release.ts';
+import { changedFlags } from './tree.ts';
 
 /** Returns the global flags. `home` is the user's home directory, which appears in the default paths. */
 export function globalFlags(home: string): readonly Flag[] {

@@ -2,10 +2,10 @@
  * The `--help` output, with the layout of docker/cli's usage template and pflag's `FlagUsagesWrapped`. Flag
  * descriptions wrap at the width of the terminal on stdin, or at 80 columns if there is no terminal.
  */
-import { compareText } from '../../lib/go-compat';
-import { HELP_LAYOUT } from '../../api/versions';
-import type { Command, Flag, Group } from './command';
-import { inRelease } from './release';
+import { compareText } from '../../lib/go-compat/index.ts';
+import { HELP_LAYOUT } from '../../api/versions/index.ts';
+import type { Command, Flag, Group } from './command.ts';
+import { inRelease } from './release.ts';
 
 const HELP_WIDTH = 80;
 

@@ -2,10 +2,10 @@
  * The `docker build --iidfile` file, which is removed before a build and written after it (docker/cli
  * `build.go`).
  */
-import { encodeUtf8 } from '../../lib/base';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { CliError } from './errors';
-import { errnoText } from './files';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { CliError } from './errors.ts';
+import { errnoText } from './files.ts';
 
 /**
  * Removes the image ID file before a build. `verb` is the first word of the error message, which the classic

@@ -3,9 +3,9 @@
  * the `--format` template on the object's Go struct. If the template fails, it is retried on the daemon's raw
  * JSON, for the kinds of object whose raw response the real client keeps.
  */
-import { inRelease } from './release';
-import { JSON_IS_A_FORMAT, NO_PRETTY_TEMPLATE } from '../../api/versions';
-import { toBase64 } from '../../lib/base';
+import { inRelease } from './release.ts';
+import { JSON_IS_A_FORMAT, NO_PRETTY_TEMPLATE } from '../../api/versions/index.ts';
+import { toBase64 } from '../../lib/base/index.ts';
 import {
   GoDuration,
   GoFileMode,
@@ -15,13 +15,13 @@ import {
   TemplateError,
   escapeHtml,
   isGoObject,
-} from '../../lib/go-compat';
-import { sys, type Sys } from '../../linux/kernel';
-import { CliError } from './errors';
-import type { FlagSet } from './flags';
-import { out } from './invocation';
-import { TypedStruct } from './typed';
-import { clientTemplate } from './format/template';
+} from '../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { CliError } from './errors.ts';
+import type { FlagSet } from './flags.ts';
+import { out } from './invocation.ts';
+import { TypedStruct } from './typed.ts';
+import { clientTemplate } from './format/template.ts';
 
 export interface Inspected {
   readonly raw: object;

@@ -1,10 +1,10 @@
 /**
  * One invocation of a command: its flags and arguments, plus output helpers. Passed to every command's `run`.
  */
-import { goQuote } from '../../lib/go-compat';
-import { sys, type Sys } from '../../linux/kernel';
-import type { Command } from './command';
-import type { FlagSet } from './flags';
+import { goQuote } from '../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import type { Command } from './command.ts';
+import type { FlagSet } from './flags.ts';
 
 export class Invocation {
   constructor(

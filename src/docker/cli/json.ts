@@ -1,6 +1,6 @@
 /** Parsing of untrusted JSON: responses from whatever server is listening, and user-edited files. */
-import { decodeWholeJson, isJsonFailure } from '../../lib/go-compat';
-import { CliError } from './errors';
+import { decodeWholeJson, isJsonFailure } from '../../lib/go-compat/index.ts';
+import { CliError } from './errors.ts';
 
 /** Parses a value, or fails the command with Go's error message. */
 export function readJson<T>(text: string): T {

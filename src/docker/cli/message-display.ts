@@ -2,10 +2,10 @@
  * Progress message display (moby: pkg/jsonmessage). On a terminal, each ID has a line that is rewritten in
  * place. Otherwise each message without a bar prints a line.
  */
-import { humanSize } from '../../lib/go-compat';
-import { sys, SysError, type Sys } from '../../linux/kernel';
-import { JsonStream } from './client';
-import { CliError } from './errors';
+import { humanSize } from '../../lib/go-compat/index.ts';
+import { sys, SysError, type Sys } from '../../linux/kernel/index.ts';
+import { JsonStream } from './client.ts';
+import { CliError } from './errors.ts';
 
 export interface Progress {
   readonly current: number;

@@ -2,7 +2,7 @@
  * Go struct definitions for container and service mount specs (moby: api/types/mount). typed.ts uses them to
  * evaluate `--format` templates.
  */
-import type { Shapes } from './typed';
+import type { Shapes } from './typed.ts';
 
 export const MOUNT_SHAPES: Shapes = {
   Mount: {

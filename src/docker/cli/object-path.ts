@@ -1,8 +1,8 @@
 /** Validation of object names in request paths (moby client/utils.go: `trimID`). */
-import { DECODED_TYPES, NAMES_ARE_TRIMMED } from '../../api/versions';
-import { wordTable } from '../../lib/base';
-import { CliError } from './errors';
-import { inRelease } from './release';
+import { DECODED_TYPES, NAMES_ARE_TRIMMED } from '../../api/versions/index.ts';
+import { wordTable } from '../../lib/base/index.ts';
+import { CliError } from './errors.ts';
+import { inRelease } from './release.ts';
 
 const KINDS: Readonly<Record<string, string>> = wordTable({
   configs: 'config',

@@ -1,9 +1,9 @@
 /** Output files that a command writes in full (docker/cli: cli/command/utils.go), with Go's error messages. */
-import { SysError, sys, type FileStat, type Sys } from '../../linux/kernel';
-import { CliError } from './errors';
-import { errnoText } from './files';
-import { out } from './invocation';
-import { cleanPath, dirOf, goQuote } from '../../lib/go-compat';
+import { SysError, sys, type FileStat, type Sys } from '../../linux/kernel/index.ts';
+import { CliError } from './errors.ts';
+import { errnoText } from './files.ts';
+import { out } from './invocation.ts';
+import { cleanPath, dirOf, goQuote } from '../../lib/go-compat/index.ts';
 
 /** Stats a path; undefined if it does not exist. */
 export function* statOf(path: string, follow = true): Sys<FileStat | undefined> {

@@ -1,5 +1,5 @@
 /** Path parsing as in moby's `pkg/archive`, where `dir`, `dir/` and `dir/.` mean three different things. */
-import { baseOf, cleanPath, dirOf } from '../../lib/go-compat';
+import { baseOf, cleanPath, dirOf } from '../../lib/go-compat/index.ts';
 
 /** True for a path that ends in `.`, which refers to a directory's contents. */
 export function meansContent(path: string): boolean {

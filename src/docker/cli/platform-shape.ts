@@ -1,7 +1,7 @@
 /** The Go struct of an OCI platform, for templates. */
-import { FORMATS_PLATFORM } from '../../api/versions';
-import { inRelease } from './release';
-import { TypedStruct } from './typed';
+import { FORMATS_PLATFORM } from '../../api/versions/index.ts';
+import { inRelease } from './release.ts';
+import { TypedStruct } from './typed.ts';
 
 export const OCI_PLATFORM = {
   Architecture: 's architecture',

@@ -1,8 +1,8 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Command, Group } from './command';
-import { root } from './commands';
-import { runDocker, type FakeAnswer } from './fake-kernel';
+import type { Command, Group } from './command.ts';
+import { root } from './commands/index.ts';
+import { runDocker, type FakeAnswer } from './fake-kernel.ts';
 
 /** Splits a command line into words. Quoted text stays one word. */
 function words(line: string): string[] {

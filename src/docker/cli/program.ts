@@ -3,8 +3,8 @@
  * (docker/cli: cmd/docker/docker.go and cli/cobra.go over spf13/cobra). Errors are caught here and turned
  * into a message and an exit code.
  */
-import { fullCommandName, NOTICES, type DockerUsage } from '../../api';
-import { pingDaemon } from './client';
+import { fullCommandName, NOTICES, type DockerUsage } from '../../api/index.ts';
+import { pingDaemon } from './client.ts';
 import {
   HELP_LAYOUT,
   UNKNOWN_COMMAND,
@@ -13,28 +13,34 @@ import {
   BUILDS,
   LISTED_IN_SWARM,
   inWordsOf,
-} from '../../api/versions';
-import { english } from '../../lib/base';
-import { goQuote } from '../../lib/go-compat';
-import { SysError, sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel';
-import { leadToBuildx, withBuilder } from './buildx-alias';
-import { complete } from './completion'; // deferred
-import type { Command, Group } from './command';
-import { loadConfig, type Environment } from './config-file';
-import { CliError } from './errors';
-import { placeMounts } from './values/mount'; // deferred
-import { readPemFile } from './values/pem-file';
-import { FlagError, FlagSet, parseFlags, type ParsedLine } from './flags';
-import { globalFlags } from './global-flags';
-import { deepest, find } from './find';
-import { commandUsage, groupUsage, useLine } from './help';
-import { Invocation, err, out } from './invocation';
-import { chooseEndpoint, type Connection } from './remote/endpoint';
-import { isLocal, through, chosenVersion } from './remote/through';
-import { asRelease, inRelease } from './release';
-import { commandTree, treeFor } from './tree';
-import { checkArguments } from './usage';
-import { unknownCommand } from './line-report';
+} from '../../api/versions/index.ts';
+import { english } from '../../lib/base/index.ts';
+import { goQuote } from '../../lib/go-compat/index.ts';
+import {
+  SysError,
+  sys,
+  type Program,
+  type ProcessStart,
+  type Sys,
+} from '../../linux/kernel/index.ts';
+import { leadToBuildx, withBuilder } from './buildx-alias.ts';
+import { complete } from './completion.ts'; // deferred
+import type { Command, Group } from './command.ts';
+import { loadConfig, type Environment } from './config-file.ts';
+import { CliError } from './errors.ts';
+import { placeMounts } from './values/mount.ts'; // deferred
+import { readPemFile } from './values/pem-file.ts';
+import { FlagError, FlagSet, parseFlags, type ParsedLine } from './flags.ts';
+import { globalFlags } from './global-flags.ts';
+import { deepest, find } from './find.ts';
+import { commandUsage, groupUsage, useLine } from './help.ts';
+import { Invocation, err, out } from './invocation.ts';
+import { chooseEndpoint, type Connection } from './remote/endpoint.ts';
+import { isLocal, through, chosenVersion } from './remote/through.ts';
+import { asRelease, inRelease } from './release.ts';
+import { commandTree, treeFor } from './tree.ts';
+import { checkArguments } from './usage.ts';
+import { unknownCommand } from './line-report.ts';
 
 const DESKTOP_COMMANDS = ['ai', 'debug', 'desktop', 'extension', 'init', 'mcp', 'model', 'scout'];
 

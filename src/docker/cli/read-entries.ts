@@ -1,9 +1,9 @@
 /** File contents for an archive that the client sends. */
-import type { TarEntry } from '../../lib/go-compat';
-import { SysError, sys, type FileStat, type Sys } from '../../linux/kernel';
-import { CliError } from './errors';
-import { errnoText } from './files';
-import { sizeRefusal } from './size-limit';
+import type { TarEntry } from '../../lib/go-compat/index.ts';
+import { SysError, sys, type FileStat, type Sys } from '../../linux/kernel/index.ts';
+import { CliError } from './errors.ts';
+import { errnoText } from './files.ts';
+import { sizeRefusal } from './size-limit.ts';
 
 /** A tar entry whose file content has not been read yet. */
 export interface ListedEntry {

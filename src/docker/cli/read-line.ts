@@ -1,8 +1,8 @@
 /** The client's parser on its own, for command lines that a real client runs. */
-import type { DockerLine } from '../../api';
-import { RELEASES } from '../../api/versions';
-import { SysError } from '../../linux/kernel';
-import { dockerOf } from './program';
+import type { DockerLine } from '../../api/index.ts';
+import { RELEASES } from '../../api/versions/index.ts';
+import { SysError } from '../../linux/kernel/index.ts';
+import { dockerOf } from './program.ts';
 
 /** Runs the client without files until it reports its line. Undefined if it needs a file before then. */
 export function readDockerLine(words: readonly string[]): DockerLine | undefined {

@@ -2,11 +2,11 @@
  * Registry credentials, both as `docker login` stores them in the client's config file and as the header that
  * the engine forwards (docker/cli: cli/config/configfile, cli/command/registry.go).
  */
-import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
-import { compareText } from '../../lib/go-compat';
-import type { Sys } from '../../linux/kernel';
-import { get } from './client';
-import { readConfig, writeConfig, type Environment } from './config-file';
+import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base/index.ts';
+import { compareText } from '../../lib/go-compat/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { get } from './client.ts';
+import { readConfig, writeConfig, type Environment } from './config-file.ts';
 
 export const HUB = 'https://index.docker.io/v1/';
 

@@ -3,8 +3,8 @@
  * `inRelease(TABLE)` to pick its release's value from a table of per-release behavior. Commands of several
  * clients interleave on one thread, so the release is set again each time a command resumes.
  */
-import { OLDEST, valueIn, type ByRelease, type Release } from '../../api/versions';
-import type { Sys } from '../../linux/kernel';
+import { OLDEST, valueIn, type ByRelease, type Release } from '../../api/versions/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
 
 let running: Release = OLDEST;
 

@@ -1,8 +1,8 @@
 /** `docker-compose`: the plugin as a standalone program (docker/compose: cmd/compatibility/convert.go). */
-import type { Program, Sys } from '../../linux/kernel';
-import type { Release } from '../../api/versions';
-import { err } from './invocation';
-import { dockerOf } from './program';
+import type { Program, Sys } from '../../linux/kernel/index.ts';
+import type { Release } from '../../api/versions/index.ts';
+import { err } from './invocation.ts';
+import { dockerOf } from './program.ts';
 
 const BARE = ['--debug', '-D', '--tls', '--tlsverify'];
 const WITH_VALUE = [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { show, type Frame } from './streams';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { show, type Frame } from './streams.ts';
 
 const frame = (stream: number, text: string): Frame => ({ stream, data: encodeUtf8(text) });
 

@@ -1,7 +1,7 @@
 /** Multiplexed API streams: stdout and stderr frames with 8-byte headers (stdcopy). */
-import { NO_BYTES, concatBytes, decodeUtf8 } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
-import { CliError } from './errors';
+import { NO_BYTES, concatBytes, decodeUtf8 } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { CliError } from './errors.ts';
 
 export interface Frame {
   readonly stream: number;

@@ -2,8 +2,8 @@
  * Go struct definitions for swarm objects (moby: api/types/swarm). typed.ts uses them to evaluate
  * `--format` templates.
  */
-import { MOUNT_SHAPES } from './mount-shapes';
-import { TypedStruct, type Shapes, shapesHere } from './typed';
+import { MOUNT_SHAPES } from './mount-shapes.ts';
+import { TypedStruct, type Shapes, shapesHere } from './typed.ts';
 
 const META = { ID: 's', Meta: '&Meta' } as const;
 const UPDATE_CONFIG = {

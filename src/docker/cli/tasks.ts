@@ -2,15 +2,15 @@
  * The task table shared by `service ps`, `node ps` and `stack ps` (docker/cli: cli/command/task and
  * idresolver). Names come from the service and slot, and a slot's older tasks are indented below the newest.
  */
-import { type Node, type Service, type Task } from '../../api';
-import { humanDuration } from '../../lib/go-compat';
-import type { Sys } from '../../linux/kernel';
-import { get } from './client';
-import { ifPossible } from './errors';
-import { printRows, type Columns } from './format/formatter';
-import { listFormat, type ListFormats } from './format/list-format';
-import { imageWithoutDigest, naturalCompare, secondsOf, titleWord } from './format/text';
-import { nowSeconds, type Invocation } from './invocation';
+import { type Node, type Service, type Task } from '../../api/index.ts';
+import { humanDuration } from '../../lib/go-compat/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { get } from './client.ts';
+import { ifPossible } from './errors.ts';
+import { printRows, type Columns } from './format/formatter.ts';
+import { listFormat, type ListFormats } from './format/list-format.ts';
+import { imageWithoutDigest, naturalCompare, secondsOf, titleWord } from './format/text.ts';
+import { nowSeconds, type Invocation } from './invocation.ts';
 
 const TASK_FORMATS: ListFormats = {
   table:

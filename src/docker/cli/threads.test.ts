@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SysError, sys, type PollEntry, type Sys, type Syscall } from '../../linux/kernel';
-import { Cancelled, Group, join, withThreads, type Threads } from './threads';
+import { SysError, sys, type PollEntry, type Sys, type Syscall } from '../../linux/kernel/index.ts';
+import { Cancelled, Group, join, withThreads, type Threads } from './threads.ts';
 
 /** Runs a program with a fake clock, and descriptors that become ready at given times. */
 function play<T>(program: Sys<T>, readyAt: Readonly<Record<number, number>> = {}): T {

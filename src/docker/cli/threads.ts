@@ -13,7 +13,7 @@ import {
   type Signal,
   type Sys,
   type Syscall,
-} from '../../linux/kernel';
+} from '../../linux/kernel/index.ts';
 
 /** Thrown into a thread that is no longer needed (`context.Canceled`). */
 export class Cancelled extends Error {

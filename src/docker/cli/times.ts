@@ -1,7 +1,7 @@
 /** Conversion of command-line times to API timestamps (moby api/types/time). */
-import { parseInstant } from '../../lib/go-compat';
-import { CliError } from './errors';
-import type { FlagSet } from './flags';
+import { parseInstant } from '../../lib/go-compat/index.ts';
+import { CliError } from './errors.ts';
+import type { FlagSet } from './flags.ts';
 
 /** Converts a command-line time to an API timestamp. Throws a CliError if the time is invalid. */
 export function parseTime(text: string, nowSeconds: number): string {

@@ -2,12 +2,17 @@
  * The command tree of the simulated client. It starts from the Docker 20.10 commands, which are declared next
  * to their implementations, and applies the changes made in the client's release.
  */
-import { COMMAND_CHANGES, HELP_LAYOUT, type CommandChange, type Release } from '../../api/versions';
-import type { Sys } from '../../linux/kernel';
-import type { Command, Flag, Group } from './command';
-import { root } from './commands'; // deferred
-import { startupRoot } from './commands/startup';
-import { asRelease, inRelease } from './release';
+import {
+  COMMAND_CHANGES,
+  HELP_LAYOUT,
+  type CommandChange,
+  type Release,
+} from '../../api/versions/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Command, Flag, Group } from './command.ts';
+import { root } from './commands/index.ts'; // deferred
+import { startupRoot } from './commands/startup.ts';
+import { asRelease, inRelease } from './release.ts';
 
 type Changes = Readonly<Record<string, CommandChange>>;
 

@@ -3,9 +3,9 @@
  * and `info -f`. Fields omitted from the JSON have zero values, durations and times print as such, and
  * unknown fields give Go's errors. Each struct is described by a short table of its fields.
  */
-import { inRelease } from './release';
-import { MISSING_FIELDS, VERSION_IS_A_NUMBER } from '../../api/versions';
-import { Fingerprint, fromBase64, NO_BYTES, wordTable } from '../../lib/base';
+import { inRelease } from './release.ts';
+import { MISSING_FIELDS, VERSION_IS_A_NUMBER } from '../../api/versions/index.ts';
+import { Fingerprint, fromBase64, NO_BYTES, wordTable } from '../../lib/base/index.ts';
 import {
   GoDuration,
   GoFileMode,
@@ -17,7 +17,7 @@ import {
   isGoObject,
   isMap,
   KEY_TYPE,
-} from '../../lib/go-compat';
+} from '../../lib/go-compat/index.ts';
 
 /**
  * A field's kind: s string, n number, b bool, d duration, t time, f file mode, x bytes, l list, m map, any. A

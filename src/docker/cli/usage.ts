@@ -1,10 +1,10 @@
 /** Usage errors for commands (docker/cli: cli/required.go). */
-import { WRONG_NUMBER_OF_ARGUMENTS } from '../../api/versions';
-import { goQuote } from '../../lib/go-compat';
-import type { Command } from './command';
-import { CliError } from './errors';
-import { useLine } from './help';
-import { inRelease } from './release';
+import { WRONG_NUMBER_OF_ARGUMENTS } from '../../api/versions/index.ts';
+import { goQuote } from '../../lib/go-compat/index.ts';
+import type { Command } from './command.ts';
+import { CliError } from './errors.ts';
+import { useLine } from './help.ts';
+import { inRelease } from './release.ts';
 
 /** Throws when the number of arguments is wrong. */
 export function checkArguments(path: string, command: Command, args: readonly string[]): void {

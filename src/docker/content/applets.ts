@@ -1,5 +1,5 @@
 /** BusyBox applet names. */
-import { wordTable } from '../../lib/base';
+import { wordTable } from '../../lib/base/index.ts';
 
 const COMMON =
   '[ [[ acpid adjtimex ar arch arp arping ash awk basename bc blkdiscard blkid blockdev brctl ' +

@@ -2,7 +2,7 @@
  * Tar archive reading, as in moby's `pkg/archive`. It accepts every tar format that Go reads, but rejects entry
  * types that moby cannot extract.
  */
-import { ArchiveError, readTar as readAnyTar, type ReadEntry } from '../../lib/go-compat';
+import { ArchiveError, readTar as readAnyTar, type ReadEntry } from '../../lib/go-compat/index.ts';
 
 /**
  * Returns all entries of a tar archive. Throws ArchiveError if it is invalid or has an unsupported entry

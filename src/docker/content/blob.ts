@@ -5,14 +5,14 @@
  * the declared compressed size, which also counts the size stubs of a built layer.
  */
 import { gzipSync } from 'fflate'; // deferred
-import { concatBytes, decodeUtf8, encodeUtf8, omittedIn } from '../../lib/base';
-import { digestOf } from './digest';
-import { plainArchive } from './gunzip';
-import type { Layer } from './image';
-import { layerTar, treeBytes } from './seal';
-import { ArchiveError } from '../../lib/go-compat';
-import { readTar } from './archive'; // deferred
-import { unpackLayer } from './unpack'; // deferred
+import { concatBytes, decodeUtf8, encodeUtf8, omittedIn } from '../../lib/base/index.ts';
+import { digestOf } from './digest.ts';
+import { plainArchive } from './gunzip.ts';
+import type { Layer } from './image.ts';
+import { layerTar, treeBytes } from './seal.ts';
+import { ArchiveError } from '../../lib/go-compat/index.ts';
+import { readTar } from './archive.ts'; // deferred
+import { unpackLayer } from './unpack.ts'; // deferred
 
 /** Above this size, compress for speed rather than size. */
 const THOROUGH_BYTES_MAX = 4 << 20;

@@ -1,7 +1,7 @@
 /** SHA-256 digests in Docker's format. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { HashJob } from '../../api';
-import { encodeUtf8, memoized, toHex } from '../../lib/base';
+import type { HashJob } from '../../api/index.ts';
+import { encodeUtf8, memoized, toHex } from '../../lib/base/index.ts';
 
 /** Computes the SHA-256 of the concatenated parts. */
 type Hasher = (parts: readonly Uint8Array[]) => Uint8Array;

@@ -8,9 +8,9 @@ import {
   PackingError,
   TooLarge,
   unxz,
-} from '../../lib/base'; // deferred
-import type { Damage } from '../../lib/base';
-import { ArchiveError } from '../../lib/go-compat';
+} from '../../lib/base/index.ts'; // deferred
+import type { Damage } from '../../lib/base/index.ts';
+import { ArchiveError } from '../../lib/go-compat/index.ts';
 
 /** Maximum archive size: 512 MiB. A larger archive would exhaust the web page's memory. */
 const BYTES_MAX = 512 << 20;

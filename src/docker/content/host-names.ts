@@ -4,7 +4,7 @@
  * from the host's passwd and group files, or from the container's for `docker export` and `docker cp`. A UID or
  * GID that is not listed there gets no name.
  */
-import { groupOf, passwdOf } from './rootfs/users';
+import { groupOf, passwdOf } from './rootfs/users.ts';
 
 function namesIn(text: string): ReadonlyMap<number, string> {
   const names = new Map<number, string>();

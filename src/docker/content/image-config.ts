@@ -2,10 +2,10 @@
  * Encoding and decoding of an image config as JSON (moby `image.Image`). Top-level keys are sorted, and
  * nested fields follow the order of Go's structs. Absent and empty fields are omitted as in moby.
  */
-import { type HealthConfig } from '../../api';
-import { compareText, decodeWholeJson, goJson, isJsonFailure } from '../../lib/go-compat';
-import { ArchiveError } from '../../lib/go-compat';
-import { emptyConfig, type ContainerConfig, type HistoryEntry, type Image } from './image';
+import { type HealthConfig } from '../../api/index.ts';
+import { compareText, decodeWholeJson, goJson, isJsonFailure } from '../../lib/go-compat/index.ts';
+import { ArchiveError } from '../../lib/go-compat/index.ts';
+import { emptyConfig, type ContainerConfig, type HistoryEntry, type Image } from './image.ts';
 
 type Sealed = Omit<Image, 'id' | 'configText'>;
 

@@ -2,8 +2,8 @@
  * An image in the image store: an immutable record of its config, history and layers (image-spec `Image`,
  * moby `image.Image`).
  */
-import type { HealthConfig, Labels } from '../../api';
-import type { LayerNode } from './layer';
+import type { HealthConfig, Labels } from '../../api/index.ts';
+import type { LayerNode } from './layer.ts';
 
 /**
  * The error for too many layers. overlay2 allows 125 (moby's `maxLayerDepth`). The containerd image store allows

@@ -1,9 +1,9 @@
 /** The public exports for image content: layers, blobs, digests and archives. */
-export { blobOf, layerFromBlob, statementOf, withStatement } from './blob';
-export { chainIdOf, digestOf, sha256Hex } from './digest';
-export { plainArchive } from './gunzip';
-export { namer, withNames } from './host-names';
-export { type ReadConfig, configInOrder, configTextOf, readConfig } from './image-config';
+export { blobOf, layerFromBlob, statementOf, withStatement } from './blob.ts';
+export { chainIdOf, digestOf, sha256Hex } from './digest.ts';
+export { plainArchive } from './gunzip.ts';
+export { namer, withNames } from './host-names.ts';
+export { type ReadConfig, configInOrder, configTextOf, readConfig } from './image-config.ts';
 export {
   type ContainerConfig,
   type HistoryEntry,
@@ -17,21 +17,21 @@ export {
   configIdOf,
   imageSize,
   layerCountError,
-} from './image';
-export { type HashesTaker, type LayersTaker, hashSoon, sealSoon } from './large-hashes';
-export { entryOf, layerEntries } from './layer-tar';
-export { LayerBuilder, type LayerNode } from './layer';
+} from './image.ts';
+export { type HashesTaker, type LayersTaker, hashSoon, sealSoon } from './large-hashes.ts';
+export { entryOf, layerEntries } from './layer-tar.ts';
+export { LayerBuilder, type LayerNode } from './layer.ts';
 export {
   STAND_IN_GROUP,
   STAND_IN_PASSWD,
   alpineRoot,
   busyboxRoot,
   standInTree,
-} from './rootfs/busybox';
-export { addUbuntuUser, debianRoot, redhatRoot } from './rootfs/gnu';
-export { initScript } from './rootfs/debian-scripts';
-export { rulesIn, zoneFiles, ZONES } from './rootfs/zones';
-export { type Distribution, groupOf, passwdOf } from './rootfs/users';
+} from './rootfs/busybox.ts';
+export { addUbuntuUser, debianRoot, redhatRoot } from './rootfs/gnu.ts';
+export { initScript } from './rootfs/debian-scripts.ts';
+export { rulesIn, zoneFiles, ZONES } from './rootfs/zones.ts';
+export { type Distribution, groupOf, passwdOf } from './rootfs/users.ts';
 export {
   layerFromTar,
   layerTar,
@@ -40,8 +40,13 @@ export {
   treeBytes,
   treeParts,
   treeTar,
-} from './seal';
-export { ArchiveError, type ReadEntry, type TarEntry, writeTar } from '../../lib/go-compat';
-export { readTar } from './archive';
-export { refuseLongName, safePath, unpackLayer } from './unpack';
-export { hashHere, hashLargeWith } from './digest';
+} from './seal.ts';
+export {
+  ArchiveError,
+  type ReadEntry,
+  type TarEntry,
+  writeTar,
+} from '../../lib/go-compat/index.ts';
+export { readTar } from './archive.ts';
+export { refuseLongName, safePath, unpackLayer } from './unpack.ts';
+export { hashHere, hashLargeWith } from './digest.ts';

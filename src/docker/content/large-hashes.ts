@@ -3,12 +3,12 @@
  * native SHA-256 is fast but may be asynchronous. The simulated node pauses until the hash arrives, and resumes
  * at the same virtual time. Small contents are hashed immediately.
  */
-import type { HashJob } from '../../api';
-import { computeOutside, type Computed, type Kernel } from '../../linux/kernel';
-import { noteHash } from './digest';
-import type { Layer } from './image';
-import type { LayerNode } from './layer';
-import { layerOfHash, looksHiding, sealLayer, treeBytes, treeParts } from './seal';
+import type { HashJob } from '../../api/index.ts';
+import { computeOutside, type Computed, type Kernel } from '../../linux/kernel/index.ts';
+import { noteHash } from './digest.ts';
+import type { Layer } from './image.ts';
+import type { LayerNode } from './layer.ts';
+import { layerOfHash, looksHiding, sealLayer, treeBytes, treeParts } from './seal.ts';
 
 /** Below this size, offloading the hash costs more time than it saves. */
 const WORTH_ASKING_BYTES = 1 << 20;

@@ -2,11 +2,11 @@
  * Conversion between a layer's tree and the tar that Docker stores (moby pkg/archive: TarWithOptions with the
  * overlay whiteout format). Entries are in sorted walk order, without the root.
  */
-import { NO_BYTES, descend, down, type Descent } from '../../lib/base';
-import type { FileType } from '../../linux/kernel';
-import { groupNamed, userNamed } from './host-names';
-import type { LayerNode } from './layer';
-import type { TarEntry, TarType } from '../../lib/go-compat';
+import { NO_BYTES, descend, down, type Descent } from '../../lib/base/index.ts';
+import type { FileType } from '../../linux/kernel/index.ts';
+import { groupNamed, userNamed } from './host-names.ts';
+import type { LayerNode } from './layer.ts';
+import type { TarEntry, TarType } from '../../lib/go-compat/index.ts';
 
 const WHITEOUT = '.wh.';
 const OPAQUE = '.wh..wh..opq';

@@ -6,8 +6,8 @@
  * Known difference: `#!drydock NAME` files replace the executables of real images, so a layer's size comes
  * from the catalog rather than from the sum of its files.
  */
-import { encodeUtf8, descend, down, type Descent } from '../../lib/base';
-import { ELF_HEADER_BYTES, elfHeader, type FileType } from '../../linux/kernel';
+import { encodeUtf8, descend, down, type Descent } from '../../lib/base/index.ts';
+import { ELF_HEADER_BYTES, elfHeader, type FileType } from '../../linux/kernel/index.ts';
 
 export interface LayerNode {
   readonly type: FileType;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { LayerBuilder, layerTar, readTar, sealLayer, unpackLayer } from '.';
+import { LayerBuilder, layerTar, readTar, sealLayer, unpackLayer } from './index.ts';
 
 const layer = sealLayer(
   new LayerBuilder(0).dir('/app').file('/app/notes.txt', 'hello\n', 0o600, 1000, 1000).build(),

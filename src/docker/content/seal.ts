@@ -3,15 +3,15 @@
  * tar, and the image ID is that of its config JSON, as the image store computes them (moby layer,
  * image/store.go).
  */
-import { deepFreeze, countedBytes } from '../../lib/base';
-import { digestOf, digestOfHash, hashOfParts } from './digest';
-import type { Image, Layer } from './image';
-import { configTextOf } from './image-config';
-import type { LayerNode } from './layer';
-import { layerEntries } from './layer-tar'; // deferred
-import { tarParts, writeTar } from '../../lib/go-compat'; // deferred
-import { readTar } from './archive'; // deferred
-import { unpackLayer } from './unpack'; // deferred
+import { deepFreeze, countedBytes } from '../../lib/base/index.ts';
+import { digestOf, digestOfHash, hashOfParts } from './digest.ts';
+import type { Image, Layer } from './image.ts';
+import { configTextOf } from './image-config.ts';
+import type { LayerNode } from './layer.ts';
+import { layerEntries } from './layer-tar.ts'; // deferred
+import { tarParts, writeTar } from '../../lib/go-compat/index.ts'; // deferred
+import { readTar } from './archive.ts'; // deferred
+import { unpackLayer } from './unpack.ts'; // deferred
 
 /** The bytes of the layer's archive; the original bytes if it came from one. */
 export function layerTar(layer: Pick<Layer, 'tree' | 'tar'>): Uint8Array {

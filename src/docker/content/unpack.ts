@@ -3,9 +3,9 @@
  * format). Stricter than moby, which relies on a chroot: entries that would escape the layer, go through a
  * symlink, or create a device that no image needs are rejected before anything is changed.
  */
-import { encodeUtf8, descend, down, type Descent } from '../../lib/base';
-import type { LayerNode } from './layer';
-import { ArchiveError, type ReadEntry } from '../../lib/go-compat';
+import { encodeUtf8, descend, down, type Descent } from '../../lib/base/index.ts';
+import type { LayerNode } from './layer.ts';
+import { ArchiveError, type ReadEntry } from '../../lib/go-compat/index.ts';
 
 const WHITEOUT = '.wh.';
 const OPAQUE = '.wh..wh..opq';

@@ -1,17 +1,17 @@
 /** All routes of the engine's part of the API, for the table in the docs. */
-import { BUILD_ROUTES } from './build/classic';
-import { SESSION_ROUTES } from './build/buildkit';
-import { ARCHIVE_ROUTES } from './containers/archive-routes';
-import { CONTAINER_ROUTES } from './containers/routes';
-import { STREAM_ROUTES } from './containers/stream-routes';
-import { IMAGE_ARCHIVE_ROUTES } from './images/archive-routes';
-import { IMAGE_ROUTES } from './images/routes';
-import { NETWORK_ROUTES } from './network/handlers';
-import { PLUGIN_ROUTES } from './plugins/routes';
-import { MANIFEST_ROUTES } from './registry/manifest-lists';
-import { REGISTRY_ROUTES } from './registry/routes';
-import { SYSTEM_ROUTES } from './system/routes';
-import { VOLUME_ROUTES } from './volumes/routes';
+import { BUILD_ROUTES } from './build/classic/index.ts';
+import { SESSION_ROUTES } from './build/buildkit/index.ts';
+import { ARCHIVE_ROUTES } from './containers/archive-routes.ts';
+import { CONTAINER_ROUTES } from './containers/routes.ts';
+import { STREAM_ROUTES } from './containers/stream-routes.ts';
+import { IMAGE_ARCHIVE_ROUTES } from './images/archive-routes.ts';
+import { IMAGE_ROUTES } from './images/routes.ts';
+import { NETWORK_ROUTES } from './network/handlers.ts';
+import { PLUGIN_ROUTES } from './plugins/routes.ts';
+import { MANIFEST_ROUTES } from './registry/manifest-lists.ts';
+import { REGISTRY_ROUTES } from './registry/routes.ts';
+import { SYSTEM_ROUTES } from './system/routes.ts';
+import { VOLUME_ROUTES } from './volumes/routes.ts';
 
 export const ENGINE_ROUTES = [
   ...ARCHIVE_ROUTES,

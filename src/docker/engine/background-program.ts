@@ -3,7 +3,7 @@
  * a docker-proxy per published port. The engine's own code does their work. These only occupy the process
  * table, but killing one stops the work it represents.
  */
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 
 export const BACKGROUND_PROGRAM = 'engine-process';
 

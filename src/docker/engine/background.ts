@@ -6,9 +6,9 @@ import {
   type Kernel,
   type ProcessListener,
   type StartOptions,
-} from '../../linux/kernel';
-import { BACKGROUND_PROGRAM, type LastWords } from './background-program';
-import { errnoWords } from './errno-words';
+} from '../../linux/kernel/index.ts';
+import { BACKGROUND_PROGRAM, type LastWords } from './background-program.ts';
+import { errnoWords } from './errno-words.ts';
 
 export function startBackground(
   kernel: Kernel,

@@ -1,7 +1,7 @@
 /** Tests of how the daemon handles the optional request settings that real clients send. */
 import { describe, expect, it } from 'vitest';
-import { sys, type Program } from '../../linux/kernel';
-import { TestMachine } from './testdata/test-machine';
+import { sys, type Program } from '../../linux/kernel/index.ts';
+import { TestMachine } from './testdata/test-machine.ts';
 
 function pulled(): TestMachine {
   const machine = new TestMachine('real');

@@ -2,9 +2,9 @@
  * State shared by the engine's components: the host they run on, its disk contents, and references to each
  * other. There is one object per boot; the disk outlives it.
  */
-import { encodeUtf8, type RandomStream, type Runtime } from '../../lib/base';
-import { isApiError, type ApiCall, type ApiError, type SystemInfo } from '../../api';
-import { attempt, type Kernel, type NetworkNamespace } from '../../linux/kernel';
+import { encodeUtf8, type RandomStream, type Runtime } from '../../lib/base/index.ts';
+import { isApiError, type ApiCall, type ApiError, type SystemInfo } from '../../api/index.ts';
+import { attempt, type Kernel, type NetworkNamespace } from '../../linux/kernel/index.ts';
 import {
   releaseOf,
   valueIn,
@@ -15,31 +15,31 @@ import {
   ENGINE_ID,
   ANONYMOUS_VOLUME_LABELS,
   VOLUME_CREATED_AGAIN,
-} from '../../api/versions';
-import { BuildMemory } from './build/dockerfile/cache-story';
-import { BuildCache } from './build/buildkit/build-cache';
-import { hubNamed, type Hub, type HubName } from '../hub';
-import type { Container } from './containers/container';
-import { Events } from './events';
-import { newEngineId } from './ids';
-import { Puller, type RegistryState } from './images/pull';
-import { ImageStore, chainedLayers } from './images/store';
+} from '../../api/versions/index.ts';
+import { BuildMemory } from './build/dockerfile/cache-story.ts';
+import { BuildCache } from './build/buildkit/build-cache.ts';
+import { hubNamed, type Hub, type HubName } from '../hub/index.ts';
+import type { Container } from './containers/container.ts';
+import { Events } from './events.ts';
+import { newEngineId } from './ids.ts';
+import { Puller, type RegistryState } from './images/pull.ts';
+import { ImageStore, chainedLayers } from './images/store.ts';
 import type {
   ContainerDirectory,
   ContainerFace,
   NetworkEventSink,
   Networks,
-} from './network/contract';
-import { NetworkDisk } from './network';
-import { HubContents, type HubRecord } from './registry/hub-contents';
-import type { DaemonSettings } from './settings';
-import type { RegistryHost } from './registry/session';
-import type { Plugin } from './plugins/plugin';
-import type { Dialler } from './registry/http-exchange';
-import { VolumeStore, Volumes } from './volumes/volumes';
-import { DEFAULT_ROOT } from './disk-folders';
-import type { Image } from '../content';
-import type { Unpacked } from './containerd/snapshots';
+} from './network/contract.ts';
+import { NetworkDisk } from './network/index.ts';
+import { HubContents, type HubRecord } from './registry/hub-contents.ts';
+import type { DaemonSettings } from './settings.ts';
+import type { RegistryHost } from './registry/session.ts';
+import type { Plugin } from './plugins/plugin.ts';
+import type { Dialler } from './registry/http-exchange.ts';
+import { VolumeStore, Volumes } from './volumes/volumes.ts';
+import { DEFAULT_ROOT } from './disk-folders.ts';
+import type { Image } from '../content/index.ts';
+import type { Unpacked } from './containerd/snapshots.ts';
 
 /** The images and containers of one image store. */
 export type StoreContents = Pick<EngineDisk, 'images' | 'containers'>;

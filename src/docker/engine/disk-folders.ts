@@ -1,5 +1,5 @@
 /** The directories that the daemon creates in /var/lib/docker at startup (moby `daemon/daemon.go: NewDaemon`). */
-import type { Kernel } from '../../linux/kernel';
+import type { Kernel } from '../../linux/kernel/index.ts';
 
 export const DEFAULT_ROOT = '/var/lib/docker';
 

@@ -1,8 +1,8 @@
 /** End-to-end tests with one engine: pull, create, start, serve requests, logs, stop, remove. */
 import { describe, expect, it } from 'vitest';
-import { decodeUtf8, deepClone } from '../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { TestMachine } from './testdata/test-machine';
+import { decodeUtf8, deepClone } from '../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { TestMachine } from './testdata/test-machine.ts';
 
 /** Test programs: `sleep`, and a tiny HTTP client that is run as `get HOST PORT PATH`. */
 function* sleep(start: ProcessStart): Sys<number> {

@@ -2,7 +2,7 @@
  * One node's Docker engine, as used by the node/ module. It serves its part of the Engine API, reports its
  * state to the UI, boots and shuts down. Models dockerd's `daemon.Daemon` without the swarm part.
  */
-import { MILLISECOND_US, type Runtime, type Wakeable } from '../../lib/base';
+import { MILLISECOND_US, type Runtime, type Wakeable } from '../../lib/base/index.ts';
 import {
   recordEvidence,
   dispatch,
@@ -15,36 +15,36 @@ import {
   type MachineFault,
   type NetworkResource,
   type SystemInfo,
-} from '../../api';
-import { killForMemory, type Kernel, type Process } from '../../linux/kernel';
-import { BUILD_ROUTES } from './build/classic'; // deferred
-import { BuildKit, SESSION_ROUTES } from './build/buildkit'; // deferred
-import { SourceBuilds } from './build/source-builds'; // deferred
-import type { ImagePreparer, ImageWaiter } from './images/pull';
-import { ARCHIVE_ROUTES } from './containers/archive-routes'; // deferred
-import type { Container } from './containers/container';
-import { endingOf } from './containers/evidence';
-import { Execs } from './containers/exec';
-import { HealthMonitor } from './containers/health';
-import { Lifecycle, STOP_TIMEOUT_SECONDS } from './containers/lifecycle';
-import { CONTAINER_ROUTES } from './containers/routes';
-import { STREAM_ROUTES } from './containers/stream-routes'; // deferred
-import { summarise } from './containers/view';
-import { EngineCore, type Completion, type EngineDisk, type EngineOptions } from './core';
-import { unmountRootfs } from './containerd/rootfs'; // deferred
-import { showStoreFiles } from './store-files';
-import { CopyUpReporter } from './files/copy-up-report';
-import { IMAGE_ARCHIVE_ROUTES } from './images/archive-routes'; // deferred
-import { IMAGE_ROUTES } from './images/routes';
-import { observedImage } from './images/view';
-import { systemInfo } from './system/info';
-import { SYSTEM_ROUTES } from './system/routes';
-import type { EngineParts } from './parts';
-import { PLUGIN_ROUTES } from './plugins/routes'; // deferred
-import { MANIFEST_ROUTES } from './registry/manifest-lists'; // deferred
-import { REGISTRY_ROUTES } from './registry/routes'; // deferred
-import { VOLUME_ROUTES } from './volumes/routes';
-import { describeContainer, replacedIn, rescue } from './placeholders/containers'; // deferred
+} from '../../api/index.ts';
+import { killForMemory, type Kernel, type Process } from '../../linux/kernel/index.ts';
+import { BUILD_ROUTES } from './build/classic/index.ts'; // deferred
+import { BuildKit, SESSION_ROUTES } from './build/buildkit/index.ts'; // deferred
+import { SourceBuilds } from './build/source-builds.ts'; // deferred
+import type { ImagePreparer, ImageWaiter } from './images/pull.ts';
+import { ARCHIVE_ROUTES } from './containers/archive-routes.ts'; // deferred
+import type { Container } from './containers/container.ts';
+import { endingOf } from './containers/evidence.ts';
+import { Execs } from './containers/exec.ts';
+import { HealthMonitor } from './containers/health.ts';
+import { Lifecycle, STOP_TIMEOUT_SECONDS } from './containers/lifecycle.ts';
+import { CONTAINER_ROUTES } from './containers/routes.ts';
+import { STREAM_ROUTES } from './containers/stream-routes.ts'; // deferred
+import { summarise } from './containers/view.ts';
+import { EngineCore, type Completion, type EngineDisk, type EngineOptions } from './core.ts';
+import { unmountRootfs } from './containerd/rootfs.ts'; // deferred
+import { showStoreFiles } from './store-files.ts';
+import { CopyUpReporter } from './files/copy-up-report.ts';
+import { IMAGE_ARCHIVE_ROUTES } from './images/archive-routes.ts'; // deferred
+import { IMAGE_ROUTES } from './images/routes.ts';
+import { observedImage } from './images/view.ts';
+import { systemInfo } from './system/info.ts';
+import { SYSTEM_ROUTES } from './system/routes.ts';
+import type { EngineParts } from './parts.ts';
+import { PLUGIN_ROUTES } from './plugins/routes.ts'; // deferred
+import { MANIFEST_ROUTES } from './registry/manifest-lists.ts'; // deferred
+import { REGISTRY_ROUTES } from './registry/routes.ts'; // deferred
+import { VOLUME_ROUTES } from './volumes/routes.ts';
+import { describeContainer, replacedIn, rescue } from './placeholders/containers.ts'; // deferred
 
 /**
  * Time that a container create request takes, which covers setting up the container's writable layer and

@@ -2,8 +2,8 @@
  * The engine's event log. It keeps the last 256 events, and sends new ones to the clients of `GET /events`
  * (moby `daemon/events`).
  */
-import { SECOND_US, type Runtime, type TimerHandle, type Wakeable } from '../../lib/base';
-import { BAD_TIMESTAMP, BACKFILLS_LEGACY_FIELDS } from '../../api/versions';
+import { SECOND_US, type Runtime, type TimerHandle, type Wakeable } from '../../lib/base/index.ts';
+import { BAD_TIMESTAMP, BACKFILLS_LEGACY_FIELDS } from '../../api/versions/index.ts';
 import {
   filterExact,
   filterLabels,
@@ -15,10 +15,10 @@ import {
   type ApiReceiver,
   type Filters,
   type Labels,
-} from '../../api';
-import type { WallClock } from '../../linux/kernel';
-import { parseUnixTime } from '../../lib/go-compat';
-import { sortedDeeply } from './go-order';
+} from '../../api/index.ts';
+import type { WallClock } from '../../linux/kernel/index.ts';
+import { parseUnixTime } from '../../lib/go-compat/index.ts';
+import { sortedDeeply } from './go-order.ts';
 
 export type EventScope = 'local' | 'swarm';
 export interface EngineEvent {

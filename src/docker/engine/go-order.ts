@@ -2,9 +2,9 @@
  * Config serialization that matches Go's JSON encoder: fields in struct order, map keys sorted, and empty
  * `omitempty` fields omitted (moby `api/types/container`).
  */
-import { MOVED_FIELDS, valueIn, type Release } from '../../api/versions';
-import type { ContainerConfig } from '../content';
-import type { HostConfig } from './containers/host-config';
+import { MOVED_FIELDS, valueIn, type Release } from '../../api/versions/index.ts';
+import type { ContainerConfig } from '../content/index.ts';
+import type { HostConfig } from './containers/host-config.ts';
 
 const CONFIG_FIELDS =
   'Hostname Domainname User AttachStdin AttachStdout AttachStderr ExposedPorts? Tty OpenStdin ' +

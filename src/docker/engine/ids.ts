@@ -1,5 +1,5 @@
 /** Random engine IDs, drawn from a dedicated random stream. */
-import type { RandomStream } from '../../lib/base';
+import type { RandomStream } from '../../lib/base/index.ts';
 
 /** 64 hex digits, used for containers and execs (moby `stringid.GenerateRandomID`). */
 export function newId(random: RandomStream): string {

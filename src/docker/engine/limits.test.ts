@@ -1,8 +1,8 @@
 /** Limits enforced by Linux and the engine: non-executable files, long arguments and too many layers. */
 import { expect, it } from 'vitest';
-import { encodeUtf8 } from '../../lib/base';
-import { writeTar } from '../content';
-import { TestMachine } from './testdata/test-machine';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { writeTar } from '../content/index.ts';
+import { TestMachine } from './testdata/test-machine.ts';
 
 const own = { type: 'file', uid: 0, gid: 0, mtimeSeconds: 0 } as const;
 

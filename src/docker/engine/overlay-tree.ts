@@ -4,12 +4,12 @@
  *
  * Difference from Docker: the tree is generated on access and is read-only.
  */
-import type { Container } from './containers/container';
-import type { EngineDisk } from './core';
-import { layerFolder } from './images/view';
-import { chainsOf } from './images/store';
-import { shortLink } from './files/short-link';
-import { Made, folder, text, type Shown } from './files/store-tree';
+import type { Container } from './containers/container.ts';
+import type { EngineDisk } from './core.ts';
+import { layerFolder } from './images/view.ts';
+import { chainsOf } from './images/store.ts';
+import { shortLink } from './files/short-link.ts';
+import { Made, folder, text, type Shown } from './files/store-tree.ts';
 
 /** All of the driver's directories, which stay on the disk while the daemon uses the containerd image store. */
 export function overlayFolders(disk: EngineDisk): ReadonlyMap<string, Shown> {

@@ -1,9 +1,9 @@
 /** The components of one engine as its API routes see them; `engine.ts` assembles them. */
-import type { ApiCall } from '../../api';
-import type { BuildKit } from './build/buildkit/buildkit';
-import type { Execs } from './containers/exec';
-import type { Lifecycle } from './containers/lifecycle';
-import type { EngineCore } from './core';
+import type { ApiCall } from '../../api/index.ts';
+import type { BuildKit } from './build/buildkit/buildkit.ts';
+import type { Execs } from './containers/exec.ts';
+import type { Lifecycle } from './containers/lifecycle.ts';
+import type { EngineCore } from './core.ts';
 
 export interface EngineParts {
   readonly core: EngineCore;

@@ -4,9 +4,9 @@
  * disconnect.
  */
 import { expect, it, vi } from 'vitest';
-import type { ApiCall, Route, Router } from '../../api';
-import { IS_GATE } from '../../testing/sample';
-import { RequestWalk, type Asked } from './testdata/request-walk';
+import type { ApiCall, Route, Router } from '../../api/index.ts';
+import { IS_GATE } from '../../testing/sample.ts';
+import { RequestWalk, type Asked } from './testdata/request-walk.ts';
 
 const asked = vi.hoisted((): Asked => ({
   routes: new Map(),
@@ -15,8 +15,8 @@ const asked = vi.hoisted((): Asked => ({
 }));
 
 /** The request handlers use the real `api` module, instrumented to record what they read from each request. */
-vi.mock('../../api', async (original) => {
-  const api = await original<typeof import('../../api')>();
+vi.mock('../../api/index.ts', async (original) => {
+  const api = await original<typeof import('../../api/index.ts')>();
   class ListeningMap extends Map<string, string> {
     override get(name: string): string | undefined {
       asked.parameters.add(name);

@@ -1,7 +1,7 @@
 /** The daemon's validated settings, under their names in daemon.json, and their effect on containers. */
-import type { Labels } from '../../api';
-import { parseRamSize } from '../../lib/go-compat';
-import type { HostConfig } from './containers/host-config';
+import type { Labels } from '../../api/index.ts';
+import { parseRamSize } from '../../lib/go-compat/index.ts';
+import type { HostConfig } from './containers/host-config.ts';
 
 type TextKey =
   | 'bip'

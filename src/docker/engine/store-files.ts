@@ -2,13 +2,13 @@
  * The image stores' files on the host: /var/lib/docker/overlay2 and /var/lib/containerd. A store that the daemon
  * no longer uses keeps its files.
  */
-import { SysError, attempt, type Kernel } from '../../linux/kernel';
-import { CONTAINERD_ROOT, METADATA_STORE } from './containerd/snapshots';
-import { containerdEntries } from './containerd/tree'; // deferred
-import type { EngineDisk } from './core';
-import { makeEngineFolders } from './disk-folders';
-import { hideTree, showTree, type Listings, type Shown } from './files/store-tree';
-import { overlayFolders } from './overlay-tree'; // deferred
+import { SysError, attempt, type Kernel } from '../../linux/kernel/index.ts';
+import { CONTAINERD_ROOT, METADATA_STORE } from './containerd/snapshots.ts';
+import { containerdEntries } from './containerd/tree.ts'; // deferred
+import type { EngineDisk } from './core.ts';
+import { makeEngineFolders } from './disk-folders.ts';
+import { hideTree, showTree, type Listings, type Shown } from './files/store-tree.ts';
+import { overlayFolders } from './overlay-tree.ts'; // deferred
 
 /** This directory represents all of containerd's files while the daemon is stopped. */
 const METADATA = `${CONTAINERD_ROOT}/${METADATA_STORE}`;

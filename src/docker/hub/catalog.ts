@@ -3,7 +3,7 @@
  * line of `docker history`, with a layer if the instruction created one. IDs and digests are real SHA-256
  * hashes of the layers, config and manifest that we generate.
  */
-import { deepFreeze, encodeUtf8 } from '../../lib/base';
+import { deepFreeze, encodeUtf8 } from '../../lib/base/index.ts';
 import {
   configIdOf,
   blobOf,
@@ -19,7 +19,7 @@ import {
   type LayerNode,
   sealImage,
   sealLayer,
-} from '../content';
+} from '../content/index.ts';
 
 export interface CatalogStep {
   readonly createdBy: string;

@@ -6,15 +6,15 @@
  * Known difference: our digests don't match those of the real images, so a tag with an unknown digest
  * resolves to that tag's image.
  */
-import { HUB_DOMAINS, publicRepository, type ImageReference } from '../../api';
-import { buildManifest, type CatalogImage } from './catalog';
-import type { Manifest } from '../content';
-import { offersByRule, offersIn } from './images'; // deferred
-import { currentOffersByRule, currentOffersIn, isDeleted } from './images/current'; // deferred
-import { mayExist, substituteImage } from './images/missing'; // deferred
-import type { Offered } from './images/recipe';
-import { RECORDED_HUB } from './recorded-hub'; // deferred
-import { isPublicRegistry } from './registries';
+import { HUB_DOMAINS, publicRepository, type ImageReference } from '../../api/index.ts';
+import { buildManifest, type CatalogImage } from './catalog.ts';
+import type { Manifest } from '../content/index.ts';
+import { offersByRule, offersIn } from './images/index.ts'; // deferred
+import { currentOffersByRule, currentOffersIn, isDeleted } from './images/current.ts'; // deferred
+import { mayExist, substituteImage } from './images/missing.ts'; // deferred
+import type { Offered } from './images/recipe.ts';
+import { RECORDED_HUB } from './recorded-hub.ts'; // deferred
+import { isPublicRegistry } from './registries.ts';
 
 export type HubName = 'real' | 'current' | 'stand-in';
 

@@ -1,5 +1,5 @@
 /** The only public entry point of hub/. */
-export { manifestText } from './catalog';
+export { manifestText } from './catalog.ts';
 export {
   type Hub,
   type HubName,
@@ -11,8 +11,8 @@ export {
   hubNamed,
   hubTags,
   isHubRepository,
-} from './hub';
-export { refusalElsewhere } from './registries';
-export { describedRepositories } from './images/descriptions';
-export { PACKAGED_SITE, welcomePage } from './images/nginx';
-export { COURSE_SOURCES, isSimulatedRepository } from './images/sources';
+} from './hub.ts';
+export { refusalElsewhere } from './registries.ts';
+export { describedRepositories } from './images/descriptions.ts';
+export { PACKAGED_SITE, welcomePage } from './images/nginx.ts';
+export { COURSE_SOURCES, isSimulatedRepository } from './images/sources.ts';

@@ -3,9 +3,9 @@
  * close to the recorded swarms, so pulls were faster than from the real Hub. It supported neither login nor
  * search.
  */
-import { DEFAULT_DOMAIN } from '../../api';
-import type { Hub } from './hub';
-import { STAND_IN_CATALOG } from './stand-in-images';
+import { DEFAULT_DOMAIN } from '../../api/index.ts';
+import type { Hub } from './hub.ts';
+import { STAND_IN_CATALOG } from './stand-in-images.ts';
 
 const OFFERS = STAND_IN_CATALOG.map((entry) => ({
   repository: entry.repository,

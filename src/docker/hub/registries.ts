@@ -3,9 +3,9 @@
  * missing image. Only registries of vendor and course images are listed, since a company's private registry
  * wouldn't be reachable anyway.
  */
-import { wordTable } from '../../lib/base';
-import type { ImageReference } from '../../api';
-import { familiarString, withDefaultTag } from '../../api';
+import { wordTable } from '../../lib/base/index.ts';
+import type { ImageReference } from '../../api/index.ts';
+import { familiarString, withDefaultTag } from '../../api/index.ts';
 
 type Words = (reference: ImageReference) => string;
 

@@ -10,9 +10,9 @@ import {
   STAND_IN_GROUP,
   STAND_IN_PASSWD,
   standInTree,
-} from '../content';
-import { parseRfc3339 } from '../../lib/go-compat';
-import type { Catalog, CatalogImage, CatalogStep } from './catalog';
+} from '../content/index.ts';
+import { parseRfc3339 } from '../../lib/go-compat/index.ts';
+import type { Catalog, CatalogImage, CatalogStep } from './catalog.ts';
 
 const BUILT_US = 1_795_468_950_000_000;
 const PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';

@@ -2,7 +2,7 @@
  * `dotnet`: restore, build and publish put a project's files where the real ones do; a published dll runs as
  * the server that its project says it is.
  */
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import {
   copyFolder,
   err,
@@ -15,7 +15,7 @@ import {
   runBuilt,
   writeProgram,
   writeText,
-} from './stand-in';
+} from './stand-in.ts';
 
 const VALUED =
   /^-(o|c|r|f|a|v|p|s|n|l)$|^--(output|configuration|runtime|framework|arch|os|verbosity|project|source|name|packages|self-contained|configfile)$/;

@@ -1,12 +1,12 @@
 /** Compilers, build tools and installers provided by images and packages. */
-import { wordTable, english } from '../../lib/base';
-import type { Program } from '../../linux/kernel';
-import { dotnet } from './dotnet';
-import { gradle, jar, java, javac, mvn, mvnw } from './java';
-import { cargo, cc } from './native';
-import { npmProgram } from './npm-programs';
-import { INSTALLERS } from './installers';
-import { builtProgram } from './stand-in';
+import { wordTable, english } from '../../lib/base/index.ts';
+import type { Program } from '../../linux/kernel/index.ts';
+import { dotnet } from './dotnet.ts';
+import { gradle, jar, java, javac, mvn, mvnw } from './java.ts';
+import { cargo, cc } from './native.ts';
+import { npmProgram } from './npm-programs.ts';
+import { INSTALLERS } from './installers.ts';
+import { builtProgram } from './stand-in.ts';
 
 export const BUILDERS: readonly (readonly [name: string, program: Program])[] = [
   ['built-program', builtProgram],
@@ -46,4 +46,4 @@ export const STAND_INS: Readonly<Record<string, (name: string) => string>> = wor
     english`${name} is a placeholder for a compiled program, and exits immediately`,
   'unsimulated-server': (name: string) => english`${name} is replaced by a placeholder server`,
 });
-export { limitOfNpmProgram } from './npm-programs';
+export { limitOfNpmProgram } from './npm-programs.ts';

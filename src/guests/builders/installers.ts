@@ -2,9 +2,9 @@
  * Installers of other languages' packages, which stand there by name: PHP's extensions and Composer,
  * Rust's targets, Node's corepack.
  */
-import { sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel';
-import { err, errNotSimulated, out, readIfThere, refuse, writeText } from './stand-in';
-import { compileError } from './native-dependencies';
+import { sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { err, errNotSimulated, out, readIfThere, refuse, writeText } from './stand-in.ts';
+import { compileError } from './native-dependencies.ts';
 
 const wordsOf = ({ argv }: ProcessStart) => argv.slice(1).filter((arg) => !arg.startsWith('-'));
 

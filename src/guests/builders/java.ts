@@ -4,9 +4,9 @@
  *
  * Knowingly different: tests are not run, and plugins only make what a project usually has of them.
  */
-import { wordTable, decodeGoJson, recordOf } from '../../lib/base';
-import { joinPath } from '../../lib/go-compat';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { wordTable, decodeGoJson, recordOf } from '../../lib/base/index.ts';
+import { joinPath } from '../../lib/go-compat/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import {
   builtPorts,
   copyFolder,
@@ -21,8 +21,8 @@ import {
   wordsIn,
   writeText,
   type Built,
-} from './stand-in';
-import { which } from '../servers/which';
+} from './stand-in.ts';
+import { which } from '../servers/which.ts';
 
 const ARCHIVE = 'drydock-archive';
 

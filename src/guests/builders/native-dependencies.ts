@@ -1,7 +1,7 @@
 /** Popular Python packages and PHP extensions that are compiled on installation, and the files they need. */
-import { rejection } from '../../api';
-import { wordTable } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
+import { rejection } from '../../api/index.ts';
+import { wordTable } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
 
 type Need = readonly [path: string, error: string];
 

@@ -1,5 +1,5 @@
 /** Compilers to machine code: cargo and rustc, gcc and its relatives. */
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import {
   builtPorts,
   err,
@@ -12,7 +12,7 @@ import {
   wordsIn,
   writeProgram,
   writeText,
-} from './stand-in';
+} from './stand-in.ts';
 
 const RUST_BYTES = 4_194_304;
 const C_BYTES = 16_384;

@@ -1,8 +1,8 @@
 /** nodemon 3.0 and supervisor: the command line, nodemon.json, and `nodemonConfig` in package.json. */
-import { sys, type ProcessStart, type Signal, type Sys } from '../../linux/kernel';
-import { reportIgnored } from '../interpreter/ignored';
-import { rerun } from './rerun';
-import { out, readIfThere } from './stand-in';
+import { sys, type ProcessStart, type Signal, type Sys } from '../../linux/kernel/index.ts';
+import { reportIgnored } from '../interpreter/ignored.ts';
+import { rerun } from './rerun.ts';
+import { out, readIfThere } from './stand-in.ts';
 
 type Settings = Record<string, unknown>;
 

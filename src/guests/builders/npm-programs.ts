@@ -1,12 +1,12 @@
 /** Programs of npm packages: those that start others, bundlers, and servers of files. */
-import { wordTable } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { onDemand } from '../on-demand';
-import { which } from '../servers/which';
-import { nodemon } from './nodemon';
-import { buildPage, PAGE_TOOLS } from './pages';
-import { isRerun, rerun } from './rerun';
-import { err, errNotSimulated, optionsOf, refuse, runBuilt } from './stand-in';
+import { wordTable } from '../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { onDemand } from '../on-demand.ts';
+import { which } from '../servers/which.ts';
+import { nodemon } from './nodemon.ts';
+import { buildPage, PAGE_TOOLS } from './pages.ts';
+import { isRerun, rerun } from './rerun.ts';
+import { err, errNotSimulated, optionsOf, refuse, runBuilt } from './stand-in.ts';
 
 const FRONT_END = /^(vite|react-scripts|serve|http-server|live-server|local-web-server)$/;
 const frontEnd = onDemand('javascript', 'front-end');

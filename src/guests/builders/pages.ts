@@ -1,8 +1,8 @@
 /** Placeholder output for the bundlers that aren't simulated: a labeled page and the project's static files. */
-import { wordTable, english } from '../../lib/base';
-import { sha256Hex } from '../../docker/content';
-import { sys, type Sys } from '../../linux/kernel';
-import { copyFolder, err, filesBelow, readIfThere, writeText } from './stand-in';
+import { wordTable, english } from '../../lib/base/index.ts';
+import { sha256Hex } from '../../docker/content/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { copyFolder, err, filesBelow, readIfThere, writeText } from './stand-in.ts';
 
 export interface PageTool {
   /** The folder of static files. */

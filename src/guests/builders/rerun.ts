@@ -2,11 +2,17 @@
  * Runs a program, and runs it anew when a file changes: nodemon 3.0, supervisor and `node --watch`. Differs: it
  * looks once a second instead of being told by the kernel, and never into node_modules.
  */
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { sha256Hex } from '../../docker/content';
-import { SysError, sys, type ProcessStart, type Signal, type Sys } from '../../linux/kernel';
-import { which } from '../servers/which';
-import { err, out, readIfThere } from './stand-in';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { sha256Hex } from '../../docker/content/index.ts';
+import {
+  SysError,
+  sys,
+  type ProcessStart,
+  type Signal,
+  type Sys,
+} from '../../linux/kernel/index.ts';
+import { which } from '../servers/which.ts';
+import { err, out, readIfThere } from './stand-in.ts';
 
 const LOOK_EVERY_US = 1_000_000;
 

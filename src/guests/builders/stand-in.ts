@@ -3,8 +3,8 @@
  * real ones do, so that a Dockerfile's later steps find them; nothing is compiled. Such a result says so
  * when it is run: a server starts the placeholder server, and any other program exits.
  */
-import type { ReplacedApp } from '../../api';
-import { encodeUtf8, english } from '../../lib/base';
+import type { ReplacedApp } from '../../api/index.ts';
+import { encodeUtf8, english } from '../../lib/base/index.ts';
 import {
   ELF_HEADER_BYTES,
   SysError,
@@ -13,8 +13,8 @@ import {
   type Linkage,
   type ProcessStart,
   type Sys,
-} from '../../linux/kernel';
-import { runPlaceholder } from '../servers/unsimulated-server';
+} from '../../linux/kernel/index.ts';
+import { runPlaceholder } from '../servers/unsimulated-server.ts';
 
 /** Exit status of what is not simulated. */
 export const NOT_SIMULATED = 125;

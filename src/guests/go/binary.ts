@@ -2,9 +2,15 @@
  * What `go build` writes: a file with the looks of machine code. Behind its header stands what the program was
  * made of, and the machine compiles that when it is started.
  */
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { ELF_HEADER_BYTES, elfHeader, sys, type Linkage, type Sys } from '../../linux/kernel';
-import type { Build } from './compile';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import {
+  ELF_HEADER_BYTES,
+  elfHeader,
+  sys,
+  type Linkage,
+  type Sys,
+} from '../../linux/kernel/index.ts';
+import type { Build } from './compile.ts';
 
 /** e_machine of other processors. */
 const MACHINES: Readonly<Record<string, number>> = {

@@ -2,14 +2,14 @@
  * Calls a function whose type is only known when the program runs: with values out of
  * interfaces, and back into one.
  */
-import type { Func } from './code';
-import { CallWriter } from './generate-any';
-import { isOf } from './operations-values';
-import type { Program } from './program';
-import { typeText } from './type-text';
-import { Interface, Slice, under, type Signature, type Type } from './type';
-import { RuntimeError, sliceOf, type Closure, type Iface } from './values';
-import { zeroOf } from './layout';
+import type { Func } from './code.ts';
+import { CallWriter } from './generate-any.ts';
+import { isOf } from './operations-values.ts';
+import type { Program } from './program.ts';
+import { typeText } from './type-text.ts';
+import { Interface, Slice, under, type Signature, type Type } from './type.ts';
+import { RuntimeError, sliceOf, type Closure, type Iface } from './values.ts';
+import { zeroOf } from './layout.ts';
 
 /** What is called, and with what. */
 export interface Entered {

@@ -1,9 +1,9 @@
 /** Variables, and what is given to them (`types2/assignments.go`). */
-import { CallChecker } from './check-calls';
-import { Entity } from './entities';
-import { exprText } from './expr-text';
-import { unparen, type Assign, type Expr, type Name, type Return, type VarDecl } from './tree';
-import { BOOL, defaultType, INVALID, isBoolean, isUntyped, Tuple, type Type } from './type';
+import { CallChecker } from './check-calls.ts';
+import { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import { unparen, type Assign, type Expr, type Name, type Return, type VarDecl } from './tree.ts';
+import { BOOL, defaultType, INVALID, isBoolean, isUntyped, Tuple, type Type } from './type.ts';
 
 const plural = (count: number, word: string) => `${count} ${word}${count === 1 ? '' : 's'}`;
 

@@ -1,13 +1,13 @@
 /** What the checker knows at a place, and how it complains (`cmd/compile/internal/types2`). */
-import { constantText } from './constants';
-import type { Entity } from './entities';
-import { exprText } from './expr-text';
-import type { Package } from './package';
-import { Scope } from './scope';
-import type { Complaint } from './sources';
-import type { Block, Expr } from './tree';
-import { typeText } from './type-text';
-import type { TypeTable } from './type-table';
+import { constantText } from './constants.ts';
+import type { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import type { Package } from './package.ts';
+import { Scope } from './scope.ts';
+import type { Complaint } from './sources.ts';
+import type { Block, Expr } from './tree.ts';
+import { typeText } from './type-text.ts';
+import type { TypeTable } from './type-table.ts';
 import {
   ANY,
   ArrayType,
@@ -25,8 +25,8 @@ import {
   Struct,
   under,
   type Type,
-} from './type';
-import type { Universe } from './universe';
+} from './type.ts';
+import type { Universe } from './universe.ts';
 
 /** The function that is looked at. */
 export interface Around {

@@ -1,8 +1,8 @@
 /** `switch`, `select` and `range`. */
-import { hasNil } from './check-operands';
-import { Entity } from './entities';
-import { exprText } from './expr-text';
-import { coreType } from './type-sets';
+import { hasNil } from './check-operands.ts';
+import { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import { coreType } from './type-sets.ts';
 import {
   unparen,
   type Case,
@@ -11,7 +11,7 @@ import {
   type Stmt,
   type Switch,
   type TypeSwitch,
-} from './tree';
+} from './tree.ts';
 import {
   ArrayType,
   BOOL,
@@ -31,8 +31,8 @@ import {
   Slice,
   UNTYPED_NIL,
   type Type,
-} from './type';
-import { AssignmentChecker } from './check-assignments';
+} from './type.ts';
+import { AssignmentChecker } from './check-assignments.ts';
 
 /** What `break` and `continue` may mean at a place. */
 interface Target {

@@ -1,11 +1,11 @@
 /** Functions that the language has by itself (`types2/builtins.go`). */
-import { ExpressionChecker } from './check-expressions';
-import { isBytes } from './check-types';
-import { isNumber, floatOf } from './constants';
-import { exprText } from './expr-text';
-import { NotSimulated } from './not-simulated';
-import { coreType, everyType } from './type-sets';
-import type { Call, Expr } from './tree';
+import { ExpressionChecker } from './check-expressions.ts';
+import { isBytes } from './check-types.ts';
+import { isNumber, floatOf } from './constants.ts';
+import { exprText } from './expr-text.ts';
+import { NotSimulated } from './not-simulated.ts';
+import { coreType, everyType } from './type-sets.ts';
+import type { Call, Expr } from './tree.ts';
 import {
   ANY,
   ArrayType,
@@ -23,7 +23,7 @@ import {
   UNTYPED_FLOAT,
   UNTYPED_NIL,
   type Type,
-} from './type';
+} from './type.ts';
 
 /** How many arguments they take: at least, and at most. */
 const COUNTS: Readonly<Record<string, readonly [number, number]>> = {

@@ -1,13 +1,13 @@
 /** Calls, conversions and functions that the language has by itself (`types2/call.go`, `builtins.go`). */
-import { hasNil, fitted } from './check-operands';
-import { isBytes } from './check-types';
-import { isNumber } from './constants';
-import type { Entity } from './entities';
-import { exprText } from './expr-text';
-import { unify, unifyConstraints, type Bindings } from './inference';
-import { encodeRune } from './runes';
-import { coreType, everyType } from './type-sets';
-import type { Call, Expr, FuncDecl } from './tree';
+import { hasNil, fitted } from './check-operands.ts';
+import { isBytes } from './check-types.ts';
+import { isNumber } from './constants.ts';
+import type { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import { unify, unifyConstraints, type Bindings } from './inference.ts';
+import { encodeRune } from './runes.ts';
+import { coreType, everyType } from './type-sets.ts';
+import type { Call, Expr, FuncDecl } from './tree.ts';
 import {
   ArrayType,
   defaultType,
@@ -27,8 +27,8 @@ import {
   UNTYPED_FLOAT,
   UNTYPED_NIL,
   type Type,
-} from './type';
-import { BuiltinChecker } from './check-builtins';
+} from './type.ts';
+import { BuiltinChecker } from './check-builtins.ts';
 
 const isRunes = (type: Type): boolean => {
   const t = under(type);

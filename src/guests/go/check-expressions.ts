@@ -1,10 +1,10 @@
 /** Go's expressions: what type they are of, and whether they are right (`types2/expr.go`). */
-import { fieldsOf, pointedTo } from './check-types';
-import type { Entity } from './entities';
-import { exprText } from './expr-text';
-import { refuseOfModule } from './not-simulated';
-import { findMember } from './selection';
-import { coreType, everyType } from './type-sets';
+import { fieldsOf, pointedTo } from './check-types.ts';
+import type { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import { refuseOfModule } from './not-simulated.ts';
+import { findMember } from './selection.ts';
+import { coreType, everyType } from './type-sets.ts';
 import {
   unparen,
   type Expr,
@@ -12,7 +12,7 @@ import {
   type Index,
   type Selector,
   type SliceOf,
-} from './tree';
+} from './tree.ts';
 import {
   ArrayType,
   INT,
@@ -34,8 +34,8 @@ import {
   BYTE,
   UNTYPED_INT,
   type Type,
-} from './type';
-import { OperatorChecker } from './check-operators';
+} from './type.ts';
+import { OperatorChecker } from './check-operators.ts';
 
 export abstract class ExpressionChecker extends OperatorChecker {
   protected abstract call(x: Expr & { k: 'call' }): void;

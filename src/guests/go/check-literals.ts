@@ -1,12 +1,12 @@
 /** Literals: numbers and texts, and those of structs, lists and maps. */
-import { Operands } from './check-operands';
-import { isNumber, parseDecimal, parseInteger, wholeOf, type Constant } from './constants';
-import { exprText } from './expr-text';
-import { NotSimulated, refuseOfModule } from './not-simulated';
-import { encodeRune, runeAt } from './runes';
-import { unquote } from './scanner';
-import { coreType } from './type-sets';
-import { type Composite, type Expr } from './tree';
+import { Operands } from './check-operands.ts';
+import { isNumber, parseDecimal, parseInteger, wholeOf, type Constant } from './constants.ts';
+import { exprText } from './expr-text.ts';
+import { NotSimulated, refuseOfModule } from './not-simulated.ts';
+import { encodeRune, runeAt } from './runes.ts';
+import { unquote } from './scanner.ts';
+import { coreType } from './type-sets.ts';
+import { type Composite, type Expr } from './tree.ts';
 import {
   ArrayType,
   INVALID,
@@ -21,7 +21,7 @@ import {
   UNTYPED_RUNE,
   UNTYPED_STRING,
   type Type,
-} from './type';
+} from './type.ts';
 
 export abstract class LiteralChecker extends Operands {
   protected abstract value(x: Expr, hint?: Type): Type;

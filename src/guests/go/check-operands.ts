@@ -1,9 +1,9 @@
 /** What untyped values become, what may be assigned to what, and the sentences about it (`types2/operand.go`). */
-import { TypeChecker } from './check-types';
-import { floatOf, isNumber, Ratio, wholeOf, type Constant } from './constants';
-import { exprText } from './expr-text';
-import { everyType } from './type-sets';
-import type { Expr } from './tree';
+import { TypeChecker } from './check-types.ts';
+import { floatOf, isNumber, Ratio, wholeOf, type Constant } from './constants.ts';
+import { exprText } from './expr-text.ts';
+import { everyType } from './type-sets.ts';
+import type { Expr } from './tree.ts';
 import {
   Basic,
   Chan,
@@ -28,7 +28,7 @@ import {
   UNTYPED_NIL,
   type BasicKind,
   type Type,
-} from './type';
+} from './type.ts';
 
 const BITS: Readonly<Partial<Record<BasicKind, number>>> = {
   int: 64,

@@ -1,11 +1,19 @@
 /** Operators, and constants that they make (`types2/expr.go`, `const.go`). */
-import { hasNil, fitted } from './check-operands';
-import { fieldsOf } from './check-types';
-import { kindOf } from './check-base';
-import { calculate, compare, isNumber, negate, shift, wholeOf, type Constant } from './constants';
-import { exprText } from './expr-text';
-import { coreType, everyType, isComparable } from './type-sets';
-import { unparen, type Binary, type Expr, type Unary } from './tree';
+import { hasNil, fitted } from './check-operands.ts';
+import { fieldsOf } from './check-types.ts';
+import { kindOf } from './check-base.ts';
+import {
+  calculate,
+  compare,
+  isNumber,
+  negate,
+  shift,
+  wholeOf,
+  type Constant,
+} from './constants.ts';
+import { exprText } from './expr-text.ts';
+import { coreType, everyType, isComparable } from './type-sets.ts';
+import { unparen, type Binary, type Expr, type Unary } from './tree.ts';
 import {
   Chan,
   defaultType,
@@ -30,8 +38,8 @@ import {
   UNTYPED_NIL,
   UNTYPED_RUNE,
   type Type,
-} from './type';
-import { LiteralChecker } from './check-literals';
+} from './type.ts';
+import { LiteralChecker } from './check-literals.ts';
 
 const COMPARES = /^(?:[=!]=|[<>]=?)$/;
 const isOrdered = (type: Type) => isNumeric(type) || isString(type);

@@ -1,10 +1,10 @@
 /** Go's statements (`types2/stmt.go`, `assignments.go`). */
-import { Entity } from './entities';
-import { exprText } from './expr-text';
-import { Scope } from './scope';
-import { endsFor } from './terminating';
-import { coreType } from './type-sets';
-import type { Around } from './check-base';
+import { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import { Scope } from './scope.ts';
+import { endsFor } from './terminating.ts';
+import { coreType } from './type-sets.ts';
+import type { Around } from './check-base.ts';
 import {
   unparen,
   type Block,
@@ -14,7 +14,7 @@ import {
   type FunctionLiteral,
   type Name,
   type Stmt,
-} from './tree';
+} from './tree.ts';
 import {
   Chan,
   INVALID,
@@ -25,8 +25,8 @@ import {
   Signature,
   UNTYPED_NIL,
   type Type,
-} from './type';
-import { BranchChecker } from './check-branches';
+} from './type.ts';
+import { BranchChecker } from './check-branches.ts';
 
 /** What `break` and `continue` may mean at a place. */
 interface Target {

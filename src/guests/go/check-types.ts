@@ -1,17 +1,17 @@
 /** From written types to types, and what declared names stand for. */
-import { CheckBase } from './check-base';
-import { wholeOf } from './constants';
-import { Entity } from './entities';
-import { exprText } from './expr-text';
-import { refuseOfModule } from './not-simulated';
-import { Scope } from './scope';
+import { CheckBase } from './check-base.ts';
+import { wholeOf } from './constants.ts';
+import { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import { refuseOfModule } from './not-simulated.ts';
+import { Scope } from './scope.ts';
 import {
   isComparable,
   missingMethod,
   needsPointer,
   unsatisfied,
   type MethodTypes,
-} from './type-sets';
+} from './type-sets.ts';
 import type {
   Expr,
   Field,
@@ -21,7 +21,7 @@ import type {
   StructOf,
   TypeDecl,
   TypeParam,
-} from './tree';
+} from './tree.ts';
 import {
   INVALID,
   Interface,
@@ -36,7 +36,7 @@ import {
   type StructField,
   type Term,
   type Type,
-} from './type';
+} from './type.ts';
 
 const LENGTH_MAX = 50_000_000;
 

@@ -1,12 +1,12 @@
 /** Packages as a whole: what their names stand for, in whatever order they are declared (`types2/resolver.go`). */
-import { StatementChecker } from './check-statements';
-import type { Compilation } from './check-base';
-import { Entity } from './entities';
-import { exprText } from './expr-text';
-import type { Package } from './package';
-import type { Scope } from './scope';
-import type { ConstDecl, Decl, Expr, FuncDecl, TypeDecl, VarDecl } from './tree';
-import { INVALID, Named, Parameter, Pointer, Signature, Struct, under, type Type } from './type';
+import { StatementChecker } from './check-statements.ts';
+import type { Compilation } from './check-base.ts';
+import { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import type { Package } from './package.ts';
+import type { Scope } from './scope.ts';
+import type { ConstDecl, Decl, Expr, FuncDecl, TypeDecl, VarDecl } from './tree.ts';
+import { INVALID, Named, Parameter, Pointer, Signature, Struct, under, type Type } from './type.ts';
 
 export class Checker extends StatementChecker {
   /** Names whose declarations are being looked at, the last one innermost. */

@@ -1,8 +1,8 @@
 /** What the compiler makes of a function: instructions for the machine in steps.ts, on numbered registers. */
-import { CLONE } from '../../lib/base';
-import type { Entity } from './entities';
-import type { Native } from './native';
-import type { Type } from './type';
+import { CLONE } from '../../lib/base/index.ts';
+import type { Entity } from './entities.ts';
+import type { Native } from './native.ts';
+import type { Type } from './type.ts';
 
 /**
  * Instructions; each is five numbers long. Those of the first rows are done by steps.ts itself, the meaning of the

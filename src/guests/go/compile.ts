@@ -1,10 +1,10 @@
 /** From texts to a program, or to what the compiler says of them (`cmd/compile`). */
-import type { Ignored } from './ignored-options';
-import { libraryPackage } from './library-texts';
-import { NATIVES } from './natives';
-import { isSyntax } from './parse';
-import { Program, type PackageText } from './program';
-import type { Complaint } from './sources';
+import type { Ignored } from './ignored-options.ts';
+import { libraryPackage } from './library-texts.ts';
+import { NATIVES } from './natives/index.ts';
+import { isSyntax } from './parse.ts';
+import { Program, type PackageText } from './program.ts';
+import type { Complaint } from './sources.ts';
 
 /** What a build is made of: all packages but the library's, those that others need first. */
 export interface Build {

@@ -1,5 +1,5 @@
 /** Values of constants, which are exact (`go/constant`): whole numbers, fractions, texts, truth. */
-import { integerPower } from '../../lib/base';
+import { integerPower } from '../../lib/base/index.ts';
 
 export class Ratio {
   private constructor(

@@ -1,9 +1,9 @@
 /** Methods of a value in an interface, found by name once for each type. */
-import type { Func } from './code';
-import { copyOf } from './layout';
-import type { Program } from './program';
-import { findMember } from './selection';
-import { needsPointer } from './type-sets';
+import type { Func } from './code.ts';
+import { copyOf } from './layout.ts';
+import type { Program } from './program.ts';
+import { findMember } from './selection.ts';
+import { needsPointer } from './type-sets.ts';
 import {
   isAggregate,
   Named,
@@ -13,8 +13,8 @@ import {
   type Signature,
   type Struct,
   type Type,
-} from './type';
-import { nilDereference, type Iface, type Ref } from './values';
+} from './type.ts';
+import { nilDereference, type Iface, type Ref } from './values.ts';
 
 export interface Method {
   readonly fn: Func;

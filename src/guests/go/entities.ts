@@ -1,10 +1,10 @@
 /** What names stand for. */
-import { CLONE } from '../../lib/base';
-import type { Constant } from './constants';
-import type { Package } from './package';
-import type { Scope } from './scope';
-import type { ConstDecl, FuncDecl, TypeDecl, VarDecl } from './tree';
-import type { Type } from './type';
+import { CLONE } from '../../lib/base/index.ts';
+import type { Constant } from './constants.ts';
+import type { Package } from './package.ts';
+import type { Scope } from './scope.ts';
+import type { ConstDecl, FuncDecl, TypeDecl, VarDecl } from './tree.ts';
+import type { Type } from './type.ts';
 
 export type EntityKind = 'var' | 'const' | 'type' | 'func' | 'package' | 'builtin' | 'nil';
 

@@ -1,5 +1,5 @@
 /** Expressions as the compiler's messages show them (`syntax.String`). */
-import type { Expr, Field, FunctionType } from './tree';
+import type { Expr, Field, FunctionType } from './tree.ts';
 
 const list = (items: readonly Expr[]) => items.map(exprText).join(', ');
 

@@ -1,7 +1,7 @@
 /** Code that calls a function of any type, and puts what it returns into interfaces. */
-import type { Func } from './code';
-import { CodeWriter, type Linker } from './generate-base';
-import { Interface, under, type Signature } from './type';
+import type { Func } from './code.ts';
+import { CodeWriter, type Linker } from './generate-base.ts';
+import { Interface, under, type Signature } from './type.ts';
 
 export class CallWriter extends CodeWriter {
   constructor(private readonly linker: Linker) {

@@ -1,8 +1,8 @@
 /** Instructions for variables and what is given to them. */
-import { PlaceWriter } from './generate-places';
-import { Entity } from './entities';
-import { type Assign, type Expr, type VarDecl } from './tree';
-import { BOOL, defaultType, Tuple, type Type } from './type';
+import { PlaceWriter } from './generate-places.ts';
+import { Entity } from './entities.ts';
+import { type Assign, type Expr, type VarDecl } from './tree.ts';
+import { BOOL, defaultType, Tuple, type Type } from './type.ts';
 
 export abstract class AssignmentWriter extends PlaceWriter {
   protected variables(decl: VarDecl): void {

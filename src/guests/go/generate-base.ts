@@ -1,8 +1,8 @@
 /** Writing instructions: registers, constants, jumps. */
-import { OP_NUMBERS, WIDTH, type Code, type Func, type OpName } from './code';
-import { floatOf, isNumber, wholeOf, type Constant } from './constants';
-import type { Entity } from './entities';
-import { isFloat, isInteger, type Type } from './type';
+import { OP_NUMBERS, WIDTH, type Code, type Func, type OpName } from './code.ts';
+import { floatOf, isNumber, wholeOf, type Constant } from './constants.ts';
+import type { Entity } from './entities.ts';
+import { isFloat, isInteger, type Type } from './type.ts';
 
 /** Constants get their registers when all others are known. */
 const CONSTANTS = 2 ** 28;

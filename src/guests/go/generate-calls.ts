@@ -1,10 +1,10 @@
 /** Instructions for calls, conversions and functions of the language itself. */
-import type { Func } from './code';
-import type { Linker } from './generate-base';
-import type { Entity } from './entities';
-import { exprText } from './expr-text';
-import { coreType } from './type-sets';
-import { unparen, type Call, type Expr, type Selector } from './tree';
+import type { Func } from './code.ts';
+import type { Linker } from './generate-base.ts';
+import type { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import { coreType } from './type-sets.ts';
+import { unparen, type Call, type Expr, type Selector } from './tree.ts';
 import {
   ArrayType,
   Basic,
@@ -19,9 +19,9 @@ import {
   Tuple,
   UNTYPED_NIL,
   type Type,
-} from './type';
-import { NIL_SLICE } from './values';
-import { OperatorWriter } from './generate-operators';
+} from './type.ts';
+import { NIL_SLICE } from './values.ts';
+import { OperatorWriter } from './generate-operators.ts';
 
 const EMPTY_FACE: Type = new Interface([], [], false);
 

@@ -1,7 +1,7 @@
 /** Instructions for expressions. Each answers the register that its value lies in. */
-import type { Entity } from './entities';
-import { exprText } from './expr-text';
-import { coreType } from './type-sets';
+import type { Entity } from './entities.ts';
+import { exprText } from './expr-text.ts';
+import { coreType } from './type-sets.ts';
 import {
   unparen,
   type Composite,
@@ -9,7 +9,7 @@ import {
   type FunctionLiteral,
   type Index,
   type Selector,
-} from './tree';
+} from './tree.ts';
 import {
   ArrayType,
   isAggregate,
@@ -21,9 +21,9 @@ import {
   under,
   UNTYPED_NIL,
   type Type,
-} from './type';
-import { Closure, NIL_SLICE } from './values';
-import { CallWriter } from './generate-calls';
+} from './type.ts';
+import { Closure, NIL_SLICE } from './values.ts';
+import { CallWriter } from './generate-calls.ts';
 
 function pointerMethod(method: Entity): boolean {
   const { decl } = method;

@@ -1,6 +1,6 @@
 /** Instructions for loops, and for ways out of them. */
-import { coreType } from './type-sets';
-import { type Expr, type For, type Range, type Stmt } from './tree';
+import { coreType } from './type-sets.ts';
+import { type Expr, type For, type Range, type Stmt } from './tree.ts';
 import {
   ArrayType,
   BOOL,
@@ -13,8 +13,8 @@ import {
   Signature,
   Slice,
   type Type,
-} from './type';
-import { AssignmentWriter } from './generate-assignments';
+} from './type.ts';
+import { AssignmentWriter } from './generate-assignments.ts';
 
 type Jump = readonly [at: number, which: number];
 /** A statement that can be left. */

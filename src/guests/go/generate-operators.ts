@@ -1,10 +1,10 @@
 /** Instructions for operators and conditions. */
-import { CodeWriter, held, type Linker } from './generate-base';
-import type { OpName } from './code';
-import type { Entity } from './entities';
-import { KINDS, OPERATORS } from './kinds';
-import { coreType } from './type-sets';
-import { unparen, type Binary, type Expr } from './tree';
+import { CodeWriter, held, type Linker } from './generate-base.ts';
+import type { OpName } from './code.ts';
+import type { Entity } from './entities.ts';
+import { KINDS, OPERATORS } from './kinds.ts';
+import { coreType } from './type-sets.ts';
+import { unparen, type Binary, type Expr } from './tree.ts';
 import {
   Basic,
   Interface,
@@ -17,7 +17,7 @@ import {
   under,
   UNTYPED_NIL,
   type Type,
-} from './type';
+} from './type.ts';
 
 const kindNumber = (type: Type): number => {
   const t = coreType(type);

@@ -1,9 +1,9 @@
 /** Instructions that store: variables, fields, elements. */
-import { ExpressionWriter } from './generate-expressions';
-import type { Entity } from './entities';
-import { coreType } from './type-sets';
-import { unparen, type Expr } from './tree';
-import { isAggregate, isInteger, MapType, Slice, type Type } from './type';
+import { ExpressionWriter } from './generate-expressions.ts';
+import type { Entity } from './entities.ts';
+import { coreType } from './type-sets.ts';
+import { unparen, type Expr } from './tree.ts';
+import { isAggregate, isInteger, MapType, Slice, type Type } from './type.ts';
 
 /** Something that can be assigned to, with its parts found out already. */
 export interface Place {

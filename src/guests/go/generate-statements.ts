@@ -1,6 +1,6 @@
 /** Instructions for statements. */
-import { Entity } from './entities';
-import { coreType } from './type-sets';
+import { Entity } from './entities.ts';
+import { coreType } from './type-sets.ts';
 import {
   unparen,
   type Assign,
@@ -13,9 +13,9 @@ import {
   type Stmt,
   type Switch,
   type TypeSwitch,
-} from './tree';
-import { BOOL, Chan, isInterface, Signature, UNTYPED_NIL, type Type } from './type';
-import { LoopWriter } from './generate-loops';
+} from './tree.ts';
+import { BOOL, Chan, isInterface, Signature, UNTYPED_NIL, type Type } from './type.ts';
+import { LoopWriter } from './generate-loops.ts';
 
 type Jump = readonly [at: number, which: number];
 

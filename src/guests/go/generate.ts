@@ -1,10 +1,10 @@
 /** A function's code, and that of the functions within it. */
-import { StatementWriter } from './generate-statements';
-import { CodeWriter, type Linker } from './generate-base';
-import type { Code, Func } from './code';
-import { Entity } from './entities';
-import type { Block, Call, Expr, Field, FunctionLiteral, FunctionType, Name } from './tree';
-import { defaultType, type Signature, type Type } from './type';
+import { StatementWriter } from './generate-statements.ts';
+import { CodeWriter, type Linker } from './generate-base.ts';
+import type { Code, Func } from './code.ts';
+import { Entity } from './entities.ts';
+import type { Block, Call, Expr, Field, FunctionLiteral, FunctionType, Name } from './tree.ts';
+import { defaultType, type Signature, type Type } from './type.ts';
 
 /** A name that stands for a variable the compiler made up. */
 function madeName(entity: Entity): Name {

@@ -1,7 +1,7 @@
 /** Goroutines as plain data: frames of functions, and what one waits for (`runtime/runtime2.go`). */
-import { NO_STRAND } from '../../linux/kernel';
-import type { Code, Func } from './code';
-import type { Closure, GoPanic, Iface } from './values';
+import { NO_STRAND } from '../../linux/kernel/index.ts';
+import type { Code, Func } from './code.ts';
+import type { Closure, GoPanic, Iface } from './values.ts';
 
 export interface Deferred {
   readonly fn: Closure | null;

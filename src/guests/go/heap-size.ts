@@ -1,8 +1,8 @@
 /** How much memory a program's values would take: a walk over all that can be reached. */
-import { HOST_OBJECT_BYTES, type HeapSize } from '../interpreter/heap';
-import { Channel, Goroutine } from './goroutine';
-import { Closure, GoMap, GoSlice, Iface, Ref } from './values';
-import type { Vm } from './vm';
+import { HOST_OBJECT_BYTES, type HeapSize } from '../interpreter/heap.ts';
+import { Channel, Goroutine } from './goroutine.ts';
+import { Closure, GoMap, GoSlice, Iface, Ref } from './values.ts';
+import type { Vm } from './vm.ts';
 
 const WORD = 8;
 const OBJECT = 16;

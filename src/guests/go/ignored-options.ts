@@ -2,10 +2,10 @@
  * Options that a program sets and Drydock's packages ignore. They are found without a list: a field or parameter
  * whose name the package never reads can't have an effect.
  */
-import { nameSet } from '../interpreter/heap';
-import type { Package } from './package';
-import type { Call, Expr, Stmt } from './tree';
-import { Named, Pointer, type Type } from './type';
+import { nameSet } from '../interpreter/heap.ts';
+import type { Package } from './package.ts';
+import type { Call, Expr, Stmt } from './tree.ts';
+import { Named, Pointer, type Type } from './type.ts';
 
 export type Ignored = readonly [subject: string, what: string];
 

@@ -1,3 +1,3 @@
 /** The programs in golang images, and the binaries they build. */
-export { air, goCommand } from './command';
-export { goProgram } from './run';
+export { air, goCommand } from './command/index.ts';
+export { goProgram } from './run.ts';

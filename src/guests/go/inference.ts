@@ -1,5 +1,5 @@
 /** Which types a generic function is called with, as its arguments tell (`types2/infer.go`). */
-import { coreType } from './type-sets';
+import { coreType } from './type-sets.ts';
 import {
   ArrayType,
   Chan,
@@ -14,7 +14,7 @@ import {
   Struct,
   under,
   type Type,
-} from './type';
+} from './type.ts';
 
 export type Bindings = Map<Type, Type>;
 

@@ -2,7 +2,7 @@
  * Whole numbers of fixed width. They are numbers as long as those are exact, and bigints beyond; a value has one
  * form only, so that `===` compares them.
  */
-import { RuntimeError } from './values';
+import { RuntimeError } from './values.ts';
 
 type Whole = number | bigint;
 

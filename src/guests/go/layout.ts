@@ -1,5 +1,5 @@
 /** Zero values, copies and comparisons, as a type wants them. */
-import { checkLength } from './sizes';
+import { checkLength } from './sizes.ts';
 import {
   ArrayType,
   Basic,
@@ -12,10 +12,10 @@ import {
   Struct,
   under,
   type Type,
-} from './type';
-import { Iface, NIL_SLICE, Ref, RuntimeError } from './values';
-import { NotSimulated } from './not-simulated';
-import { typeText } from './type-text';
+} from './type.ts';
+import { Iface, NIL_SLICE, Ref, RuntimeError } from './values.ts';
+import { NotSimulated } from './not-simulated.ts';
+import { typeText } from './type-text.ts';
 
 export function zeroOf(type: Type): unknown {
   const t = under(type);

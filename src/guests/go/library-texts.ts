@@ -1,7 +1,7 @@
 /** The library's packages and those of other modules, as they are packed. */
-import MODULES from './packages/texts.json';
-import type { PackageText } from './program';
-import TEXTS from './texts.json';
+import MODULES from './packages/texts.json' with { type: 'json' };
+import type { PackageText } from './program.ts';
+import TEXTS from './texts.json' with { type: 'json' };
 
 const FILES: Readonly<Record<string, string>> = { ...TEXTS, ...MODULES };
 const GOROOT = '/usr/local/go/src';

@@ -1,7 +1,7 @@
 /** Mistakes as the compiler of Go 1.26.3 tells them: lines within a program, and whole ones. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { checkPackage, makeProgram } from './compile';
+import { checkPackage, makeProgram } from './compile.ts';
 
 const { around, cases, whole } = JSON.parse(
   readFileSync(new URL('testdata/mistakes.json', import.meta.url), 'utf8'),

@@ -1,7 +1,7 @@
 /** Functions of the library that are not written in Go. */
-import type { Sys } from '../../linux/kernel';
-import type { Entered } from './call-any';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Entered } from './call-any.ts';
+import type { Vm } from './vm.ts';
 
 /** Answers the result, or a list where there are several. */
 export type Plain = (vm: Vm, ...args: never[]) => unknown;

@@ -1,6 +1,6 @@
 /** What of Go is not modelled: said with its name, and never taken for a mistake of the program. */
-import MISSING from './missing-names.json';
-import type { Package } from './package';
+import MISSING from './missing-names.json' with { type: 'json' };
+import type { Package } from './package.ts';
 
 export class NotSimulated extends Error {}
 

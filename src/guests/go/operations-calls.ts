@@ -1,18 +1,18 @@
 /** Calls that are not plain ones, and what goes with them: `go`, `defer`, panics. */
-import { ownBytes } from './heap-size';
-import type { Sys } from '../../linux/kernel';
-import type { Entered } from './call-any';
-import type { Func } from './code';
-import { Frame } from './goroutine';
-import type { Handlers } from './handler';
-import { methodOf } from './dispatch';
-import { copyOf } from './layout';
-import type { Struct } from './type';
-import { OVER, PARKED, type Outcome, type Vm } from './vm';
-import { Closure, GoPanic, Iface, nilDereference, RuntimeError } from './values';
-import { printed } from './print';
-import { STRING } from './type';
-import { sys } from '../../linux/kernel';
+import { ownBytes } from './heap-size.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Entered } from './call-any.ts';
+import type { Func } from './code.ts';
+import { Frame } from './goroutine.ts';
+import type { Handlers } from './handler.ts';
+import { methodOf } from './dispatch.ts';
+import { copyOf } from './layout.ts';
+import type { Struct } from './type.ts';
+import { OVER, PARKED, type Outcome, type Vm } from './vm.ts';
+import { Closure, GoPanic, Iface, nilDereference, RuntimeError } from './values.ts';
+import { printed } from './print.ts';
+import { STRING } from './type.ts';
+import { sys } from '../../linux/kernel/index.ts';
 
 /** Calls a function with what lies in a frame's registers from `base` on, where its results go too. */
 export function callFunc(vm: Vm, frame: Frame, fn: Func, args: unknown[], into: number): Outcome {

@@ -1,10 +1,10 @@
 /** Channels (`runtime/chan.go`, `select.go`). */
-import { Channel, type Goroutine, type Waiter } from './goroutine';
-import type { Handlers } from './handler';
-import { zeroOf } from './layout';
-import { type Type } from './type';
-import { PARKED, type Vm } from './vm';
-import { RuntimeError } from './values';
+import { Channel, type Goroutine, type Waiter } from './goroutine.ts';
+import type { Handlers } from './handler.ts';
+import { zeroOf } from './layout.ts';
+import { type Type } from './type.ts';
+import { PARKED, type Vm } from './vm.ts';
+import { RuntimeError } from './values.ts';
 
 const closed = (what: string) => new RuntimeError(what, '');
 

@@ -1,15 +1,15 @@
 /** Slices, maps and texts (`runtime/slice.go`, `map.go`). */
-import { bytesOf, checkLength } from './sizes';
-import { LONG_TEXT } from '../interpreter/pace';
-import { checkEntries, checkItems, checkText } from '../../lib/base';
-import type { Handler, Handlers } from './handler';
-import { copyInto, copyOf, keyOf, zeroOf } from './layout';
-import { runeAt, width } from './runes';
-import { isAggregate, type ArrayType, type MapType, type Slice, type Type } from './type';
-import { RuntimeError } from './values';
-import { Channel } from './goroutine';
-import type { Vm } from './vm';
-import { GoMap, GoSlice, NIL_SLICE, nilDereference, sliceOfBytes, type Entry } from './values';
+import { bytesOf, checkLength } from './sizes.ts';
+import { LONG_TEXT } from '../interpreter/pace.ts';
+import { checkEntries, checkItems, checkText } from '../../lib/base/index.ts';
+import type { Handler, Handlers } from './handler.ts';
+import { copyInto, copyOf, keyOf, zeroOf } from './layout.ts';
+import { runeAt, width } from './runes.ts';
+import { isAggregate, type ArrayType, type MapType, type Slice, type Type } from './type.ts';
+import { RuntimeError } from './values.ts';
+import { Channel } from './goroutine.ts';
+import type { Vm } from './vm.ts';
+import { GoMap, GoSlice, NIL_SLICE, nilDereference, sliceOfBytes, type Entry } from './values.ts';
 
 const LENGTH_MAX = 2 ** 47;
 

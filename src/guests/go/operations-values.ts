@@ -1,16 +1,16 @@
 /** Single values: zero, copies, conversions, interfaces. */
-import { checkLength } from './sizes';
-import { ownBytes } from './heap-size';
-import { checkItems } from '../../lib/base';
-import { wrap } from './integers';
-import { findMethod } from './dispatch';
-import { KINDS } from './kinds';
-import type { Handlers } from './handler';
-import { copyInto, copyOf, equals, zeroOf } from './layout';
-import type { Program } from './program';
-import { encodeRune, runesOf } from './runes';
-import { typeText } from './type-text';
-import { ArrayType, Basic, Interface, isAggregate, same, Slice, under, type Type } from './type';
+import { checkLength } from './sizes.ts';
+import { ownBytes } from './heap-size.ts';
+import { checkItems } from '../../lib/base/index.ts';
+import { wrap } from './integers.ts';
+import { findMethod } from './dispatch.ts';
+import { KINDS } from './kinds.ts';
+import type { Handlers } from './handler.ts';
+import { copyInto, copyOf, equals, zeroOf } from './layout.ts';
+import type { Program } from './program.ts';
+import { encodeRune, runesOf } from './runes.ts';
+import { typeText } from './type-text.ts';
+import { ArrayType, Basic, Interface, isAggregate, same, Slice, under, type Type } from './type.ts';
 import {
   bytesOf,
   Iface,
@@ -21,7 +21,7 @@ import {
   sliceOf,
   sliceOfBytes,
   type GoSlice,
-} from './values';
+} from './values.ts';
 
 /** What keeps a value out of an interface type: the first method that it lacks. */
 function lacks(program: Program, type: Type, wanted: Interface): string | undefined {

@@ -1,11 +1,11 @@
 /** What instructions do that steps.ts has no time for. */
-import { OPS, type OpName } from './code';
-import { CALLS } from './operations-calls';
-import { CHANNELS } from './operations-channels';
-import { LISTS } from './operations-lists';
-import { VALUES } from './operations-values';
-import { RuntimeError } from './values';
-import type { Handler } from './handler';
+import { OPS, type OpName } from './code.ts';
+import { CALLS } from './operations-calls.ts';
+import { CHANNELS } from './operations-channels.ts';
+import { LISTS } from './operations-lists.ts';
+import { VALUES } from './operations-values.ts';
+import { RuntimeError } from './values.ts';
+import type { Handler } from './handler.ts';
 
 export const outOfRange = (at: number, length: number): RuntimeError =>
   new RuntimeError(

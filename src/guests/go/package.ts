@@ -1,7 +1,7 @@
 /** One package while it is compiled. */
-import type { Entity } from './entities';
-import type { Scope } from './scope';
-import type { File, FuncDecl } from './tree';
+import type { Entity } from './entities.ts';
+import type { Scope } from './scope.ts';
+import type { File, FuncDecl } from './tree.ts';
 
 export interface Package {
   readonly path: string;

@@ -1,7 +1,7 @@
 /** Go's types and expressions. */
-import { unquote } from './scanner';
-import { Tokens } from './parser';
-import { encodeRune } from './runes';
+import { unquote } from './scanner.ts';
+import { Tokens } from './parser.ts';
+import { encodeRune } from './runes.ts';
 import {
   unparen,
   type Block,
@@ -11,7 +11,7 @@ import {
   type InterfaceOf,
   type Name,
   type TypeParam,
-} from './tree';
+} from './tree.ts';
 
 const PRECEDENCE: ReadonlyMap<string, number> = new Map([
   ['||', 1],

@@ -1,5 +1,5 @@
 /** Go's statements. */
-import { Expressions } from './parse-expressions';
+import { Expressions } from './parse-expressions.ts';
 import {
   unparen,
   type Block,
@@ -10,8 +10,8 @@ import {
   type If,
   type Name,
   type Stmt,
-} from './tree';
-import { exprText } from './expr-text';
+} from './tree.ts';
+import { exprText } from './expr-text.ts';
 
 /** What a statement begins with `range` in, before its body is read. */
 interface RangeHead {

@@ -1,11 +1,11 @@
 /** A file of Go: its package, its imports and declarations. */
-import { refuseDeepTree } from '../../lib/base';
-import { Statements } from './parse-statements';
-import { NotSimulated } from './not-simulated';
-import { encodeRune } from './runes';
-import { unquote } from './scanner';
-import type { Complaint, SourceFile } from './sources';
-import type { ConstDecl, Decl, Expr, File, FuncDecl, TypeDecl, TypeParam } from './tree';
+import { refuseDeepTree } from '../../lib/base/index.ts';
+import { Statements } from './parse-statements.ts';
+import { NotSimulated } from './not-simulated.ts';
+import { encodeRune } from './runes.ts';
+import { unquote } from './scanner.ts';
+import type { Complaint, SourceFile } from './sources.ts';
+import type { ConstDecl, Decl, Expr, File, FuncDecl, TypeDecl, TypeParam } from './tree.ts';
 
 const TOP = ['import', 'const', 'type', 'var', 'func'];
 /** Of what hangs together without being nested: a sum of many terms. */

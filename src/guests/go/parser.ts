@@ -1,9 +1,9 @@
 /** Reading tokens, and what all of Go's grammar shares (`cmd/compile/internal/syntax/parser.go`). */
-import { Nesting } from '../../lib/base';
-import { NotSimulated } from './not-simulated';
-import { Scanner, type Token } from './scanner';
-import type { Complaint, SourceFile } from './sources';
-import type { Name } from './tree';
+import { Nesting } from '../../lib/base/index.ts';
+import { NotSimulated } from './not-simulated.ts';
+import { Scanner, type Token } from './scanner.ts';
+import type { Complaint, SourceFile } from './sources.ts';
+import type { Name } from './tree.ts';
 
 /** Expressions, blocks and types within each other. */
 const DEPTH_MAX = 200;

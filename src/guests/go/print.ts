@@ -1,7 +1,7 @@
 /** What `print` and `println` write, and a crash (`runtime/print.go`). */
-import { typeText } from './type-text';
-import { Basic, under } from './type';
-import type { Iface } from './values';
+import { typeText } from './type-text.ts';
+import { Basic, under } from './type.ts';
+import type { Iface } from './values.ts';
 
 /** `+1.500000e+000` */
 function floatText(value: number): string {

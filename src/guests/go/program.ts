@@ -1,24 +1,24 @@
 /** A compiled Go program: its packages and the functions that its code calls, each created on first use. */
-import { CLONE } from '../../lib/base';
-import { Checker } from './check';
-import type { Compilation } from './check-base';
-import { Func, type Code } from './code';
-import { Entity } from './entities';
-import { FunctionWriter, NativeWriter } from './generate';
-import type { Linker } from './generate-base';
-import { zeroOf } from './layout';
-import type { Native } from './native';
-import type { Package } from './package';
-import { parseFile } from './parse';
-import { needsPointer } from './type-sets';
-import { NotSimulated } from './not-simulated';
-import { Scope } from './scope';
-import { Sources, toBytes, type Complaint, type SourceFile } from './sources';
-import type { Block, Decl, File, FuncDecl, VarDecl } from './tree';
-import { typeText } from './type-text';
-import { TypeTable } from './type-table';
-import { INVALID, isString, Named, type Signature, type Type } from './type';
-import { makeUniverse } from './universe';
+import { CLONE } from '../../lib/base/index.ts';
+import { Checker } from './check.ts';
+import type { Compilation } from './check-base.ts';
+import { Func, type Code } from './code.ts';
+import { Entity } from './entities.ts';
+import { FunctionWriter, NativeWriter } from './generate.ts';
+import type { Linker } from './generate-base.ts';
+import { zeroOf } from './layout.ts';
+import type { Native } from './native.ts';
+import type { Package } from './package.ts';
+import { parseFile } from './parse.ts';
+import { needsPointer } from './type-sets.ts';
+import { NotSimulated } from './not-simulated.ts';
+import { Scope } from './scope.ts';
+import { Sources, toBytes, type Complaint, type SourceFile } from './sources.ts';
+import type { Block, Decl, File, FuncDecl, VarDecl } from './tree.ts';
+import { typeText } from './type-text.ts';
+import { TypeTable } from './type-table.ts';
+import { INVALID, isString, Named, type Signature, type Type } from './type.ts';
+import { makeUniverse } from './universe.ts';
 
 /** The texts of one package. */
 export interface PackageText {

@@ -1,10 +1,10 @@
 /** Programs as Go 1.26.3 built and ran them with `go run`: both streams, and how they ended. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8, takeFaults } from '../../lib/base';
-import type { OutputListener } from '../../linux/kernel/files/outside-pipe';
-import { Bench, Outside } from '../../linux/kernel/harness';
-import { goCommand, goProgram } from '.';
+import { decodeUtf8, encodeUtf8, takeFaults } from '../../lib/base/index.ts';
+import type { OutputListener } from '../../linux/kernel/files/outside-pipe.ts';
+import { Bench, Outside } from '../../linux/kernel/harness.ts';
+import { goCommand, goProgram } from './index.ts';
 
 interface Case {
   readonly name: string;

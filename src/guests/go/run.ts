@@ -1,17 +1,17 @@
 /** Runs what `go build` made, to its end (`runtime.main`). */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { reportIgnored } from '../interpreter/ignored';
-import { readOwn } from './binary';
-import { makeProgram, type Build } from './compile';
-import { Exit } from './exit';
-import { StartWriter } from './generate';
-import type { Goroutine } from './goroutine';
-import { panicText } from './print';
-import type { Program } from './program';
-import { NotSimulated } from './not-simulated';
-import { steps } from './steps';
-import { Closure, FatalError, GoPanic, type Iface } from './values';
-import { Uncaught, Vm } from './vm';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { reportIgnored } from '../interpreter/ignored.ts';
+import { readOwn } from './binary.ts';
+import { makeProgram, type Build } from './compile.ts';
+import { Exit } from './exit.ts';
+import { StartWriter } from './generate.ts';
+import type { Goroutine } from './goroutine.ts';
+import { panicText } from './print.ts';
+import type { Program } from './program.ts';
+import { NotSimulated } from './not-simulated.ts';
+import { steps } from './steps.ts';
+import { Closure, FatalError, GoPanic, type Iface } from './values.ts';
+import { Uncaught, Vm } from './vm.ts';
 
 const NOT_SIMULATED = 125;
 const CRASHED = 2;

@@ -1,5 +1,5 @@
 /** Go's tokens, with the semicolons that line ends stand for (`cmd/compile/internal/syntax/scanner.go`). */
-import type { Complaint, SourceFile } from './sources';
+import type { Complaint, SourceFile } from './sources.ts';
 
 export type TokenKind = 'name' | 'literal' | 'operator' | 'keyword' | 'end';
 export type LiteralKind = 'int' | 'float' | 'imaginary' | 'char' | 'string';

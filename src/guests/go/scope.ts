@@ -1,5 +1,5 @@
 /** Names that are known at a place. */
-import type { Entity } from './entities';
+import type { Entity } from './entities.ts';
 
 export class Scope {
   readonly names = new Map<string, Entity>();

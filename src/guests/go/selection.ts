@@ -1,7 +1,7 @@
 /** Fields and methods by name, those of embedded types too (`go/types/lookup.go`). */
-import type { Entity } from './entities';
-import type { Package } from './package';
-import { isExported } from './type-table';
+import type { Entity } from './entities.ts';
+import type { Package } from './package.ts';
+import { isExported } from './type-table.ts';
 import {
   Interface,
   Named,
@@ -11,7 +11,7 @@ import {
   under,
   type StructField,
   type Type,
-} from './type';
+} from './type.ts';
 
 export interface Selection {
   readonly kind: 'field' | 'method' | 'interface';

@@ -1,6 +1,6 @@
 /** Sizes of values: in Go, and in the host. */
-import { ITEMS_MAX, checkEntries, checkItems } from '../../lib/base';
-import { ArrayType, Slice as SliceType, Struct, isAggregate, under, type Type } from './type';
+import { ITEMS_MAX, checkEntries, checkItems } from '../../lib/base/index.ts';
+import { ArrayType, Slice as SliceType, Struct, isAggregate, under, type Type } from './type.ts';
 
 /** Bytes of one value in a list of Go's. */
 export function bytesOf(type: Type): number {

@@ -3,7 +3,7 @@
  * of the real tools. A position is a place in all files of a program, laid one behind the other
  * (`go/token.FileSet`).
  */
-import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../lib/base';
+import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../lib/base/index.ts';
 
 /** UTF-16 to one character a byte. */
 export const toBytes = (text: string): string => {

@@ -2,15 +2,15 @@
  * The loop that runs instructions of Go until a slice is over, a goroutine waits or something has to be asked of
  * the kernel. What it does not do itself, and whatever goes wrong, is done by the handlers in operations.ts.
  */
-import { ownBytes } from './heap-size';
-import { LONG_TEXT } from '../interpreter/pace';
-import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap';
-import type { Func, OpName, OpNumber } from './code';
-import type { Frame } from './goroutine';
-import { arithmetic, wrap } from './integers';
-import { HANDLERS, outOfRange } from './operations';
-import { OVER, type Outcome, type Vm } from './vm';
-import { nilDereference, type Closure, type GoSlice, type Ref } from './values';
+import { ownBytes } from './heap-size.ts';
+import { LONG_TEXT } from '../interpreter/pace.ts';
+import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap.ts';
+import type { Func, OpName, OpNumber } from './code.ts';
+import type { Frame } from './goroutine.ts';
+import { arithmetic, wrap } from './integers.ts';
+import { HANDLERS, outOfRange } from './operations.ts';
+import { OVER, type Outcome, type Vm } from './vm.ts';
+import { nilDereference, type Closure, type GoSlice, type Ref } from './values.ts';
 
 type Is<N extends OpName> = OpNumber<N>;
 

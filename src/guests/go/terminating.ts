@@ -1,5 +1,5 @@
 /** Whether anything can come behind a statement (`go/types/return.go`). */
-import type { Call, Stmt } from './tree';
+import type { Call, Stmt } from './tree.ts';
 
 export function terminates(s: Stmt | undefined, label?: string): boolean {
   switch (s?.k) {

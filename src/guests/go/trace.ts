@@ -1,7 +1,7 @@
 /** Stacks as a crash prints them (`runtime/traceback.go`). Differs: offsets within machine code are made up. */
-import { WIDTH } from './code';
-import type { Goroutine } from './goroutine';
-import type { Program } from './program';
+import { WIDTH } from './code.ts';
+import type { Goroutine } from './goroutine.ts';
+import type { Program } from './program.ts';
 
 const FRAMES_MAX = 50;
 const PANIC = '/usr/local/go/src/runtime/panic.go:860 +0x13a';

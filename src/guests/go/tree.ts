@@ -1,10 +1,10 @@
 /**
  * Go's syntax as a tree. The checker writes what it finds out beside the expressions, for the generator to read.
  */
-import type { Constant } from './constants';
-import type { Entity } from './entities';
-import type { Selection } from './selection';
-import type { Type } from './type';
+import type { Constant } from './constants.ts';
+import type { Entity } from './entities.ts';
+import type { Selection } from './selection.ts';
+import type { Type } from './type.ts';
 
 export type Mode =
   | 'novalue'

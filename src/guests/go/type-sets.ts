@@ -1,8 +1,8 @@
 /** What types may do: be compared, stand for an interface, meet a constraint (`go/types/typeset.go`). */
-import type { Entity } from './entities';
-import type { Package } from './package';
-import { findMember } from './selection';
-import { signatureText, typeText } from './type-text';
+import type { Entity } from './entities.ts';
+import type { Package } from './package.ts';
+import { findMember } from './selection.ts';
+import { signatureText, typeText } from './type-text.ts';
 import {
   ANY,
   ArrayType,
@@ -18,7 +18,7 @@ import {
   under,
   type Term,
   type Type,
-} from './type';
+} from './type.ts';
 
 /** The types that a parameter can be, where its constraint lists them. */
 export function termsOf(type: Type): readonly Term[] | undefined {

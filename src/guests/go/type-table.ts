@@ -13,8 +13,8 @@ import {
   type StructField,
   type Term,
   type Type,
-} from './type';
-import { CLONE } from '../../lib/base';
+} from './type.ts';
+import { CLONE } from '../../lib/base/index.ts';
 
 /** Whether a name can be seen outside of its package. */
 export const isExported = (name: string): boolean => /^[A-Z]|^[\xc3][\x80-\x9e]/.test(name);

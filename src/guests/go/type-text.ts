@@ -1,5 +1,5 @@
 /** Types as messages and `%T` write them. */
-import type { Package } from './package';
+import type { Package } from './package.ts';
 import {
   ANY,
   ArrayType,
@@ -16,7 +16,7 @@ import {
   Tuple,
   type Term,
   type Type,
-} from './type';
+} from './type.ts';
 
 /** Whose names stand without the package: nobody's when a program asks for a type at run time. */
 export function typeText(type: Type, within?: Package | 'everywhere'): string {

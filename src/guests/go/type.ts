@@ -2,9 +2,9 @@
  * Go's types (`go/types`). Those that are written alike are made once, so that two are the same where their
  * numbers are; `byte` and `uint8` are one type with two names. Shared by all clones of a running program.
  */
-import { CLONE } from '../../lib/base';
-import type { Entity } from './entities';
-import type { Package } from './package';
+import { CLONE } from '../../lib/base/index.ts';
+import type { Entity } from './entities.ts';
+import type { Package } from './package.ts';
 
 let count = 0;
 

@@ -1,8 +1,8 @@
 /** Names that every package knows. */
-import { Entity, type EntityKind } from './entities';
-import { Scope } from './scope';
-import type { TypeTable } from './type-table';
-import { ANY, BASICS, Named, STRING, UNTYPED_BOOL, UNTYPED_NIL, type Type } from './type';
+import { Entity, type EntityKind } from './entities.ts';
+import { Scope } from './scope.ts';
+import type { TypeTable } from './type-table.ts';
+import { ANY, BASICS, Named, STRING, UNTYPED_BOOL, UNTYPED_NIL, type Type } from './type.ts';
 
 const BUILTINS =
   'append cap clear close complex copy delete imag len make max min new panic print println real recover';

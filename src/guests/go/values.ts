@@ -3,10 +3,10 @@
  * bigints. Texts have one character a byte. Structs and arrays are lists, which are copied where Go copies; a
  * pointer to one is the list itself. Whatever can be nil and is no slice is null then.
  */
-import { checkItems } from '../../lib/base';
-import type { Func } from './code';
-import type { Frame } from './goroutine';
-import type { MapType, Type } from './type';
+import { checkItems } from '../../lib/base/index.ts';
+import type { Func } from './code.ts';
+import type { Frame } from './goroutine.ts';
+import type { MapType, Type } from './type.ts';
 
 /** A pointer to what is no struct and no array: a place in some list. */
 export class Ref {

@@ -3,17 +3,17 @@
  * instructions. They take turns on the one process that the kernel sees. Who is woken goes first, as on one of the
  * runtime's processors (`runtime/proc.go`).
  */
-import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../linux/kernel';
-import { Pace } from '../interpreter/pace';
-import { WIDTH, type Code, type Func } from './code';
-import { NotSimulated } from './not-simulated';
-import { Frame, Goroutine, type Work, type Panicking } from './goroutine';
-import { heapSize } from './heap-size';
-import { isLibraryFile } from './library-texts';
-import type { Program } from './program';
-import { makeTrace } from './trace';
-import { Closure, FatalError, GoPanic, Iface, RuntimeError } from './values';
-import { STRING } from './type';
+import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../linux/kernel/index.ts';
+import { Pace } from '../interpreter/pace.ts';
+import { WIDTH, type Code, type Func } from './code.ts';
+import { NotSimulated } from './not-simulated.ts';
+import { Frame, Goroutine, type Work, type Panicking } from './goroutine.ts';
+import { heapSize } from './heap-size.ts';
+import { isLibraryFile } from './library-texts.ts';
+import type { Program } from './program.ts';
+import { makeTrace } from './trace.ts';
+import { Closure, FatalError, GoPanic, Iface, RuntimeError } from './values.ts';
+import { STRING } from './type.ts';
 
 /** Instructions in a slice, and what it costs: a processor that does four hundred million a second. */
 const SLICE = 40_000;

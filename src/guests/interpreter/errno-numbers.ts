@@ -1,5 +1,5 @@
 /** The numbers of Linux for what system calls fail with. */
-import type { Errno } from '../../linux/kernel';
+import type { Errno } from '../../linux/kernel/index.ts';
 
 export const ERRNO_NUMBERS: Partial<Record<Errno, number>> = {
   EPERM: 1,

@@ -1,5 +1,5 @@
 /** Heap measurement that the interpreters share. */
-import { ITEMS_MAX, OverLimit } from '../../lib/base';
+import { ITEMS_MAX, OverLimit } from '../../lib/base/index.ts';
 
 export interface HeapSize {
   /** What the data would take in the real runtime. */

@@ -1,6 +1,6 @@
 /** The notices that every language has for what it accepts but doesn't implement. */
-import { english } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
+import { english } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
 
 /** The caller makes sure that a process reports each option only once. */
 export function* reportIgnored(subject: string, what: string): Sys<void> {

@@ -1,5 +1,5 @@
 /** Time zones by name, for runtimes that have their own copy of the tz database (public domain). */
-import { rulesIn, ZONES } from '../../docker/content';
+import { rulesIn, ZONES } from '../../docker/content/index.ts';
 
 /** The zones and aliases that have no file in an image, in the format of `ZONES`. */
 const MORE = `

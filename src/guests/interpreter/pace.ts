@@ -3,8 +3,8 @@
  * which the process pays for its processor time and says how much memory it holds, and every so often
  * all their state is kept, so that a clone of the machine goes on from there.
  */
-import { sys, type Sys } from '../../linux/kernel';
-import type { HeapSize } from './heap';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import type { HeapSize } from './heap.ts';
 
 /** Instructions in a slice, unless an interpreter has others. */
 const SLICE = 4000;

@@ -11,8 +11,8 @@ import {
   XzPacking,
   type Unpacker,
   type Wrapper,
-} from '../../lib/base';
-import type { Pace } from './pace';
+} from '../../lib/base/index.ts';
+import type { Pace } from './pace.ts';
 
 export type Format = Wrapper | 'bzip2' | 'xz';
 

@@ -2,7 +2,7 @@
  * Functions of real numbers, right to the last digit as the C library has them, and the same in every
  * browser: they are worked out with pairs of numbers, the second of which holds what the first cannot.
  */
-import { exponential, integerPower, logarithm, power, powerOfTen } from '../../lib/base';
+import { exponential, integerPower, logarithm, power, powerOfTen } from '../../lib/base/index.ts';
 
 type Pair = readonly [high: number, low: number];
 

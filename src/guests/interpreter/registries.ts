@@ -1,9 +1,9 @@
 /** Requests of npm and pip to registries outside the simulation. The run keeps the responses. */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
-import type { FetchAnswer, FetchJob, FetchedFile } from '../../api';
-import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
+import type { FetchAnswer, FetchJob, FetchedFile } from '../../api/index.ts';
+import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
 
 /** The responses, or a sentence if the requests were not allowed. */
 export function* fetchOutside(job: Required<FetchJob>): Sys<readonly FetchedFile[] | string> {

@@ -3,7 +3,7 @@ import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { sha3_256, shake128 } from '@noble/hashes/sha3.js';
 import { expect, test } from 'vitest';
-import { addToDigest, finishDigest } from './running-digest';
+import { addToDigest, finishDigest } from './running-digest.ts';
 
 const DATA = Uint8Array.from({ length: 1000 }, (_, i) => i * 7);
 

@@ -2,7 +2,7 @@
  * Digests that take their data in parts, in constant memory. Between two parts, a program keeps the digest's state
  * as bytes, so it is an ordinary value in every language. The state before the first part is empty.
  */
-import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
+import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base/index.ts';
 
 /** One of @noble's hashers, whose state is in its number fields and its typed arrays. */
 export interface Hasher {

@@ -7,8 +7,8 @@ import {
   type OpName,
   type Source,
   type Template,
-} from './code';
-import { Names, Variables, type Declared, type Variable } from './scopes';
+} from './code.ts';
+import { Names, Variables, type Declared, type Variable } from './scopes.ts';
 
 export class Label {
   at = -1;

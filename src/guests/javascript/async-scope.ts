@@ -1,7 +1,7 @@
 /** What a callback inherits from the code that scheduled it. */
-import { NO_STRAND } from '../../linux/kernel';
-import type { Value } from './values';
-import type { Vm } from './vm';
+import { NO_STRAND } from '../../linux/kernel/index.ts';
+import type { Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 export interface Scope {
   /** The stores of `AsyncLocalStorage`. */

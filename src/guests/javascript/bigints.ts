@@ -1,7 +1,7 @@
 /** To a BigInt (ECMA-262, 7.1.13). */
-import { isIntegerTooLarge, parseBigInt } from '../../lib/base';
-import { fail } from './fault';
-import type { JsObject, Value } from './values';
+import { isIntegerTooLarge, parseBigInt } from '../../lib/base/index.ts';
+import { fail } from './fault.ts';
+import type { JsObject, Value } from './values.ts';
 
 /** `ToBigInt`, which takes no numbers. */
 export function toBigInt(v: Exclude<Value, JsObject>): bigint {

@@ -3,9 +3,9 @@
  * ends is another depth in every browser; V8's parser has a limit, too, and says the same words.
  */
 import { Parser, type Options } from 'acorn';
-import { Nesting } from '../../lib/base';
-import { nestsTooDeeply } from '../interpreter/pattern-depth';
-import { tooDeep } from './fault';
+import { Nesting } from '../../lib/base/index.ts';
+import { nestsTooDeeply } from '../interpreter/pattern-depth.ts';
+import { tooDeep } from './fault.ts';
 
 /** Half of it in parentheses. */
 const DEPTH_MAX = 400;

@@ -1,7 +1,7 @@
 /** Elements of typed arrays, little-endian as on the machines that are modelled. */
-import { wordTable, writeFloat32, writeFloat64 } from '../../lib/base';
-import { toBigInt } from './bigints';
-import type { JsBytes, Value } from './values';
+import { wordTable, writeFloat32, writeFloat64 } from '../../lib/base/index.ts';
+import { toBigInt } from './bigints.ts';
+import type { JsBytes, Value } from './values.ts';
 
 interface Element {
   readonly size: number;

@@ -1,13 +1,13 @@
 /** Calls and `new`: a frame is pushed, or the result is, or the work that gives it is answered. */
-import { LONG_TEXT } from '../interpreter/pace';
-import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap';
-import type { Sys } from '../../linux/kernel';
-import { className, objectFor } from './conversions';
-import { Fault, fail } from './fault';
-import { Frame } from './frame';
-import { faultOfHost } from './host-errors';
-import { get } from './properties';
-import { proxyCall } from './proxies';
+import { LONG_TEXT } from '../interpreter/pace.ts';
+import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { className, objectFor } from './conversions.ts';
+import { Fault, fail } from './fault.ts';
+import { Frame } from './frame.ts';
+import { faultOfHost } from './host-errors.ts';
+import { get } from './properties.ts';
+import { proxyCall } from './proxies.ts';
 import {
   EMPTY,
   JsBound,
@@ -21,8 +21,8 @@ import {
   TAIL,
   type Answer,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 export function invoke(
   vm: Vm,

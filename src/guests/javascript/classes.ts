@@ -1,8 +1,8 @@
 /** Classes: a constructor and its prototype lie on the stack while their members are added. */
 import type { AnyNode, Class, MethodDefinition, PropertyDefinition, StaticBlock } from 'acorn';
-import { Unit } from './assembler';
-import { fixedKey } from './expressions';
-import type { Code } from './code';
+import { Unit } from './assembler.ts';
+import { fixedKey } from './expressions.ts';
+import type { Code } from './code.ts';
 
 type Field = PropertyDefinition | StaticBlock;
 

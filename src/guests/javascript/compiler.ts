@@ -3,14 +3,14 @@
  * into V8's words in syntax-error.ts.
  */
 import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
-import { Unit, type Parts, type Text } from './assembler';
-import { classValue } from './classes';
-import { makeSource, type Code, type FunctionKind, type Source } from './code';
-import { expression } from './expressions';
-import { bind } from './patterns';
-import { analyse, type Names, type VariableKind } from './scopes';
-import { hoist, statement } from './statements';
-import { parseText } from './syntax-error';
+import { Unit, type Parts, type Text } from './assembler.ts';
+import { classValue } from './classes.ts';
+import { makeSource, type Code, type FunctionKind, type Source } from './code.ts';
+import { expression } from './expressions.ts';
+import { bind } from './patterns.ts';
+import { analyse, type Names, type VariableKind } from './scopes.ts';
+import { hoist, statement } from './statements.ts';
+import { parseText } from './syntax-error.ts';
 
 const isStrict = (statements: readonly AnyNode[]) =>
   statements.some((each) => each.type === 'ExpressionStatement' && each.directive === 'use strict');

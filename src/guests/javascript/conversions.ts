@@ -1,10 +1,19 @@
 /** From one type to another (ECMA-262, chapter 7). What may run a program's own code is a generator. */
-import type { Sys } from '../../linux/kernel';
-import { ABSENT } from './absent';
-import { fail } from './fault';
-import { findProperty } from './properties';
-import { JsArray, JsBox, JsDate, JsObject, Slot, isCallable, type Key, type Value } from './values';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { ABSENT } from './absent.ts';
+import { fail } from './fault.ts';
+import { findProperty } from './properties.ts';
+import {
+  JsArray,
+  JsBox,
+  JsDate,
+  JsObject,
+  Slot,
+  isCallable,
+  type Key,
+  type Value,
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 export type Primitive = Exclude<Value, JsObject>;
 

@@ -2,15 +2,15 @@
  * Errors and their stack traces as V8 writes them (`src/objects/call-site-info.cc`). Frames of Node's own
  * library are left out unless node-lines.ts knows what the real ones are called.
  */
-import { placeOf, type Source } from './code';
-import { className } from './conversions';
-import { Fault, tooDeep } from './fault';
-import type { Frame } from './frame';
-import { placeIn } from './node-lines';
-import { defineHidden, findProperty, functionName, get } from './properties';
-import { functionOf, native } from './realm';
-import { JsError, JsFunction, JsObject, Slot, type Value } from './values';
-import type { Vm } from './vm';
+import { placeOf, type Source } from './code.ts';
+import { className } from './conversions.ts';
+import { Fault, tooDeep } from './fault.ts';
+import type { Frame } from './frame.ts';
+import { placeIn } from './node-lines.ts';
+import { defineHidden, findProperty, functionName, get } from './properties.ts';
+import { functionOf, native } from './realm.ts';
+import { JsError, JsFunction, JsObject, Slot, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Error.stackTraceLimit */
 const LINES_MAX = 10;

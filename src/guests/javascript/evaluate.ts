@@ -1,13 +1,13 @@
 /** Text that is no file: `node -e`, `node -p` and standard input. Its names are global. */
-import type { Sys } from '../../linux/kernel';
-import { compileText } from './compiler';
-import { inspect, newContext } from './inspect/inspect';
-import { DEFAULTS } from './inspect/style';
-import { defineHidden, get } from './properties';
-import { syntaxFault } from './system/modules';
-import { printTo } from './system/texts';
-import { JsFunction, type JsObject } from './values';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { compileText } from './compiler.ts';
+import { inspect, newContext } from './inspect/inspect.ts';
+import { DEFAULTS } from './inspect/style.ts';
+import { defineHidden, get } from './properties.ts';
+import { syntaxFault } from './system/modules.ts';
+import { printTo } from './system/texts.ts';
+import { JsFunction, type JsObject } from './values.ts';
+import type { Vm } from './vm.ts';
 
 export function* evaluate(
   vm: Vm,

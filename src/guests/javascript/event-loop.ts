@@ -9,12 +9,12 @@ import {
   type PollEntry,
   type Signal,
   type Sys,
-} from '../../linux/kernel';
-import { enterScope, type Scope } from './async-scope';
-import { get } from './properties';
-import { runJob } from './promises';
-import { JsObject, JsPromise, Thrown, type Value } from './values';
-import type { Vm } from './vm';
+} from '../../linux/kernel/index.ts';
+import { enterScope, type Scope } from './async-scope.ts';
+import { get } from './properties.ts';
+import { runJob } from './promises.ts';
+import { JsObject, JsPromise, Thrown, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Where a timer keeps the scope in which it was made. */
 const CONTEXT = '\0context';

@@ -1,5 +1,5 @@
 /** Expressions to instructions. Each leaves one value on the stack. */
-import { wordTable } from '../../lib/base';
+import { wordTable } from '../../lib/base/index.ts';
 import type {
   AnyNode,
   ArrayExpression,
@@ -14,10 +14,10 @@ import type {
   TemplateLiteral,
   UpdateExpression,
 } from 'acorn';
-import { Label, type Unit } from './assembler';
-import { bind } from './patterns';
-import type { OpName } from './code';
-import { PRIVATE } from './keys';
+import { Label, type Unit } from './assembler.ts';
+import { bind } from './patterns.ts';
+import type { OpName } from './code.ts';
+import { PRIVATE } from './keys.ts';
 
 type Compile<T> = (u: Unit, node: T, name: string) => void;
 const visit = (u: Unit, node: AnyNode, name?: string) => u.text.parts.expression(u, node, name);

@@ -1,16 +1,16 @@
 /** What Node prints when a program ends by an exception (`lib/internal/process/execution.js`). */
-import type { FatalReason } from '../../api';
-import { sys, type Sys } from '../../linux/kernel';
-import { absentFunction } from './absent-functions';
-import { UnhandledRejection } from './event-loop';
-import { newError, stackOf } from './errors';
-import { inspect, newContext } from './inspect/inspect';
-import { DEFAULTS } from './inspect/style';
-import { defineHidden, get } from './properties';
-import { EMITTED } from './system/library';
-import { printTo } from './system/texts';
-import { JsError, JsObject, type Value } from './values';
-import type { Vm } from './vm';
+import type { FatalReason } from '../../api/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { absentFunction } from './absent-functions.ts';
+import { UnhandledRejection } from './event-loop.ts';
+import { newError, stackOf } from './errors.ts';
+import { inspect, newContext } from './inspect/inspect.ts';
+import { DEFAULTS } from './inspect/style.ts';
+import { defineHidden, get } from './properties.ts';
+import { EMITTED } from './system/library.ts';
+import { printTo } from './system/texts.ts';
+import { JsError, JsObject, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Undefined where the program has a listener for it, and goes on. */
 export function* fatal(vm: Vm, error: unknown): Sys<number | undefined> {

@@ -1,6 +1,6 @@
 /** One call on the machine's stack: plain data. */
-import type { Code } from './code';
-import type { JsFunction, JsGenerator, JsObject, JsPromise, Scope, Value } from './values';
+import type { Code } from './code.ts';
+import type { JsFunction, JsGenerator, JsObject, JsPromise, Scope, Value } from './values.ts';
 
 /** Calls that V8's stack of 984 kB has room for, about. */
 export const FRAMES_MAX = 10_000;

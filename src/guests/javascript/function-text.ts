@@ -1,7 +1,7 @@
 /** What `String(fn)` is: its own text, or that it is native. */
-import { fail } from './fault';
-import { functionName } from './properties';
-import { JsFunction, JsObject, isCallable, type Value } from './values';
+import { fail } from './fault.ts';
+import { functionName } from './properties.ts';
+import { JsFunction, JsObject, isCallable, type Value } from './values.ts';
 
 export function sourceText(fn: Value): string {
   if (!(fn instanceof JsObject) || !isCallable(fn))

@@ -1,9 +1,9 @@
 /** Generators (ECMA-262, 27.5) and asynchronous ones (27.6): frames that are put aside and taken up. */
-import { fail } from './fault';
-import { iterResult } from './iteration';
-import { newPromise, promiseFor, rejectPromise, resolvePromise, waitFor } from './promises';
-import { JsGenerator, TAIL, Thrown, type Answer, type Value } from './values';
-import type { Vm } from './vm';
+import { fail } from './fault.ts';
+import { iterResult } from './iteration.ts';
+import { newPromise, promiseFor, rejectPromise, resolvePromise, waitFor } from './promises.ts';
+import { JsGenerator, TAIL, Thrown, type Answer, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 type Kind = 'next' | 'throw' | 'return';
 /** Where a `finally` goes on after `return()`: to the next one, or out. */

@@ -1,14 +1,14 @@
 /** How much memory a program's objects would take in V8: a walk over all that can be reached. */
-import { sys, type Sys } from '../../linux/kernel';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
 import {
   HOST_ENTRY_BYTES,
   HOST_OBJECT_BYTES,
   bigintBytes,
   type HeapSize,
-} from '../interpreter/heap';
-import { Frame } from './frame';
-import { MapEntry, Memory, Scope, Slot } from './values';
-import type { Vm } from './vm';
+} from '../interpreter/heap.ts';
+import { Frame } from './frame.ts';
+import { MapEntry, Memory, Scope, Slot } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Sizes of small objects of V8 on 64 bits. */
 const OBJECT_BYTES = 56;

@@ -3,9 +3,9 @@
  * array that grows too long. Each browser has words of its own for it; programs get V8's. All else that the
  * host throws is a mistake of ours, which no program may see or catch.
  */
-import { HUGE_INTEGERS, isIntegerTooLarge } from '../../lib/base';
-import { Fault, NotSimulated, type ErrorName } from './fault';
-import { JsSyntaxError } from './syntax-error';
+import { HUGE_INTEGERS, isIntegerTooLarge } from '../../lib/base/index.ts';
+import { Fault, NotSimulated, type ErrorName } from './fault.ts';
+import { JsSyntaxError } from './syntax-error.ts';
 
 /** V8's, SpiderMonkey's and JavaScriptCore's words, and what Node says. */
 const WORDS: readonly (readonly [RegExp, ErrorName, string])[] = [

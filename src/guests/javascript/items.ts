@@ -1,7 +1,7 @@
 /** `a[i]` where `a` is an array, a string or bytes, and `i` a number in it. */
-import { ABSENT, type Absent } from './absent';
-import { bytesItem, setBytesItem } from './byte-items';
-import { EMPTY, JsArray, JsBytes, type Value } from './values';
+import { ABSENT, type Absent } from './absent.ts';
+import { bytesItem, setBytesItem } from './byte-items.ts';
+import { EMPTY, JsArray, JsBytes, type Value } from './values.ts';
 
 export function quickItem(o: Value, index: Value): Value | Absent {
   if (typeof index !== 'number' || index < 0) return ABSENT;

@@ -1,11 +1,11 @@
 /** Going through things: arrays, strings, maps and byte arrays at once, all else by its `next`. */
-import { checkItems } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { ABSENT } from './absent';
-import { bytesItem } from './byte-items';
-import { className, objectFor } from './conversions';
-import { fail } from './fault';
-import { findProperty, get } from './properties';
+import { checkItems } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { ABSENT } from './absent.ts';
+import { bytesItem } from './byte-items.ts';
+import { className, objectFor } from './conversions.ts';
+import { fail } from './fault.ts';
+import { findProperty, get } from './properties.ts';
 import {
   EMPTY,
   JsArray,
@@ -16,8 +16,8 @@ import {
   Slot,
   isCallable,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 export const OVER: unique symbol = Symbol('over');
 

@@ -1,5 +1,5 @@
 /** Names of properties: which are indices, which are private, and their order. */
-import type { Key } from './values';
+import type { Key } from './values.ts';
 
 /** Begins the name of a private field. */
 export const PRIVATE = '\0#';

@@ -2,11 +2,11 @@
  * Node's time zone. Like ICU, it has its own zone data, so TZ works in an image without zone files.
  * `zone-names.json` has ICU's English names (standard|summer), for a zone or for all zones with one rule.
  */
-import { SysError, sys, zoneOf, zoneRule, type Sys } from '../../linux/kernel';
-import { ZONE_RULES } from '../interpreter/named-zones';
-import NAMES from './zone-names.json';
-import { JsObject } from './values';
-import type { Vm } from './vm';
+import { SysError, sys, zoneOf, zoneRule, type Sys } from '../../linux/kernel/index.ts';
+import { ZONE_RULES } from '../interpreter/named-zones.ts';
+import NAMES from './zone-names.json' with { type: 'json' };
+import { JsObject } from './values.ts';
+import type { Vm } from './vm.ts';
 
 export interface NamedZone {
   /** Undefined for a zone that ICU knows only by its offset. */

@@ -1,7 +1,7 @@
 /** Syntax on old versions, as Node 8.10, 12.22 and 14.20 answered. */
 import { expect, test } from 'vitest';
-import { Bench } from '../../linux/kernel/harness';
-import { node } from './node';
+import { Bench } from '../../linux/kernel/harness.ts';
+import { node } from './node.ts';
 
 function run(version: string, code: string, path = '/app/main.js') {
   const bench = new Bench({ node });

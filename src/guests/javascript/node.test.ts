@@ -1,12 +1,12 @@
 /** Programs as Node 20.9.0 ran them: all that they wrote, and how they ended. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { Bench, Outside } from '../../linux/kernel/harness';
-import { compileText } from './compiler';
-import { node } from './node';
-import { RandomStream, SECOND_US } from '../../lib/base';
-import { sample } from '../../testing/sample';
-import { JsSyntaxError } from './syntax-error';
+import { Bench, Outside } from '../../linux/kernel/harness.ts';
+import { compileText } from './compiler.ts';
+import { node } from './node.ts';
+import { RandomStream, SECOND_US } from '../../lib/base/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { JsSyntaxError } from './syntax-error.ts';
 
 interface Case {
   readonly code: readonly string[];

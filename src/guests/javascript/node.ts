@@ -2,7 +2,7 @@
  * The program `node`: its command line, `-e`, `-p`, a script, standard input and the prompt. Models
  * Node 18 to 21 (`lib/internal/main`) on a machine of our own, see vm.ts.
  */
-import { decodeUtf8, EndlessMatch } from '../../lib/base';
+import { decodeUtf8, EndlessMatch } from '../../lib/base/index.ts';
 import {
   SysError,
   onDeepStack,
@@ -10,33 +10,33 @@ import {
   type ProcessStart,
   type Program,
   type Sys,
-} from '../../linux/kernel';
-import { isRerun, rerun } from '../builders/rerun';
-import { reportIgnored } from '../interpreter/ignored';
-import { installLanguage } from './builtins';
-import { Exit, runLoop } from './event-loop';
-import { fatal } from './fatal';
-import { NotSimulated } from './fault';
-import { HeapFull, abortOnFullHeap } from './heap-size';
-import { PRELUDE, SOURCES, UNKNOWN_MODULES } from './library';
-import { systemZone } from './local-zone';
-import { versionNumber } from './newer-syntax';
-import { nodeLines } from './node-lines';
-import { readOptions, type Options } from './options';
-import { prompt } from './prompt';
-import { get } from './properties';
-import { functionOf } from './realm';
-import { evaluate } from './evaluate';
-import { FILES } from './system/files';
-import { LIBRARY } from './system/library';
-import { MODULES, libraryCode } from './system/modules';
-import { NETWORK } from './system/network';
-import { PROCESSES } from './system/processes';
-import { TEXTS } from './system/texts';
-import { ZIPS } from './system/zips';
-import { arrayOf } from './iteration';
-import { JsFunction, JsObject, Thrown, type Value } from './values';
-import { Vm } from './vm';
+} from '../../linux/kernel/index.ts';
+import { isRerun, rerun } from '../builders/rerun.ts';
+import { reportIgnored } from '../interpreter/ignored.ts';
+import { installLanguage } from './builtins/index.ts';
+import { Exit, runLoop } from './event-loop.ts';
+import { fatal } from './fatal.ts';
+import { NotSimulated } from './fault.ts';
+import { HeapFull, abortOnFullHeap } from './heap-size.ts';
+import { PRELUDE, SOURCES, UNKNOWN_MODULES } from './library/index.ts';
+import { systemZone } from './local-zone.ts';
+import { versionNumber } from './newer-syntax.ts';
+import { nodeLines } from './node-lines.ts';
+import { readOptions, type Options } from './options.ts';
+import { prompt } from './prompt.ts';
+import { get } from './properties.ts';
+import { functionOf } from './realm.ts';
+import { evaluate } from './evaluate.ts';
+import { FILES } from './system/files.ts';
+import { LIBRARY } from './system/library.ts';
+import { MODULES, libraryCode } from './system/modules.ts';
+import { NETWORK } from './system/network.ts';
+import { PROCESSES } from './system/processes.ts';
+import { TEXTS } from './system/texts.ts';
+import { ZIPS } from './system/zips.ts';
+import { arrayOf } from './iteration.ts';
+import { JsFunction, JsObject, Thrown, type Value } from './values.ts';
+import { Vm } from './vm.ts';
 
 const NOT_SIMULATED = 125;
 

@@ -1,8 +1,8 @@
 /** Errors that a program can catch, but that the real Node would not have thrown. */
-import { absentFunction } from './absent-functions';
-import { get } from './properties';
-import { JsError, type Value } from './values';
-import type { Vm } from './vm';
+import { absentFunction } from './absent-functions.ts';
+import { get } from './properties.ts';
+import { JsError, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 const MARK = 'not simulated: ';
 

@@ -1,8 +1,8 @@
 /** What npm says when it fails, and where it claims to have written more about it. */
-import { type FatalReason, rejection } from '../../api';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { ERRNO_NUMBERS } from '../interpreter/errno-numbers';
-import { pathErrorText } from './system/failures';
+import { type FatalReason, rejection } from '../../api/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { ERRNO_NUMBERS } from '../interpreter/errno-numbers.ts';
+import { pathErrorText } from './system/failures.ts';
 
 export class NpmError extends Error {
   constructor(

@@ -1,20 +1,27 @@
 /** `npm install`, `ci` and `uninstall`; yarn and pnpm install with the same parts. */
-import { compareText } from '../../lib/go-compat';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { PLACEHOLDER_BYTES } from '../sizes/javascript';
-import { noticeUnknownSizes } from '../sizes/table';
-import { cacheOf, keepDownload, type Cache } from './npm/cache';
-import { PackageWriter, fetchFiles } from './npm/files';
-import { isLocal, localPackage } from './npm/local';
-import { hasOwnLock, readLock, readTree, writeLocks } from './npm/locks';
-import { satisfies } from './npm/ranges';
-import { choose, isOtherVersion, isThere, newestOf, packageAt, type Package } from './npm/registry';
-import { remoteOf, type Remote } from './npm/remote';
-import { TreeMaker, realName, type Find, type Lock, type Tree } from './npm/tree';
-import { omitsDev, orderOf } from './npm/flags';
-import { IN_ROOT, NO_LOCK, NpmError, noVersion, notFound, outOfStep } from './npm-errors';
-import { findProject, writeManifest, type Manifest, type Project } from './npm-project';
-import { isSimulatedProgram } from './packages/programs';
+import { compareText } from '../../lib/go-compat/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { PLACEHOLDER_BYTES } from '../sizes/javascript.ts';
+import { noticeUnknownSizes } from '../sizes/table.ts';
+import { cacheOf, keepDownload, type Cache } from './npm/cache.ts';
+import { PackageWriter, fetchFiles } from './npm/files.ts';
+import { isLocal, localPackage } from './npm/local.ts';
+import { hasOwnLock, readLock, readTree, writeLocks } from './npm/locks.ts';
+import { satisfies } from './npm/ranges.ts';
+import {
+  choose,
+  isOtherVersion,
+  isThere,
+  newestOf,
+  packageAt,
+  type Package,
+} from './npm/registry.ts';
+import { remoteOf, type Remote } from './npm/remote.ts';
+import { TreeMaker, realName, type Find, type Lock, type Tree } from './npm/tree.ts';
+import { omitsDev, orderOf } from './npm/flags.ts';
+import { IN_ROOT, NO_LOCK, NpmError, noVersion, notFound, outOfStep } from './npm-errors.ts';
+import { findProject, writeManifest, type Manifest, type Project } from './npm-project.ts';
+import { isSimulatedProgram } from './packages/programs.ts';
 
 /** Asking the registry for one package, and fetching it. */
 const FETCH_US = 18_000;

@@ -1,8 +1,8 @@
 /** A project as npm sees it: package.json, its node_modules, and the lock. */
-import { decodeUtf8, recordOf } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
-import { jsonComplaint } from './builtins/json';
-import { NpmError, noProject } from './npm-errors';
+import { decodeUtf8, recordOf } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { jsonComplaint } from './builtins/json.ts';
+import { NpmError, noProject } from './npm-errors.ts';
 
 export interface Manifest {
   name?: string;

@@ -1,15 +1,21 @@
 /** The program `npm` of Node's images: projects, packages of the simulated registry, scripts. */
-import { rejection } from '../../api';
-import { wordTable } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Signal, type Sys } from '../../linux/kernel';
-import { NpmError, asNpmError, report } from './npm-errors';
-import { install } from './npm-install';
-import { manageCache } from './npm/cache';
-import { orderOf } from './npm/flags';
-import { readTree } from './npm/locks';
-import { configure } from './npm/remote';
-import { findProject, writeManifest, type Project } from './npm-project';
-import { npx } from './npx';
+import { rejection } from '../../api/index.ts';
+import { wordTable } from '../../lib/base/index.ts';
+import {
+  SysError,
+  sys,
+  type ProcessStart,
+  type Signal,
+  type Sys,
+} from '../../linux/kernel/index.ts';
+import { NpmError, asNpmError, report } from './npm-errors.ts';
+import { install } from './npm-install.ts';
+import { manageCache } from './npm/cache.ts';
+import { orderOf } from './npm/flags.ts';
+import { readTree } from './npm/locks.ts';
+import { configure } from './npm/remote.ts';
+import { findProject, writeManifest, type Project } from './npm-project.ts';
+import { npx } from './npx.ts';
 
 const NOT_SIMULATED = 125;
 const VERSIONS: Readonly<Record<string, string>> = wordTable({

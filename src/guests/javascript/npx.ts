@@ -1,10 +1,10 @@
 /** `npx`: runs the program of a package, which is fetched if the project does not have it. */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { NpmError } from './npm-errors';
-import { apply, findTyped, readWish, treeOf } from './npm-install';
-import { cacheOf } from './npm/cache';
-import { remoteOf } from './npm/remote';
-import { programsOf } from './packages/programs';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { NpmError } from './npm-errors.ts';
+import { apply, findTyped, readWish, treeOf } from './npm-install.ts';
+import { cacheOf } from './npm/cache.ts';
+import { remoteOf } from './npm/remote.ts';
+import { programsOf } from './packages/programs.ts';
 
 const NOT_SIMULATED = 125;
 

@@ -1,16 +1,16 @@
 /** Instructions that jump, catch, loop, and leave a function for good or for a while. */
-import type { Sys } from '../../linux/kernel';
-import { invoke, simpleFrame } from './calls';
-import type { Template } from './code';
-import { numberOf, toNumber } from './conversions';
-import { fail } from './fault';
-import { deliver, returnInto, suspend, RETURNING } from './generators';
-import type { Handlers, Work } from './handler';
-import { OVER, advance, arrayOf, closeIterator, iteratorOf, quickIterator } from './iteration';
-import { resolvePromise } from './promises';
-import { enumerableKeys } from './properties';
-import { proxyKeys } from './proxies';
-import type { Sorting } from './sorting';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { invoke, simpleFrame } from './calls.ts';
+import type { Template } from './code.ts';
+import { numberOf, toNumber } from './conversions.ts';
+import { fail } from './fault.ts';
+import { deliver, returnInto, suspend, RETURNING } from './generators.ts';
+import type { Handlers, Work } from './handler.ts';
+import { OVER, advance, arrayOf, closeIterator, iteratorOf, quickIterator } from './iteration.ts';
+import { resolvePromise } from './promises.ts';
+import { enumerableKeys } from './properties.ts';
+import { proxyKeys } from './proxies.ts';
+import type { Sorting } from './sorting.ts';
 import {
   EMPTY,
   JsFunction,
@@ -22,8 +22,8 @@ import {
   Thrown,
   type Answer,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 export const JUMPS = {
   JUMP: (_vm, f, at: number) => {

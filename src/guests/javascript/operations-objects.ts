@@ -1,15 +1,15 @@
 /** Instructions that make objects, functions and classes, take them apart, and call. */
-import { checkItems } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { addFields, construct, invoke } from './calls';
-import type { Code } from './code';
-import { describeKey, toKey } from './conversions';
-import { fail, tooDeep } from './fault';
-import type { Frame } from './frame';
-import type { Handlers } from './handler';
-import { arrayOf, collect } from './iteration';
-import { define, defineHidden, isEnumerable, ownKeys } from './properties';
-import { proxyKeys } from './proxies';
+import { checkItems } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { addFields, construct, invoke } from './calls.ts';
+import type { Code } from './code.ts';
+import { describeKey, toKey } from './conversions.ts';
+import { fail, tooDeep } from './fault.ts';
+import type { Frame } from './frame.ts';
+import type { Handlers } from './handler.ts';
+import { arrayOf, collect } from './iteration.ts';
+import { define, defineHidden, isEnumerable, ownKeys } from './properties.ts';
+import { proxyKeys } from './proxies.ts';
 import {
   EMPTY,
   JsArguments,
@@ -24,8 +24,8 @@ import {
   type Answer,
   type Key,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 type CallShape = readonly [number, string];
 

@@ -1,9 +1,9 @@
 /** Instructions for variables, properties and operators. */
-import { bigintBytes } from '../interpreter/heap';
-import type { Sys } from '../../linux/kernel';
-import { quickSetItem, quickItem } from './items';
-import { ABSENT } from './absent';
-import type { WithUse } from './assembler';
+import { bigintBytes } from '../interpreter/heap.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { quickSetItem, quickItem } from './items.ts';
+import { ABSENT } from './absent.ts';
+import type { WithUse } from './assembler.ts';
 import {
   describeKey,
   toKey,
@@ -13,15 +13,15 @@ import {
   typeOf,
   textOf,
   toText,
-} from './conversions';
-import { NotSimulated, fail } from './fault';
-import type { Frame } from './frame';
-import type { Handlers } from './handler';
-import { isHidden } from './keys';
-import { binary, joined, quickBinary, quickUnary, unary } from './operators';
-import { findProperty, get, has, remove } from './properties';
-import { proxyDelete } from './proxies';
-import { read, write } from './reading';
+} from './conversions.ts';
+import { NotSimulated, fail } from './fault.ts';
+import type { Frame } from './frame.ts';
+import type { Handlers } from './handler.ts';
+import { isHidden } from './keys.ts';
+import { binary, joined, quickBinary, quickUnary, unary } from './operators.ts';
+import { findProperty, get, has, remove } from './properties.ts';
+import { proxyDelete } from './proxies.ts';
+import { read, write } from './reading.ts';
 import {
   EMPTY,
   JsObject,
@@ -32,8 +32,8 @@ import {
   type Key,
   type Scope,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Globals that Node has and we have not. */
 const NOT_MODELLED: ReadonlySet<string> = new Set(['Atomics', 'SharedArrayBuffer']);

@@ -6,9 +6,9 @@ import {
   integerPower,
   power,
   shiftLeft,
-} from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { ABSENT } from './absent';
+} from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { ABSENT } from './absent.ts';
 import {
   className,
   describeKey,
@@ -17,11 +17,11 @@ import {
   toPrimitive,
   toText,
   type Primitive,
-} from './conversions';
-import { fail } from './fault';
-import { findProperty, get } from './properties';
-import { JsArray, JsBound, JsObject, isCallable, type Value, JsProxy } from './values';
-import type { Vm } from './vm';
+} from './conversions.ts';
+import { fail } from './fault.ts';
+import { findProperty, get } from './properties.ts';
+import { JsArray, JsBound, JsObject, isCallable, type Value, JsProxy } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Undefined where an operand is an object. */
 export function quickBinary(op: string, a: Value, b: Value): Value {

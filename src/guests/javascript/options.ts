@@ -1,5 +1,5 @@
 /** The command line of node (`src/node_options.cc`). */
-import { wordTable } from '../../lib/base';
+import { wordTable } from '../../lib/base/index.ts';
 
 export interface Options {
   readonly kind: 'file' | 'text' | 'none';

@@ -1,7 +1,7 @@
 /** Binding: the top of the stack goes into a name, a property, or apart into several. */
 import type { AnyNode, ObjectPattern, Pattern } from 'acorn';
-import { Label, type Unit } from './assembler';
-import { PRIVATE } from './keys';
+import { Label, type Unit } from './assembler.ts';
+import { PRIVATE } from './keys.ts';
 
 const visit = (u: Unit, node: AnyNode, name?: string) => u.text.parts.expression(u, node, name);
 

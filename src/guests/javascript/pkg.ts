@@ -5,8 +5,14 @@
  * Knowingly different: sources are packed as they are, not as bytecode; files besides modules (assets) and other
  * systems than Linux are refused; the size of Node is that of a late release, roughly.
  */
-import { concatBytes, decodeGoJson, decodeUtf8, encodeUtf8, recordOf } from '../../lib/base';
-import { joinPath } from '../../lib/go-compat';
+import {
+  concatBytes,
+  decodeGoJson,
+  decodeUtf8,
+  encodeUtf8,
+  recordOf,
+} from '../../lib/base/index.ts';
+import { joinPath } from '../../lib/go-compat/index.ts';
 import {
   ELF_HEADER_BYTES,
   elfHeader,
@@ -14,9 +20,9 @@ import {
   sys,
   type ProcessStart,
   type Sys,
-} from '../../linux/kernel';
-import { err, optionsOf, out, readIfThere, refuse } from '../builders/stand-in';
-import { node } from './node';
+} from '../../linux/kernel/index.ts';
+import { err, optionsOf, out, readIfThere, refuse } from '../builders/stand-in.ts';
+import { node } from './node.ts';
 
 const NODE_BYTES = 35_000_000;
 const TARGET = /^(?:node(\d+)|latest|host)?-?(linuxstatic|linux|alpine)?(?:-x64)?$/;

@@ -1,8 +1,8 @@
 /** Promises (ECMA-262, 27.2), and the functions that wait for them. */
-import type { Sys } from '../../linux/kernel';
-import { fail } from './fault';
-import type { Frame } from './frame';
-import { get } from './properties';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { fail } from './fault.ts';
+import type { Frame } from './frame.ts';
+import { get } from './properties.ts';
 import {
   JsNative,
   JsObject,
@@ -11,10 +11,10 @@ import {
   type Native,
   type Reaction,
   type Value,
-} from './values';
-import { NO_STRAND } from '../../linux/kernel';
-import { enterScope, scopeOf, type Scope } from './async-scope';
-import type { Vm } from './vm';
+} from './values.ts';
+import { NO_STRAND } from '../../linux/kernel/index.ts';
+import { enterScope, scopeOf, type Scope } from './async-scope.ts';
+import type { Vm } from './vm.ts';
 
 /** What runs between two turns of the event loop. */
 export type Job =

@@ -1,15 +1,15 @@
 /** The prompt of `node` on a terminal (`lib/repl.js`): reads an entry, runs it, shows its value. */
-import { decodeUtf8 } from '../../lib/base';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { compileText, type Compiled } from './compiler';
-import { runLoop } from './event-loop';
-import { inspect, newContext } from './inspect/inspect';
-import { DEFAULTS } from './inspect/style';
-import { defineHidden, get } from './properties';
-import { syntaxFault } from './system/modules';
-import { printTo } from './system/texts';
-import { JsFunction, JsPromise, Thrown, type JsObject } from './values';
-import type { Vm } from './vm';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { compileText, type Compiled } from './compiler.ts';
+import { runLoop } from './event-loop.ts';
+import { inspect, newContext } from './inspect/inspect.ts';
+import { DEFAULTS } from './inspect/style.ts';
+import { defineHidden, get } from './properties.ts';
+import { syntaxFault } from './system/modules.ts';
+import { printTo } from './system/texts.ts';
+import { JsFunction, JsPromise, Thrown, type JsObject } from './values.ts';
+import type { Vm } from './vm.ts';
 
 const BREAK = '(To exit, press Ctrl+C again or Ctrl+D or type .exit)\n';
 const HELP = `.break    Sometimes you get stuck, this gets you out

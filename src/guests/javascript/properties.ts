@@ -2,11 +2,11 @@
  * Properties of objects: own ones, those of the chain of prototypes, and what arrays, functions, strings
  * and byte arrays have without storing it.
  */
-import { checkItems } from '../../lib/base';
-import { ABSENT, type Absent } from './absent';
-import { indexOf, inOrder, isHidden } from './keys';
-import { bytesItem, setBytesItem } from './byte-items';
-import { fail } from './fault';
+import { checkItems } from '../../lib/base/index.ts';
+import { ABSENT, type Absent } from './absent.ts';
+import { indexOf, inOrder, isHidden } from './keys.ts';
+import { bytesItem, setBytesItem } from './byte-items.ts';
+import { fail } from './fault.ts';
 import {
   Binding,
   EMPTY,
@@ -21,8 +21,8 @@ import {
   type Key,
   type Property,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 const slot = (value: Value, writable: boolean, enumerable: boolean, configurable: boolean) =>
   new Slot(value, undefined, undefined, false, writable, enumerable, configurable);

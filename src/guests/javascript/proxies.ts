@@ -1,11 +1,11 @@
 /** `Proxy`: get, set, has, deleteProperty, ownKeys and apply. Other traps go to the target. */
-import type { Sys } from '../../linux/kernel';
-import { ABSENT } from './absent';
-import { fail } from './fault';
-import { arrayOf } from './iteration';
-import { get, ownProperty } from './properties';
-import { JsArray, JsObject, JsProxy, TAIL, isCallable, type Key, type Value } from './values';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { ABSENT } from './absent.ts';
+import { fail } from './fault.ts';
+import { arrayOf } from './iteration.ts';
+import { get, ownProperty } from './properties.ts';
+import { JsArray, JsObject, JsProxy, TAIL, isCallable, type Key, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 function proxyOf(v: JsObject): JsProxy {
   for (let o: JsObject | null = v; o; o = o.proto) if (o instanceof JsProxy) return o;

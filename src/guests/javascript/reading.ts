@@ -1,13 +1,13 @@
 /** Properties whose value may have to be worked out: getters, setters, proxies. */
-import type { Sys } from '../../linux/kernel';
-import { ABSENT } from './absent';
-import { invoke } from './calls';
-import { className, objectFor, shownKey } from './conversions';
-import { fail } from './fault';
-import { findProperty, readBinding, set } from './properties';
-import { proxyGet, proxySet } from './proxies';
-import { Binding, JsArray, JsObject, JsProxy, Slot, TAIL, type Key, type Value } from './values';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { ABSENT } from './absent.ts';
+import { invoke } from './calls.ts';
+import { className, objectFor, shownKey } from './conversions.ts';
+import { fail } from './fault.ts';
+import { findProperty, readBinding, set } from './properties.ts';
+import { proxyGet, proxySet } from './proxies.ts';
+import { Binding, JsArray, JsObject, JsProxy, Slot, TAIL, type Key, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /**
  * Pushes the property's value, or begins the call that gives it. For the machine's own instructions.

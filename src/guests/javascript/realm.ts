@@ -1,8 +1,8 @@
 /** What every program begins with: prototypes, the global object, and how natives are put on them. */
-import { fail } from './fault';
-import { defineHidden, get } from './properties';
-import { JsNative, JsObject, Slot, type Key, type Native, type Run, type Value } from './values';
-import type { Vm } from './vm';
+import { fail } from './fault.ts';
+import { defineHidden, get } from './properties.ts';
+import { JsNative, JsObject, Slot, type Key, type Native, type Run, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 export class Realm {
   readonly protos: Record<string, JsObject> = {};

@@ -1,5 +1,5 @@
 /** Code that no text was compiled to. */
-import { OP_NUMBERS, makeSource, type Code, type OpName } from './code';
+import { OP_NUMBERS, makeSource, type Code, type OpName } from './code.ts';
 
 function made(file: string, ops: readonly OpName[]): Code {
   return Object.freeze({

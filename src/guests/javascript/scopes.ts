@@ -4,9 +4,9 @@
  * others share those of their function.
  */
 import type { AnyNode, Pattern } from 'acorn';
-import { Nesting } from '../../lib/base';
-import { tooDeep } from './fault';
-import { HOLE, type Scope } from './values';
+import { Nesting } from '../../lib/base/index.ts';
+import { tooDeep } from './fault.ts';
+import { HOLE, type Scope } from './values.ts';
 
 export type VariableKind = 'var' | 'let' | 'const' | 'import';
 

@@ -1,19 +1,19 @@
 /**
  * Shells of other programs whose language is JavaScript: mongosh. They bring functions and a way to show values.
  */
-import type { ProcessStart, Sys } from '../../linux/kernel';
-import { installLanguage } from './builtins';
-import { Exit, runLoop } from './event-loop';
-import { boot, runLibrary } from './node';
-import { nodeLines } from './node-lines';
-import { NO_OPTIONS } from './options';
-import { compileEntry } from './prompt';
-import { defineHidden, get } from './properties';
-import { functionOf, natives } from './realm';
-import { syntaxFault } from './system/modules';
-import { printTo } from './system/texts';
-import { JsFunction, JsObject, JsPromise, Thrown, type Value } from './values';
-import { Vm } from './vm';
+import type { ProcessStart, Sys } from '../../linux/kernel/index.ts';
+import { installLanguage } from './builtins/index.ts';
+import { Exit, runLoop } from './event-loop.ts';
+import { boot, runLibrary } from './node.ts';
+import { nodeLines } from './node-lines.ts';
+import { NO_OPTIONS } from './options.ts';
+import { compileEntry } from './prompt.ts';
+import { defineHidden, get } from './properties.ts';
+import { functionOf, natives } from './realm.ts';
+import { syntaxFault } from './system/modules.ts';
+import { printTo } from './system/texts.ts';
+import { JsFunction, JsObject, JsPromise, Thrown, type Value } from './values.ts';
+import { Vm } from './vm.ts';
 
 const NODE = '20.9.0';
 const FD = 'shell';

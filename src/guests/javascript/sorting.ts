@@ -4,7 +4,7 @@
  * order (`third_party/v8/builtins/array-sort.tq`): runs are looked for, then made longer by binary insertion.
  * V8 leaves out some comparisons where it joins runs; this does not.
  */
-import type { Value } from './values';
+import type { Value } from './values.ts';
 
 /** Runs of V8's are at least so long, or about half of it. */
 const RUN = 64;

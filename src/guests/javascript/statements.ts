@@ -8,10 +8,10 @@ import type {
   TryStatement,
   VariableDeclaration,
 } from 'acorn';
-import { Label, type Unit } from './assembler';
-import { effect, quoted, visitIn } from './expressions';
-import { bind } from './patterns';
-import { WITH } from './scopes';
+import { Label, type Unit } from './assembler.ts';
+import { effect, quoted, visitIn } from './expressions.ts';
+import { bind } from './patterns.ts';
+import { WITH } from './scopes.ts';
 
 const value = (u: Unit, node: AnyNode, name?: string) => u.text.parts.expression(u, node, name);
 const run = (u: Unit, node: AnyNode) => u.text.parts.statement(u, node);

@@ -1,7 +1,7 @@
 /** What the machine does itself is what the language says, and can be stopped and copied anywhere. */
 import { expect, test } from 'vitest';
-import { Bench } from '../../linux/kernel/harness';
-import { node } from './node';
+import { Bench } from '../../linux/kernel/harness.ts';
+import { node } from './node.ts';
 
 function start(code: string): Bench {
   const bench = new Bench({ node });

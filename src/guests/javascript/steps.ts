@@ -3,12 +3,12 @@
  * all others, and for all other instructions, the handlers of operations.ts are called. What is done here never
  * throws. The numbers of the instructions are written out, since only so the `switch` is a table of jumps.
  */
-import { LONG_TEXT } from '../interpreter/pace';
-import { simpleFrame } from './calls';
-import type { OpName, OpNumber } from './code';
-import { FRAMES_MAX } from './frame';
-import type { Work } from './handler';
-import { HANDLERS } from './operations';
+import { LONG_TEXT } from '../interpreter/pace.ts';
+import { simpleFrame } from './calls.ts';
+import type { OpName, OpNumber } from './code.ts';
+import { FRAMES_MAX } from './frame.ts';
+import type { Work } from './handler.ts';
+import { HANDLERS } from './operations.ts';
 import {
   Binding,
   EMPTY,
@@ -19,8 +19,8 @@ import {
   Slot,
   type Scope,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 type Is<N extends OpName> = OpNumber<N>;
 /** Of a variable further out: how many scopes, and which there. */

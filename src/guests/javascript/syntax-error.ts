@@ -1,8 +1,8 @@
 /** What acorn complains of, in V8's words (`src/common/message-template.h`). */
 import { tokenizer, type Options, type Program, type Token } from 'acorn';
-import { BoundedParser } from './bounded-parser';
-import { placeOf, type Source } from './code';
-import { COMPILED_MARK, featureError, featuresIn, NEWEST } from './newer-syntax';
+import { BoundedParser } from './bounded-parser.ts';
+import { placeOf, type Source } from './code.ts';
+import { COMPILED_MARK, featureError, featuresIn, NEWEST } from './newer-syntax.ts';
 
 export class JsSyntaxError extends Error {
   constructor(

@@ -3,14 +3,14 @@
  * checked, and no declarations are written.
  */
 import type { Token } from 'acorn';
-import { english } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { rerun } from '../builders/rerun';
-import { err, errNotSimulated, filesBelow, out, readIfThere } from '../builders/stand-in';
-import { BoundedParser } from './bounded-parser';
-import { Fault, NotSimulated } from './fault';
-import { COMPILED_MARK, featuresIn, NEWEST } from './newer-syntax';
-import { TypeScriptError, withoutTypes, type TypeScriptOptions } from './typescript';
+import { english } from '../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { rerun } from '../builders/rerun.ts';
+import { err, errNotSimulated, filesBelow, out, readIfThere } from '../builders/stand-in.ts';
+import { BoundedParser } from './bounded-parser.ts';
+import { Fault, NotSimulated } from './fault.ts';
+import { COMPILED_MARK, featuresIn, NEWEST } from './newer-syntax.ts';
+import { TypeScriptError, withoutTypes, type TypeScriptOptions } from './typescript.ts';
 
 const VERSION = '5.8.3';
 const FAILED = 2;

@@ -3,7 +3,7 @@
  * Differs: decorators and namespaces are not simulated, and newer syntax stays as it is written.
  */
 import { transform, type Transform } from 'sucrase';
-import { NotSimulated } from './fault';
+import { NotSimulated } from './fault.ts';
 
 /** Of brackets within brackets: the reader calls itself for each. */
 const DEPTH_MAX = 300;

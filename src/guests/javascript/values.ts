@@ -3,11 +3,11 @@
  * values are the host's own; what the host would keep in closures and iterators (functions, promises,
  * maps under iteration) are classes here. Names of properties that begin with a NUL are private.
  */
-import { CLONE } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import type { Code } from './code';
-import type { Vm } from './vm';
-import type { Frame } from './frame';
+import { CLONE } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Code } from './code.ts';
+import type { Vm } from './vm.ts';
+import type { Frame } from './frame.ts';
 
 export type Key = string | symbol;
 export type Value = undefined | null | boolean | number | bigint | string | symbol | JsObject;

@@ -5,28 +5,28 @@
  * under way nothing is checkpointed, so functions of the language that take callbacks are themselves
  * written in JavaScript (library/prelude.js).
  */
-import { NO_STRAND, SysError, atDepth, sys, type Sys } from '../../linux/kernel';
-import { Pace } from '../interpreter/pace';
-import { construct, invoke } from './calls';
-import { arrowAt, makeError, tooDeepAt } from './errors';
-import { Loop } from './event-loop';
-import { Fault, tooDeep } from './fault';
-import { FRAMES_MAX, Frame } from './frame';
-import { LARGE_HEAP_BYTES, defaultHeapLimit, heapSize } from './heap-size';
-import { DONE } from './handler';
-import { faultOfHost } from './host-errors';
-import { failGenerator } from './generators';
-import { nodeLines, type NodeLines } from './node-lines';
-import { rejectPromise, resolvePromise, type Job } from './promises';
-import { ownProperty } from './properties';
-import { proxyHas } from './proxies';
-import { ABSENT } from './absent';
-import { lookup, store } from './reading';
-import type { Realm } from './realm';
-import { refusalIn } from './not-simulated';
-import { ROOT_CODE } from './root-code';
-import { steps } from './steps';
-import { failedCall } from './system/failures';
+import { NO_STRAND, SysError, atDepth, sys, type Sys } from '../../linux/kernel/index.ts';
+import { Pace } from '../interpreter/pace.ts';
+import { construct, invoke } from './calls.ts';
+import { arrowAt, makeError, tooDeepAt } from './errors.ts';
+import { Loop } from './event-loop.ts';
+import { Fault, tooDeep } from './fault.ts';
+import { FRAMES_MAX, Frame } from './frame.ts';
+import { LARGE_HEAP_BYTES, defaultHeapLimit, heapSize } from './heap-size.ts';
+import { DONE } from './handler.ts';
+import { faultOfHost } from './host-errors.ts';
+import { failGenerator } from './generators.ts';
+import { nodeLines, type NodeLines } from './node-lines.ts';
+import { rejectPromise, resolvePromise, type Job } from './promises.ts';
+import { ownProperty } from './properties.ts';
+import { proxyHas } from './proxies.ts';
+import { ABSENT } from './absent.ts';
+import { lookup, store } from './reading.ts';
+import type { Realm } from './realm.ts';
+import { refusalIn } from './not-simulated.ts';
+import { ROOT_CODE } from './root-code.ts';
+import { steps } from './steps.ts';
+import { failedCall } from './system/failures.ts';
 import {
   JsProxy,
   Scope,
@@ -37,7 +37,7 @@ import {
   type JsPromise,
   type Key,
   type Value,
-} from './values';
+} from './values.ts';
 
 /** Instructions in a slice, and what it costs: a processor that does twenty million a second. */
 const SLICE = 8000;

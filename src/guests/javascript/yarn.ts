@@ -3,17 +3,17 @@
  *
  * Knowingly different: yarn's newer versions (berry) say other words; a lock that is missing is not written.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { NpmError } from './npm-errors';
-import { cacheOf, manageCache } from './npm/cache';
-import { omitsDev, orderOf } from './npm/flags';
-import { readLock, readTree, writeLocks } from './npm/locks';
-import { remoteOf } from './npm/remote';
-import { apply, install, standInsOf, treeOf } from './npm-install';
-import { findProject, writeManifest } from './npm-project';
-import { npx } from './npx';
-import { script } from './npm';
-import { pathErrorText } from './system/failures';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { NpmError } from './npm-errors.ts';
+import { cacheOf, manageCache } from './npm/cache.ts';
+import { omitsDev, orderOf } from './npm/flags.ts';
+import { readLock, readTree, writeLocks } from './npm/locks.ts';
+import { remoteOf } from './npm/remote.ts';
+import { apply, install, standInsOf, treeOf } from './npm-install.ts';
+import { findProject, writeManifest } from './npm-project.ts';
+import { npx } from './npx.ts';
+import { script } from './npm.ts';
+import { pathErrorText } from './system/failures.ts';
 
 const out = (text: string) => sys.write(1, `${text}\n`);
 const VERSION = '1.22.19';

@@ -1,16 +1,16 @@
 /** SQL databases. */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { mysqladmin } from '../servers/mysql/admin';
-import { mysql } from '../servers/mysql/client';
-import { mysqldump } from '../servers/mysql/dump';
-import { mysqlEntrypoint } from '../servers/mysql/entrypoint';
-import { mariadbHealthcheck } from '../servers/mysql/healthcheck';
-import { mysqld } from '../servers/mysql/server';
-import { pgDump, pgDumpAll, pgRestore } from '../servers/postgres/dump-programs';
-import { postgresEntrypoint } from '../servers/postgres/entrypoint';
-import { pgIsReady, psql } from '../servers/postgres/psql';
-import { postgres } from '../servers/postgres/server';
-import { statementWrapper } from '../servers/postgres/wrappers';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { mysqladmin } from '../servers/mysql/admin.ts';
+import { mysql } from '../servers/mysql/client.ts';
+import { mysqldump } from '../servers/mysql/dump.ts';
+import { mysqlEntrypoint } from '../servers/mysql/entrypoint.ts';
+import { mariadbHealthcheck } from '../servers/mysql/healthcheck.ts';
+import { mysqld } from '../servers/mysql/server.ts';
+import { pgDump, pgDumpAll, pgRestore } from '../servers/postgres/dump-programs.ts';
+import { postgresEntrypoint } from '../servers/postgres/entrypoint.ts';
+import { pgIsReady, psql } from '../servers/postgres/psql.ts';
+import { postgres } from '../servers/postgres/server.ts';
+import { statementWrapper } from '../servers/postgres/wrappers.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['mysql-entrypoint', mysqlEntrypoint],

@@ -1,6 +1,6 @@
 /** The programs in golang images, and the binaries they build. */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { air, goCommand, goProgram } from '../go';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { air, goCommand, goProgram } from '../go/index.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['go', goCommand],

@@ -1,5 +1,5 @@
 /** The programs in Node images. */
-import type { Program, ProgramTable } from '../../linux/kernel';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
 import {
   frontEnd,
   node,
@@ -10,7 +10,7 @@ import {
   pkgFetch,
   tsc,
   yarn,
-} from '../javascript';
+} from '../javascript/index.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['node', node],

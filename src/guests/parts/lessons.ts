@@ -1,12 +1,12 @@
 /** Applications from well-known tutorials, whose components are written in several languages. */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { coinsHasher, coinsRng, coinsWebui } from '../servers/coins/servers';
-import { coinsWorker } from '../servers/coins/worker';
-import { flowListener, flowProxy } from '../servers/flow-proxy';
-import { swarmVisualizer } from '../servers/visualizer';
-import { votingResult, votingWait } from '../servers/voting/result';
-import { votingVote } from '../servers/voting/vote';
-import { votingWorker } from '../servers/voting/worker';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { coinsHasher, coinsRng, coinsWebui } from '../servers/coins/servers.ts';
+import { coinsWorker } from '../servers/coins/worker.ts';
+import { flowListener, flowProxy } from '../servers/flow-proxy.ts';
+import { swarmVisualizer } from '../servers/visualizer.ts';
+import { votingResult, votingWait } from '../servers/voting/result.ts';
+import { votingVote } from '../servers/voting/vote.ts';
+import { votingWorker } from '../servers/voting/worker.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['coins-rng', coinsRng],

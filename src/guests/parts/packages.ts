@@ -1,6 +1,6 @@
 /** The package managers of images, with their size tables. */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { apk, aptGet, yum } from '../servers/packages';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { apk, aptGet, yum } from '../servers/packages.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['apk', apk],

@@ -1,7 +1,7 @@
 /** The programs in PHP images. */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { apacheForeground, php, phpFpm } from '../php';
-import { withOffer } from '../php/composer-apps';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { apacheForeground, php, phpFpm } from '../php/index.ts';
+import { withOffer } from '../php/composer-apps.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['php', withOffer(php)],

@@ -1,8 +1,8 @@
 /** The programs in Python images. */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { pip, projectTool, python, pythonModules, virtualenv } from '../python';
-import { python2WithFlask, pythonWithFlask } from '../servers/python-with-flask';
-import { python2 } from '../servers/python2';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { pip, projectTool, python, pythonModules, virtualenv } from '../python/index.ts';
+import { python2WithFlask, pythonWithFlask } from '../servers/python-with-flask.ts';
+import { python2 } from '../servers/python2.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['python3', python],

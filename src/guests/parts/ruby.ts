@@ -2,8 +2,8 @@
  * The programs in Ruby images and those installed by gems: a single interpreter that dispatches on its
  * program name.
  */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { ruby } from '../ruby';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { ruby } from '../ruby/index.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['ruby', ruby],

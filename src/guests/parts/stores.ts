@@ -1,15 +1,15 @@
 /** Data stores: caches and queues. */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { memcached } from '../servers/memcached';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { memcached } from '../servers/memcached.ts';
 import {
   rabbitmqEntrypoint,
   rabbitmqManagement,
   rabbitmqPlugins,
   rabbitmqServer,
   rabbitmqctl,
-} from '../servers/rabbitmq';
-import { redisCli } from '../servers/redis/cli';
-import { redisServer } from '../servers/redis/server';
+} from '../servers/rabbitmq.ts';
+import { redisCli } from '../servers/redis/cli.ts';
+import { redisServer } from '../servers/redis/server.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['redis-server', redisServer],

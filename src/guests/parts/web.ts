@@ -1,14 +1,14 @@
 /** Web servers. */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { htpasswd } from '../servers/apache/htpasswd';
-import { apachectl, httpd } from '../servers/apache/httpd';
-import { packagedControl, packagedHttpd } from '../servers/apache/packaged';
-import { httpbin } from '../servers/httpbin';
-import { nginxEntrypoint, nginxEntrypointPart } from '../servers/nginx/entrypoint';
-import { nginx } from '../servers/nginx/nginx';
-import { nginxWorker } from '../servers/nginx/worker';
-import { traefik } from '../servers/traefik/traefik';
-import { wordpress } from '../servers/wordpress/wordpress';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { htpasswd } from '../servers/apache/htpasswd.ts';
+import { apachectl, httpd } from '../servers/apache/httpd.ts';
+import { packagedControl, packagedHttpd } from '../servers/apache/packaged.ts';
+import { httpbin } from '../servers/httpbin.ts';
+import { nginxEntrypoint, nginxEntrypointPart } from '../servers/nginx/entrypoint.ts';
+import { nginx } from '../servers/nginx/nginx.ts';
+import { nginxWorker } from '../servers/nginx/worker.ts';
+import { traefik } from '../servers/traefik/traefik.ts';
+import { wordpress } from '../servers/wordpress/wordpress.ts';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['nginx', nginx],

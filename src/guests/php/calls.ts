@@ -1,10 +1,10 @@
 /** Functions as values, methods, generators, and what can be walked through. */
-import { wordTable } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { Classes } from './classes';
-import type { Arguments } from './native';
-import type { Scope } from './scope';
-import type { FunctionDecl, Node, TypeName } from './tree';
+import { wordTable } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { Classes } from './classes.ts';
+import type { Arguments } from './native.ts';
+import type { Scope } from './scope.ts';
+import type { FunctionDecl, Node, TypeName } from './tree.ts';
 import {
   arrayOf,
   Float,
@@ -22,7 +22,7 @@ import {
   truthOf,
   typeName,
   type Value,
-} from './values';
+} from './values.ts';
 
 /** What a closure keeps. */
 export interface Closure {

@@ -1,9 +1,9 @@
 /** Classes, objects, functions as values, and what can be walked through. */
-import type { Sys } from '../../linux/kernel';
-import type { Arguments, NativeFunction } from './native';
-import type { Scope } from './scope';
-import { Session } from './session';
-import type { ClassDecl, FunctionDecl, Node, TypeName } from './tree';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Arguments, NativeFunction } from './native.ts';
+import type { Scope } from './scope.ts';
+import { Session } from './session.ts';
+import type { ClassDecl, FunctionDecl, Node, TypeName } from './tree.ts';
 import {
   arrayOf,
   kept,
@@ -18,7 +18,7 @@ import {
   typeName,
   type Method,
   type Value,
-} from './values';
+} from './values.ts';
 
 export abstract class Classes extends Session {
   readonly classes = new Map<string, PhpClass>();

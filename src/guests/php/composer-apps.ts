@@ -1,7 +1,7 @@
 /** The offer of a placeholder for an app that needs Composer packages, which would fail on every request. */
-import { decodeGoJson, recordOf, english } from '../../lib/base';
-import { sys, type Program, type Sys } from '../../linux/kernel';
-import { readIfThere, refuse } from '../builders/stand-in';
+import { decodeGoJson, recordOf, english } from '../../lib/base/index.ts';
+import { sys, type Program, type Sys } from '../../linux/kernel/index.ts';
+import { readIfThere, refuse } from '../builders/stand-in.ts';
 
 const APP_COMMAND = /php-fpm|apache2| -S |\bartisan\b|bin\/console/;
 

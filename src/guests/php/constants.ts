@@ -1,5 +1,5 @@
 /** PHP's own constants. */
-import { Float, INT_MAX, INT_MIN, type Value } from './values';
+import { Float, INT_MAX, INT_MIN, type Value } from './values.ts';
 
 const WHOLE = `
 PHP_INT_SIZE=8 PHP_FLOAT_DIG=15 E_ERROR=1 E_WARNING=2 E_PARSE=4 E_NOTICE=8 E_CORE_ERROR=16

@@ -1,8 +1,8 @@
 /** A reader of PHP that looks at one word at a time, and knows what names stand for. */
-import { Nesting } from '../../lib/base';
-import { NotSimulated, PhpError } from './errors';
-import type { TypeName } from './tree';
-import type { Token } from './lexer';
+import { Nesting } from '../../lib/base/index.ts';
+import { NotSimulated, PhpError } from './errors.ts';
+import type { TypeName } from './tree.ts';
+import type { Token } from './lexer.ts';
 
 const DEPTH_MAX = 300;
 const RESERVED = new Set(

@@ -1,5 +1,5 @@
 /** `date` and `strtotime`. */
-import { DAY_NAMES, MONTH_NAMES } from '../../lib/base';
+import { DAY_NAMES, MONTH_NAMES } from '../../lib/base/index.ts';
 
 const pad = (n: number, width = 2) => String(n).padStart(width, '0');
 /** `date`: letters stand for parts, others for themselves. All clocks of these machines are at UTC. */

@@ -1,6 +1,6 @@
 /** Integers in other bases. */
-import { fromRadix, toRadix } from '../../lib/base';
-import { Float, INT_MAX, intOf, wrapped, type Int, type Value } from './values';
+import { fromRadix, toRadix } from '../../lib/base/index.ts';
+import { Float, INT_MAX, intOf, wrapped, type Int, type Value } from './values.ts';
 
 /** A negative integer is shown as its 64 bits. */
 export const toDigits = (value: Value, radix: number): string =>

@@ -1,5 +1,5 @@
 /** What ends a script. */
-import type { PhpObject } from './values';
+import type { PhpObject } from './values.ts';
 
 /** A mistake in the text, or one that nothing can catch. */
 export class PhpError extends Error {

@@ -1,14 +1,14 @@
 /** What expressions are worth. */
-import { LONG_TEXT } from '../interpreter/pace';
-import { checkText } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { Exit, Thrown } from './errors';
-import type { Arguments } from './native';
-import { arithmetic } from './operators';
-import { Places } from './places';
-import type { Scope } from './scope';
-import { stepped } from './scoped';
-import type { Argument, FunctionDecl, Item, Node } from './tree';
+import { LONG_TEXT } from '../interpreter/pace.ts';
+import { checkText } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { Exit, Thrown } from './errors.ts';
+import type { Arguments } from './native.ts';
+import { arithmetic } from './operators.ts';
+import { Places } from './places.ts';
+import type { Scope } from './scope.ts';
+import { stepped } from './scoped.ts';
+import type { Argument, FunctionDecl, Item, Node } from './tree.ts';
 import {
   arrayOf,
   compare,
@@ -27,7 +27,7 @@ import {
   typeName,
   wholeOf,
   type Value,
-} from './values';
+} from './values.ts';
 
 export abstract class Expressions extends Places {
   abstract args(

@@ -2,11 +2,11 @@
  * Notices about arguments that PHP's built-ins accept here but don't implement. They are found without a list: an
  * argument that a function never reads can't have an effect. Flags need a table, because one argument holds many.
  */
-import { wordTable, english } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
-import type { Arguments, Native, NativeFunction } from './native';
-import type { FunctionDecl } from './tree';
-import { PhpObject, textOf, truthOf, type Value } from './values';
+import { wordTable, english } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import type { Arguments, Native, NativeFunction } from './native.ts';
+import type { FunctionDecl } from './tree.ts';
+import { PhpObject, textOf, truthOf, type Value } from './values.ts';
 
 /** By function: the position of its flags, and the bits that are implemented or harmless. */
 const FLAGS: Readonly<Record<string, readonly [at: number, bits: number]>> = wordTable({

@@ -1,3 +1,3 @@
 /** The programs in PHP images. */
-export { php } from './program';
-export { apacheForeground, phpFpm } from './web';
+export { php } from './program.ts';
+export { apacheForeground, phpFpm } from './web.ts';

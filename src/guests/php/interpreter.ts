@@ -2,20 +2,20 @@
  * Runs PHP 8 from the tree of its text. Everything yields: a system call, a value of a generator, or nothing but a
  * deeper stack. Output is collected and written when there is enough.
  */
-import { ACCESSORS, TAKE_HUGE_STRINGS, exhausted, ownBytes } from './memory';
-import { LONG_TEXT } from '../interpreter/pace';
-import { HUGE_LENGTH, checkHugeArgument } from '../interpreter/heap';
-import { atDepth, type Sys } from '../../linux/kernel';
-import { Exit, NotSimulated, PhpError, Thrown } from './errors';
-import { Expressions } from './expressions';
-import { tokensOf } from './lexer';
-import { ignoredByMethod, ignoredByNative, report } from './ignored-options';
-import type { Arguments, NativeFunction } from './native';
-import { Parser } from './parser';
-import type { Jump, Scope } from './scope';
-import { SCOPED } from './scoped';
-import type { Argument, FunctionDecl, Node, Statement } from './tree';
-import { arrayOf, equal, kept, PhpObject, Place, Ref, truthOf, type Value } from './values';
+import { ACCESSORS, TAKE_HUGE_STRINGS, exhausted, ownBytes } from './memory.ts';
+import { LONG_TEXT } from '../interpreter/pace.ts';
+import { HUGE_LENGTH, checkHugeArgument } from '../interpreter/heap.ts';
+import { atDepth, type Sys } from '../../linux/kernel/index.ts';
+import { Exit, NotSimulated, PhpError, Thrown } from './errors.ts';
+import { Expressions } from './expressions.ts';
+import { tokensOf } from './lexer.ts';
+import { ignoredByMethod, ignoredByNative, report } from './ignored-options.ts';
+import type { Arguments, NativeFunction } from './native.ts';
+import { Parser } from './parser.ts';
+import type { Jump, Scope } from './scope.ts';
+import { SCOPED } from './scoped.ts';
+import type { Argument, FunctionDecl, Node, Statement } from './tree.ts';
+import { arrayOf, equal, kept, PhpObject, Place, Ref, truthOf, type Value } from './values.ts';
 
 const CALLS_MAX = 5000;
 

@@ -1,5 +1,5 @@
 /** PHP's text as words: what stands outside of `<?php` is text of its own. */
-import { PhpError } from './errors';
+import { PhpError } from './errors.ts';
 
 export interface Token {
   readonly kind: 'text' | 'name' | 'var' | 'number' | 'string' | 'template' | 'op' | 'cast' | 'end';

@@ -1,6 +1,6 @@
 /** PHP's `memory_limit`, and the sizes of values. */
-import { nameSet } from '../interpreter/heap';
-import { PhpArray, type Value } from './values';
+import { nameSet } from '../interpreter/heap.ts';
+import { PhpArray, type Value } from './values.ts';
 
 const UNITS: Readonly<Record<string, number>> = { k: 1 << 10, m: 1 << 20, g: 1 << 30 };
 

@@ -1,7 +1,7 @@
 /** Functions of PHP that are not written in it. */
-import type { Sys } from '../../linux/kernel';
-import type { Interpreter } from './interpreter';
-import type { Ref, Value } from './values';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { Ref, Value } from './values.ts';
 
 export type Native = (
   php: Interpreter,

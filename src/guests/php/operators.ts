@@ -1,6 +1,6 @@
 /** Arithmetic: whole numbers stay whole as long as they can. */
-import { integerPower } from '../../lib/base';
-import { realPower } from '../interpreter/precise';
+import { integerPower } from '../../lib/base/index.ts';
+import { realPower } from '../interpreter/precise.ts';
 import {
   fitted,
   Float,
@@ -16,7 +16,7 @@ import {
   wrapped,
   type Int,
   type Value,
-} from './values';
+} from './values.ts';
 
 /** Who says what is wrong. */
 interface Speaker {

@@ -1,8 +1,8 @@
 /** PHP's expressions, by the strength of their operators. */
-import { Nesting } from '../../lib/base';
-import { Cursor } from './cursor';
-import { tokensOf, unescaped, type Token } from './lexer';
-import { toBytes } from './texts';
+import { Nesting } from '../../lib/base/index.ts';
+import { Cursor } from './cursor.ts';
+import { tokensOf, unescaped, type Token } from './lexer.ts';
+import { toBytes } from './texts.ts';
 import type {
   Argument,
   Arm,
@@ -13,8 +13,8 @@ import type {
   Param,
   Statement,
   Use,
-} from './tree';
-import { Float, keyOf, parsed } from './values';
+} from './tree.ts';
+import { Float, keyOf, parsed } from './values.ts';
 
 export const MODIFIERS = new Set([
   'public',

@@ -1,6 +1,6 @@
 /** Statements and declarations of PHP 8. */
-import { ExpressionParser, MODIFIERS } from './parse-expressions';
-import type { ClassDecl, FunctionDecl, Node, PropDecl, Statement } from './tree';
+import { ExpressionParser, MODIFIERS } from './parse-expressions.ts';
+import type { ClassDecl, FunctionDecl, Node, PropDecl, Statement } from './tree.ts';
 
 export class Parser extends ExpressionParser {
   program(): Statement[] {

@@ -1,10 +1,10 @@
 /** Scripts as PHP 8.5 ran them (8.2 for integers and streams), but for the numbers of objects. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decodeUtf8, takeFaults } from '../../lib/base';
-import type { OutputListener } from '../../linux/kernel/files/outside-pipe';
-import { Bench, Outside } from '../../linux/kernel/harness';
-import { php } from './program';
+import { decodeUtf8, takeFaults } from '../../lib/base/index.ts';
+import type { OutputListener } from '../../linux/kernel/files/outside-pipe.ts';
+import { Bench, Outside } from '../../linux/kernel/harness.ts';
+import { php } from './program.ts';
 
 const read = (name: string) => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8');
 const unnumbered = (text: string) => text.replace(/^(\s*object\([\w\\]+\)#)\d+/gm, '$1');

@@ -1,13 +1,13 @@
 /** Variables, items and properties as places that are written to; and what the script says of its mistakes. */
-import { exhausted, memoryLimit, ownBytes } from './memory';
-import { Pace } from '../interpreter/pace';
-import { measureHeap } from '../interpreter/heap';
-import { checkText } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
-import { Callables } from './calls';
-import { PhpError, Thrown } from './errors';
-import type { Call, Scope } from './scope';
-import type { FunctionDecl, Node } from './tree';
+import { exhausted, memoryLimit, ownBytes } from './memory.ts';
+import { Pace } from '../interpreter/pace.ts';
+import { measureHeap } from '../interpreter/heap.ts';
+import { checkText } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { Callables } from './calls.ts';
+import { PhpError, Thrown } from './errors.ts';
+import type { Call, Scope } from './scope.ts';
+import type { FunctionDecl, Node } from './tree.ts';
 import {
   Element,
   kept,
@@ -21,7 +21,7 @@ import {
   wholeOf,
   type Key,
   type Value,
-} from './values';
+} from './values.ts';
 
 const SLICE = 3000;
 const STEP_US = 0.08;

@@ -1,9 +1,9 @@
 /** The `php` program (`sapi/cli`). */
-import { textOfBytes } from '../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { runScript } from './script';
-import { toBytes } from './texts';
-import { ownServer } from './web';
+import { textOfBytes } from '../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { runScript } from './script.ts';
+import { toBytes } from './texts.ts';
+import { ownServer } from './web.ts';
 
 const USAGE =
   'Usage: php [options] [-f] <file> [--] [args...]\n   php [options] -r <code> [--] [args...]\n   php [options] -S <addr>:<port> [-t docroot] [router]\n   php [options] -a\n';

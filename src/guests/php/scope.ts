@@ -1,5 +1,5 @@
 /** What a piece of code sees, and what it does to the code around it. */
-import type { PhpClass, PhpObject, Ref, Value } from './values';
+import type { PhpClass, PhpObject, Ref, Value } from './values.ts';
 
 export interface Scope {
   readonly vars: Map<string, Ref>;

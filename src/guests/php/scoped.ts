@@ -1,7 +1,7 @@
 /** Functions that see the variables of their caller; and what `++` makes of a value. */
-import type { Sys } from '../../linux/kernel';
-import type { Interpreter } from './interpreter';
-import type { Scope } from './scope';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { Scope } from './scope.ts';
 import {
   arrayOf,
   Float,
@@ -14,7 +14,7 @@ import {
   PhpObject,
   textOf,
   type Value,
-} from './values';
+} from './values.ts';
 
 export function stepped(value: Value, by: number): Value {
   if (value === null) return by > 0 ? 1 : null;

@@ -1,27 +1,33 @@
 /** Runs one script from its first line to its end, for a terminal or for a request. */
-import { exhausted } from './memory';
-import { OverLimit, bytesOfText, english } from '../../lib/base';
-import { onDeepStack, sys, SysError, type ProcessStart, type Sys } from '../../linux/kernel';
-import { ANY_ARGUMENTS } from './calls';
+import { exhausted } from './memory.ts';
+import { OverLimit, bytesOfText, english } from '../../lib/base/index.ts';
+import {
+  onDeepStack,
+  sys,
+  SysError,
+  type ProcessStart,
+  type Sys,
+} from '../../linux/kernel/index.ts';
+import { ANY_ARGUMENTS } from './calls.ts';
 
-import { CONSTANTS } from './constants';
-import { Exit, NotSimulated, PhpError, Thrown } from './errors';
-import { ARRAYS } from './functions/arrays';
-import { DATABASES } from './functions/databases';
-import { NUMBERS } from './functions/numbers';
-import { PATTERNS } from './functions/patterns';
-import { SHOWN } from './functions/shown';
-import { FILES as FILE_FUNCTIONS } from './functions/files';
-import { queryOf, REQUESTS } from './functions/requests';
-import { resource, STREAMS } from './functions/streams';
-import { SYSTEM } from './functions/system';
-import { TEXTS } from './functions/text';
-import { Interpreter } from './interpreter';
-import type { Scope } from './scope';
-import { fromBytes, toBytes } from './texts';
-import LIBRARY from './texts.json';
-import type { Statement } from './tree';
-import { arrayOf, PhpArray, record, Ref, textOf, wholeOf, type Value } from './values';
+import { CONSTANTS } from './constants.ts';
+import { Exit, NotSimulated, PhpError, Thrown } from './errors.ts';
+import { ARRAYS } from './functions/arrays.ts';
+import { DATABASES } from './functions/databases.ts';
+import { NUMBERS } from './functions/numbers.ts';
+import { PATTERNS } from './functions/patterns.ts';
+import { SHOWN } from './functions/shown.ts';
+import { FILES as FILE_FUNCTIONS } from './functions/files.ts';
+import { queryOf, REQUESTS } from './functions/requests.ts';
+import { resource, STREAMS } from './functions/streams.ts';
+import { SYSTEM } from './functions/system.ts';
+import { TEXTS } from './functions/text.ts';
+import { Interpreter } from './interpreter.ts';
+import type { Scope } from './scope.ts';
+import { fromBytes, toBytes } from './texts.ts';
+import LIBRARY from './texts.json' with { type: 'json' };
+import type { Statement } from './tree.ts';
+import { arrayOf, PhpArray, record, Ref, textOf, wholeOf, type Value } from './values.ts';
 
 const NATIVES = new Map([
   ...TEXTS,

@@ -1,9 +1,9 @@
 /** What a script knows of the world around it: time, chance, settings, and the request it answers. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesOfText, toBase64 } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { dated } from './dates';
-import type { Value } from './values';
+import { bytesOfText, toBase64 } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { dated } from './dates.ts';
+import type { Value } from './values.ts';
 
 export abstract class Session {
   nowUs = 0;

@@ -1,5 +1,5 @@
 /** Texts have one character a byte, as PHP's have. */
-import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../lib/base';
+import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../lib/base/index.ts';
 
 export const toBytes = (text: string): string => {
   for (let i = 0; i < text.length; i++)

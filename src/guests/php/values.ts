@@ -2,8 +2,8 @@
  * PHP's values. Integers are `Int`s, other numbers are `Float`s; texts have one character a byte. Arrays are
  * copied when one of several holders writes to them.
  */
-import { checkEntries } from '../../lib/base';
-import type { ClassDecl, FunctionDecl, TypeName } from './tree';
+import { checkEntries } from '../../lib/base/index.ts';
+import type { ClassDecl, FunctionDecl, TypeName } from './tree.ts';
 
 /** A 64-bit integer. It is a bigint only if a number can't hold it exactly, so `===` compares any two. */
 export type Int = number | bigint;

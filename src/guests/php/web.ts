@@ -2,8 +2,8 @@
  * PHP behind a web server: the one that it has of its own (`php -S`), Apache with its module, and php-fpm. Of
  * Apache there are the folder of its site, its index files, and rules that lead to `index.php`.
  */
-import { NO_BYTES, bytesOfText, textOfBytes, wordTable } from '../../lib/base';
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { NO_BYTES, bytesOfText, textOfBytes, wordTable } from '../../lib/base/index.ts';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import {
   PREFORK_HOOKS,
   catchSignals,
@@ -17,14 +17,14 @@ import {
   type HttpResponse,
   type Peer,
   type ServerState,
-} from '../servers/http-server';
-import { reportIgnored } from '../servers/ignored-settings';
-import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi';
-import { timeSliced } from '../servers/coroutine';
-import { bindAddress } from '../servers/socket-server';
-import { runScript, type Page } from './script';
-import { setUpProcess } from '../servers/apache/process-setup';
-import { errorOf, isRoot, switchUser } from '../servers/privileges';
+} from '../servers/http-server.ts';
+import { reportIgnored } from '../servers/ignored-settings.ts';
+import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi.ts';
+import { timeSliced } from '../servers/coroutine.ts';
+import { bindAddress } from '../servers/socket-server.ts';
+import { runScript, type Page } from './script.ts';
+import { setUpProcess } from '../servers/apache/process-setup.ts';
+import { errorOf, isRoot, switchUser } from '../servers/privileges.ts';
 
 const TYPES: Readonly<Record<string, string>> = wordTable({
   html: 'text/html',

@@ -2,9 +2,9 @@
  * The addresses that the replaced app would listen on. The app's flags come first, then its settings, its
  * sources, its framework's default and `EXPOSE`. Published ports are the last resort, so that a wrong `-p` fails.
  */
-import type { PlaceholderContainer, ReplacedApp } from '../../api';
-import { builtPorts, optionsOf } from '../builders/stand-in';
-import type { Settings } from './settings';
+import type { PlaceholderContainer, ReplacedApp } from '../../api/index.ts';
+import { builtPorts, optionsOf } from '../builders/stand-in.ts';
+import type { Settings } from './settings.ts';
 
 export interface Address {
   readonly host: string;

@@ -3,16 +3,22 @@
  * services for each request, and handles SIGTERM as `chaos app` says. Unlike the ordinary
  * placeholder, it stores nothing.
  */
-import { APP_HEADERS, STACK_AGENT, callUrl, splitVersion } from '../../api';
-import type { AppCall, PlaceholderContainer, ReplacedApp } from '../../api';
-import { DEFAULT_BEHAVIOR, parseHead } from '../../api';
-import { NO_BYTES, SECOND_US, decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { catchSignals, keepsAlive, parseRequest, serveOn } from '../servers/http-server';
-import type { HttpRequest, HttpResponse, Memory, Peer, ServerState } from '../servers/http-server';
-import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi';
-import type { Address } from './addresses';
-import { PROBE, isFastcgi, isHttp, log } from './protocols';
+import { APP_HEADERS, STACK_AGENT, callUrl, splitVersion } from '../../api/index.ts';
+import type { AppCall, PlaceholderContainer, ReplacedApp } from '../../api/index.ts';
+import { DEFAULT_BEHAVIOR, parseHead } from '../../api/index.ts';
+import { NO_BYTES, SECOND_US, decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { catchSignals, keepsAlive, parseRequest, serveOn } from '../servers/http-server.ts';
+import type {
+  HttpRequest,
+  HttpResponse,
+  Memory,
+  Peer,
+  ServerState,
+} from '../servers/http-server.ts';
+import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi.ts';
+import type { Address } from './addresses.ts';
+import { PROBE, isFastcgi, isHttp, log } from './protocols.ts';
 
 interface State extends ServerState {
   readonly app: ReplacedApp;

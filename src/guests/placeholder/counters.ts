@@ -1,13 +1,13 @@
 /** The placeholder's visit counters, which show whether a database or a volume is reachable and keeps its data. */
-import { SECOND_US, decodeGoJson, recordOf } from '../../lib/base';
-import { SysError, errnoText, sys, type Sys } from '../../linux/kernel';
-import { readIfThere } from '../builders/stand-in';
-import { dial } from '../servers/dial';
-import { askMongo } from '../servers/mongo/client';
-import * as mysql from '../servers/mysql/connection';
-import * as postgres from '../servers/postgres/connection';
-import { askRedis } from '../servers/redis/client';
-import type { Candidates, Database } from './find-databases';
+import { SECOND_US, decodeGoJson, recordOf } from '../../lib/base/index.ts';
+import { SysError, errnoText, sys, type Sys } from '../../linux/kernel/index.ts';
+import { readIfThere } from '../builders/stand-in.ts';
+import { dial } from '../servers/dial.ts';
+import { askMongo } from '../servers/mongo/client.ts';
+import * as mysql from '../servers/mysql/connection.ts';
+import * as postgres from '../servers/postgres/connection.ts';
+import { askRedis } from '../servers/redis/client.ts';
+import type { Candidates, Database } from './find-databases.ts';
 
 /** A successful login has no `error`. */
 interface Outcome {

@@ -1,5 +1,5 @@
 /** The databases that an app's settings name: as URLs, as connection strings, or as groups of variables. */
-import type { Settings } from './settings';
+import type { Settings } from './settings.ts';
 
 const KINDS = [
   { kind: 'PostgreSQL', port: 5432, pattern: /postgres|psycopg|pgsql|(^|[\W_])pg([\W_]|$)/i },

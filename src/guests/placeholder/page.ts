@@ -1,5 +1,5 @@
 /** The placeholder's page, as HTML for browsers, JSON for front ends, and plain text for `curl`. */
-import { resultOf, type Counter } from './counters';
+import { resultOf, type Counter } from './counters.ts';
 
 export interface Page {
   /** The name of the replaced app. */

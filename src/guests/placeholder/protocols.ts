@@ -1,5 +1,5 @@
 /** Request classification and logging for both placeholder servers. */
-import { sys } from '../../linux/kernel';
+import { sys } from '../../linux/kernel/index.ts';
 
 /** Requests for these paths aren't visits, so that health checks don't depend on a database. */
 export const PROBE =

@@ -3,19 +3,19 @@
  * every port, one request per connection. On a stop signal it finishes the requests in progress and exits.
  * In a Swarm job, it serves nothing and exits.
  */
-import type { PlaceholderFault, ReplacedApp } from '../../api';
-import { NO_BYTES, SECOND_US, concatBytes, encodeUtf8, english } from '../../lib/base';
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { filesBelow, refuse } from '../builders/stand-in';
-import { catchSignals, parseRequest, type HttpRequest, type Peer } from '../servers/http-server';
-import { addressesOf } from './addresses';
-import { runApp } from './app';
-import { PROBE, isFastcgi, isHttp, log } from './protocols';
-import { resultOf, visitDatabase, visitVolume, type Counter } from './counters';
-import { findDatabases, type Candidates } from './find-databases';
-import { render, type Page } from './page';
-import { readSettings, readSources } from './settings';
-import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi';
+import type { PlaceholderFault, ReplacedApp } from '../../api/index.ts';
+import { NO_BYTES, SECOND_US, concatBytes, encodeUtf8, english } from '../../lib/base/index.ts';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { filesBelow, refuse } from '../builders/stand-in.ts';
+import { catchSignals, parseRequest, type HttpRequest, type Peer } from '../servers/http-server.ts';
+import { addressesOf } from './addresses.ts';
+import { runApp } from './app.ts';
+import { PROBE, isFastcgi, isHttp, log } from './protocols.ts';
+import { resultOf, visitDatabase, visitVolume, type Counter } from './counters.ts';
+import { findDatabases, type Candidates } from './find-databases.ts';
+import { render, type Page } from './page.ts';
+import { readSettings, readSources } from './settings.ts';
+import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi.ts';
 
 type Request = Pick<HttpRequest, 'method' | 'target' | 'headers'>;
 

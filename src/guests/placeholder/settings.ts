@@ -2,9 +2,9 @@
  * The settings of the app that a placeholder replaces: its configuration files, environment variables and
  * flags. Every key is spelled like an environment variable, so `server.port` becomes `SERVER_PORT`.
  */
-import type { ReplacedApp } from '../../api';
-import type { ProcessStart, Sys } from '../../linux/kernel';
-import { filesBelow, readIfThere } from '../builders/stand-in';
+import type { ReplacedApp } from '../../api/index.ts';
+import type { ProcessStart, Sys } from '../../linux/kernel/index.ts';
+import { filesBelow, readIfThere } from '../builders/stand-in.ts';
 
 export type Settings = ReadonlyMap<string, string>;
 

@@ -1,5 +1,5 @@
 /** What objects of CPython 3.12's library have and ours have not. A class a paragraph, as in absent-names.ts. */
-import { namesIn } from './absent-names';
+import { namesIn } from './absent-names.ts';
 
 const TABLE = `
 BaseHTTPRequestHandler: MessageClass default_request_version disable_nagle_algorithm

@@ -1,9 +1,9 @@
 /** Operators on numbers (`Objects/longobject.c`, `floatobject.c`). */
-import { bitLength, integerPower, shiftLeft, squareRoot } from '../../lib/base';
-import { raised, valueError } from './classes';
-import { complexArithmetic } from './complex';
-import { realPower } from '../interpreter/precise';
-import { PyComplex, PyFloat, float, int, isInt, type Value } from './values';
+import { bitLength, integerPower, shiftLeft, squareRoot } from '../../lib/base/index.ts';
+import { raised, valueError } from './classes.ts';
+import { complexArithmetic } from './complex.ts';
+import { realPower } from '../interpreter/precise.ts';
+import { PyComplex, PyFloat, float, int, isInt, type Value } from './values.ts';
 
 /** A result of more bits would use up a real container's memory. */
 const BITS_MAX = 2 ** 33;

@@ -2,8 +2,8 @@
  * Containers of our own code ask a program's objects whether they are equal, and for their hashes, in the middle
  * of plain functions. So the machine whose code runs is known here: it runs such a method at once.
  */
-import { typeError } from './classes';
-import type { Value } from './values';
+import { typeError } from './classes.ts';
+import type { Value } from './values.ts';
 
 interface Asked {
   callNow(fn: Value, args: readonly Value[]): Value;

@@ -1,7 +1,7 @@
 /** What asynchronous generators and comprehensions need of asyncio; the names cannot be written in Python. */
-import { natives } from './builtins';
-import { importModule } from './importing';
-import type { Native, Value } from './values';
+import { natives } from './builtins.ts';
+import { importModule } from './importing.ts';
+import type { Native, Value } from './values.ts';
 
 const from = (name: string): Native =>
   function* (vm, args) {

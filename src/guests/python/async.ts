@@ -2,7 +2,7 @@
  * `async with` and `async for`, said in statements that the compiler knows. A coroutine is a generator,
  * and `await` is `yield from`: what asyncio waits for comes out of the outermost one.
  */
-import type { Expr, Stmt } from './tree';
+import type { Expr, Stmt } from './tree.ts';
 
 const name = (id: string, line: number): Expr => ({ t: 'name', id, line });
 const assign = (target: Expr, value: Expr): Stmt => ({

@@ -1,11 +1,11 @@
 /** Attribute lookup (`Objects/object.c`, `typeobject.c`): instance, class, descriptors, `__getattr__`. */
-import { traceOf } from './trace-objects';
-import { askNow } from './asking';
-import type { Sys } from '../../linux/kernel';
-import { lookAtClass, slotsOf } from './class-making';
-import { BASE_EXCEPTION, OBJECT, plain, raised, typeError, typeOf } from './classes';
-import { innate, innateOfClass } from './innate';
-import { namesDict, getItem } from './keys';
+import { traceOf } from './trace-objects.ts';
+import { askNow } from './asking.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { lookAtClass, slotsOf } from './class-making.ts';
+import { BASE_EXCEPTION, OBJECT, plain, raised, typeError, typeOf } from './classes.ts';
+import { innate, innateOfClass } from './innate.ts';
+import { namesDict, getItem } from './keys.ts';
 import {
   PyDict,
   PyBuiltin,
@@ -21,8 +21,8 @@ import {
   lookup,
   type Names,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 export type Found = Value | Sys<Value>;
 

@@ -1,6 +1,6 @@
 /** The frame of a call whose arguments are plain: what most calls are. */
-import { Frame } from './frame';
-import { Cell, type PyFunction, type Value } from './values';
+import { Frame } from './frame.ts';
+import { Cell, type PyFunction, type Value } from './values.ts';
 
 /**
  * A stack with room for a small function. Its first value makes V8 give it memory of its own at once, which it

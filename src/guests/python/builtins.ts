@@ -1,9 +1,9 @@
 /** The functions of the module `builtins` (`Python/bltinmodule.c`). */
-import { finalize } from './finalizers';
-import { EVALUATING } from './evaluating';
-import { Nesting, boundedInteger, decodeUtf8, toRadix, wordTable } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
-import { arithmetic, negate, toFloat, wholeOf } from './arithmetic';
+import { finalize } from './finalizers.ts';
+import { EVALUATING } from './evaluating.ts';
+import { Nesting, boundedInteger, decodeUtf8, toRadix, wordTable } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { arithmetic, negate, toFloat, wholeOf } from './arithmetic.ts';
 import {
   deleteAttribute,
   findAttribute,
@@ -13,19 +13,19 @@ import {
   silent,
   special,
   missing,
-} from './attributes';
-import { sizeOf } from './complex';
-import { fixed, format } from './format';
-import { askNow } from './asking';
-import { importModule } from './importing';
-import { collect, isRaised, iterate, next, rangeLength, truth } from './iteration';
-import { keyOf, namesDict, HASHED, identityHash, noteHash } from './keys';
-import { binary, compare, quickBinary } from './operators';
-import { flushOutput, printTo } from './output';
-import { sorted } from './sorting';
-import { asIndex, repr, str } from './text';
-import { characterCount, escaped } from './bytes-text';
-import { builtInTypes, builtin, plain, raised, typeError, typeOf, valueError } from './classes';
+} from './attributes.ts';
+import { sizeOf } from './complex.ts';
+import { fixed, format } from './format.ts';
+import { askNow } from './asking.ts';
+import { importModule } from './importing.ts';
+import { collect, isRaised, iterate, next, rangeLength, truth } from './iteration.ts';
+import { keyOf, namesDict, HASHED, identityHash, noteHash } from './keys.ts';
+import { binary, compare, quickBinary } from './operators.ts';
+import { flushOutput, printTo } from './output.ts';
+import { sorted } from './sorting.ts';
+import { asIndex, repr, str } from './text.ts';
+import { characterCount, escaped } from './bytes-text.ts';
+import { builtInTypes, builtin, plain, raised, typeError, typeOf, valueError } from './classes.ts';
 import {
   PyWrapper,
   Cell,
@@ -57,8 +57,8 @@ import {
   type Native,
   type Value,
   PyGenerator,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Built-in functions from two tables; those of the second make calls. */
 export function natives(

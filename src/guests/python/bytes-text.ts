@@ -1,5 +1,10 @@
 /** Bytes and their texts. */
-export { decodeUtf8, encodeUtf8, textOfBytes as latinText, toHex as hexOf } from '../../lib/base';
+export {
+  decodeUtf8,
+  encodeUtf8,
+  textOfBytes as latinText,
+  toHex as hexOf,
+} from '../../lib/base/index.ts';
 
 /** A surrogate pair is one character. */
 export function characterCount(text: string): number {

@@ -1,12 +1,12 @@
 /** Calls: arguments to parameters (`Python/ceval.c`), new objects, what can be called. */
-import { dataLength, ownBytes } from './heap-size';
-import { LONG_TEXT } from '../interpreter/pace';
-import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap';
-import type { Sys } from '../../linux/kernel';
-import { isWork, special } from './attributes';
-import { beginCall } from './beginning';
-import { Frame } from './frame';
-import { dictOf } from './keys';
+import { dataLength, ownBytes } from './heap-size.ts';
+import { LONG_TEXT } from '../interpreter/pace.ts';
+import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { isWork, special } from './attributes.ts';
+import { beginCall } from './beginning.ts';
+import { Frame } from './frame.ts';
+import { dictOf } from './keys.ts';
 import {
   BASE_EXCEPTION,
   OBJECT,
@@ -16,9 +16,9 @@ import {
   raised,
   typeError,
   typeOf,
-} from './classes';
-import { REPEATABLE } from './thread';
-import { metaOf, newClass } from './class-making';
+} from './classes.ts';
+import { REPEATABLE } from './thread.ts';
+import { metaOf, newClass } from './class-making.ts';
 import {
   Cell,
   PyBuiltin,
@@ -37,8 +37,8 @@ import {
   type Names,
   type Native,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 const NOBODY: Keywords = new Map();
 /** Makers of built-in types: `int(...)`, `list(...)`. Filled by the modules that know them. */

@@ -1,7 +1,7 @@
 /** The marks under a line of a traceback: what on it went wrong (`Lib/traceback.py`, since 3.11). */
-import { PySyntaxError } from './lexer';
-import { parsePython } from './parser';
-import type { Place } from './tree';
+import { PySyntaxError } from './lexer.ts';
+import { parsePython } from './parser.ts';
+import type { Place } from './tree.ts';
 
 /** A line with marks under `place`, behind the four blanks of a traceback; empty where that is all of the line. */
 export function caretsUnder(line: string, place: Place, minor: number): string {

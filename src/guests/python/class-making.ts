@@ -1,7 +1,7 @@
 /** How classes come to be (`type_new` of `Objects/typeobject.c`): metaclasses, slots, and who is told. */
-import type { Sys } from '../../linux/kernel';
-import { classFrom, OBJECT, TYPE, typeError, typeOf, valueError } from './classes';
-import { subclassesOf } from './innate';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { classFrom, OBJECT, TYPE, typeError, typeOf, valueError } from './classes.ts';
+import { subclassesOf } from './innate.ts';
 import {
   Cell,
   PyBuiltin,
@@ -17,8 +17,8 @@ import {
   type Keywords,
   type Names,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Methods that have a say in every attribute of an object. */
 const OVERSEERS = ['__getattribute__', '__setattr__', '__delattr__', '__slots__'];

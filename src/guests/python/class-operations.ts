@@ -1,18 +1,18 @@
 /** Instructions that make functions and classes, import, and show values at the prompt. */
-import { nearestAttribute } from './suggestions';
-import { isRaised } from './iteration';
-import { wordTable } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { findAttribute, isWork, special, bind } from './attributes';
-import type { Code } from './code';
-import { Frame } from './frame';
-import { importModule, loadModule } from './importing';
-import { NO_VALUE, type Handler, type Work } from './handler';
-import { metaOf, newClass } from './class-making';
-import type { CellSource } from './compile-expressions';
-import { dictOf, setItem } from './keys';
-import { repr } from './text';
-import { raised, typeError, typeOf, plain } from './classes';
+import { nearestAttribute } from './suggestions.ts';
+import { isRaised } from './iteration.ts';
+import { wordTable } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { findAttribute, isWork, special, bind } from './attributes.ts';
+import type { Code } from './code.ts';
+import { Frame } from './frame.ts';
+import { importModule, loadModule } from './importing.ts';
+import { NO_VALUE, type Handler, type Work } from './handler.ts';
+import { metaOf, newClass } from './class-making.ts';
+import type { CellSource } from './compile-expressions.ts';
+import { dictOf, setItem } from './keys.ts';
+import { repr } from './text.ts';
+import { raised, typeError, typeOf, plain } from './classes.ts';
 import {
   Cell,
   PyClass,
@@ -25,9 +25,9 @@ import {
   type Value,
   lookup,
   type Keywords,
-} from './values';
-import type { Vm } from './vm';
-import { printTo } from './output';
+} from './values.ts';
+import type { Vm } from './vm.ts';
+import { printTo } from './output.ts';
 
 interface FunctionShape {
   readonly code: Code;

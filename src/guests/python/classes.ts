@@ -1,5 +1,5 @@
 /** The built-in types and exceptions as classes, and which of them a value belongs to. */
-import { complaint, isTooLarge, signatureOf, type Kinds, type Signature } from './signatures';
+import { complaint, isTooLarge, signatureOf, type Kinds, type Signature } from './signatures.ts';
 import {
   NoOrder,
   PyBuiltin,
@@ -31,7 +31,7 @@ import {
   type Names,
   type Native,
   type Value,
-} from './values';
+} from './values.ts';
 
 export const OBJECT = new PyClass('object', []);
 const BUILT_IN = new Map<string, PyClass>([['object', OBJECT]]);

@@ -1,5 +1,5 @@
 /** What the compiler makes of a function, class body or file: instructions for the machine in vm.ts. */
-import type { Parameter, Place } from './tree';
+import type { Parameter, Place } from './tree.ts';
 
 /**
  * Instructions. Their meaning stands with their handlers, in operations.ts and its neighbours; those of the first

@@ -1,11 +1,11 @@
 /** Compiles expressions. Models `Python/compile.c`, for a machine of our own. */
-import { OP_NUMBERS, type Code, type OpName } from './code';
-import { firstUnread } from './ignored-options';
-import { awaits, boundNames, visitExpression, type Bound } from './names';
-import { PySyntaxError } from './lexer';
-import type { Argument, Expr, FormatPart, Loop, Parameter, Place, Stmt } from './tree';
-import { textOf } from './unparse';
-import { wordTable } from '../../lib/base';
+import { OP_NUMBERS, type Code, type OpName } from './code.ts';
+import { firstUnread } from './ignored-options.ts';
+import { awaits, boundNames, visitExpression, type Bound } from './names.ts';
+import { PySyntaxError } from './lexer.ts';
+import type { Argument, Expr, FormatPart, Loop, Parameter, Place, Stmt } from './tree.ts';
+import { textOf } from './unparse.ts';
+import { wordTable } from '../../lib/base/index.ts';
 
 export type UnitKind = Code['kind'];
 

@@ -1,15 +1,15 @@
 /** Compiles statements. Models `Python/compile.c`: `finally` bodies are laid out once a way out. */
-import type { Code } from './code';
-import { Unit, type UnitKind } from './compile-expressions';
-import { boundNames, type Bound } from './names';
-import type { ClassNode, Expr, FunctionNode, Stmt } from './tree';
+import type { Code } from './code.ts';
+import { Unit, type UnitKind } from './compile-expressions.ts';
+import { boundNames, type Bound } from './names.ts';
+import type { ClassNode, Expr, FunctionNode, Stmt } from './tree.ts';
 
 /** What a jump out of a block has to do first. `valued`: a return value is on the stack. */
 interface Way {
   readonly loop?: { readonly top: number; readonly breaks: number[]; readonly iterates: boolean };
   leave(valued: boolean): void;
 }
-import { unreadParameters } from './ignored-options';
+import { unreadParameters } from './ignored-options.ts';
 
 interface Manner {
   /** The value of an expression is printed, as at the prompt. */

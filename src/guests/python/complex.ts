@@ -1,7 +1,14 @@
 /** Complex numbers (`Objects/complexobject.c`). */
-import { arcTangent, cosine, exponential, logarithm, sine, squareRoot } from '../../lib/base';
-import { raised, valueError } from './classes';
-import { PyComplex, PyFloat, isInt, type Value } from './values';
+import {
+  arcTangent,
+  cosine,
+  exponential,
+  logarithm,
+  sine,
+  squareRoot,
+} from '../../lib/base/index.ts';
+import { raised, valueError } from './classes.ts';
+import { PyComplex, PyFloat, isInt, type Value } from './values.ts';
 
 /** Any number as a complex one; undefined for what is none. */
 export function toComplex(v: Value): PyComplex | undefined {

@@ -1,14 +1,14 @@
 /** Methods of list, tuple, dict, set and generators (`Objects/listobject.c` and its neighbours). */
-import { special } from './attributes';
-import { checkItems, wordTable } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { instanceOf } from './calling';
-import { collect, itemsOf, resume } from './iteration';
-import { addTo, keyIn, setItem, setOf } from './keys';
-import { membersOf } from './set-order';
-import { deleteItem, equal, item, keyError, sets, sliceBounds } from './operators';
-import { sorted } from './sorting';
-import { asIndex, repr } from './text';
+import { special } from './attributes.ts';
+import { checkItems, wordTable } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { instanceOf } from './calling.ts';
+import { collect, itemsOf, resume } from './iteration.ts';
+import { addTo, keyIn, setItem, setOf } from './keys.ts';
+import { membersOf } from './set-order.ts';
+import { deleteItem, equal, item, keyError, sets, sliceBounds } from './operators.ts';
+import { sorted } from './sorting.ts';
+import { asIndex, repr } from './text.ts';
 import {
   COROUTINE,
   DICT,
@@ -25,7 +25,7 @@ import {
   typeError,
   typeOf,
   valueError,
-} from './classes';
+} from './classes.ts';
 import {
   PyDict,
   PyGenerator,
@@ -42,8 +42,8 @@ import {
   type Native,
   type Value,
   PySlice,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 for (const type of [LIST, DICT, SET]) type.names.set('__hash__', null);
 

@@ -1,9 +1,9 @@
 /** Tests for the modules that come from CPython's standard library. */
 import { expect, test, vi } from 'vitest';
-import { computeHere } from '../../host/node/beside';
-import { compileFile, SOURCE_MODULES } from './importing';
-import { CPYTHON_MODULES, libraryPath } from './library-names';
-import { pythonBench } from '../../testing/python-bench';
+import { computeHere } from '../../host/node/beside.ts';
+import { compileFile, SOURCE_MODULES } from './importing.ts';
+import { CPYTHON_MODULES, libraryPath } from './library-names.ts';
+import { pythonBench } from '../../testing/python-bench.ts';
 
 const run = (code: string, compute = computeHere) =>
   pythonBench(compute).output('python', '-c', code);

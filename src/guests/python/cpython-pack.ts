@@ -1,12 +1,12 @@
 /** CPython's own library files, which a process requests as one pack when it first needs one. */
-import type { PacksAnswer, PacksJob } from '../../api';
-import { plainArchive, readTar } from '../../docker/content';
-import { decodeUtf8 } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
-import { exceptionType, makeException } from './classes';
-import PACKED from './packages/packed.json';
-import { Raised } from './values';
-import type { Vm } from './vm';
+import type { PacksAnswer, PacksJob } from '../../api/index.ts';
+import { plainArchive, readTar } from '../../docker/content/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { exceptionType, makeException } from './classes.ts';
+import PACKED from './packages/packed.json' with { type: 'json' };
+import { Raised } from './values.ts';
+import type { Vm } from './vm.ts';
 
 const JOB: PacksJob = { packs: Object.values(PACKED.cpython).map(({ pack }) => pack) };
 /** The pack's files by path, shared by all processes. */

@@ -1,8 +1,8 @@
 /** `__get__` and `__set__` of functions and properties, where a program names them or derives from them. */
-import type { Sys } from '../../linux/kernel';
-import { bind, fromClass } from './attributes';
-import * as T from './classes';
-import { PyClass, PyMethod, type Native, type PyWrapper, type Value } from './values';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { bind, fromClass } from './attributes.ts';
+import * as T from './classes.ts';
+import { PyClass, PyMethod, type Native, type PyWrapper, type Value } from './values.ts';
 
 const wrapperOf = (self: Value | undefined) => T.plain(self!) as PyWrapper;
 

@@ -1,9 +1,9 @@
 /** Text to bytes and back by the encodings' names (`Objects/unicodeobject.c`, `Lib/encodings`). */
-import { concatBytes, wordTable } from '../../lib/base';
-import { decodeUtf8, encodeUtf8, escaped, latinText } from './bytes-text';
-import { exceptionType, makeException, raised } from './classes';
-import {} from './importing';
-import { unescape } from './literals';
+import { concatBytes, wordTable } from '../../lib/base/index.ts';
+import { decodeUtf8, encodeUtf8, escaped, latinText } from './bytes-text.ts';
+import { exceptionType, makeException, raised } from './classes.ts';
+import {} from './importing.ts';
+import { unescape } from './literals.ts';
 import {
   fromWindows,
   isWide,
@@ -11,8 +11,8 @@ import {
   wideBytes,
   wideText,
   type WideKind,
-} from './wide-encodings';
-import { NotSimulated, Raised, type Keywords, type Value } from './values';
+} from './wide-encodings.ts';
+import { NotSimulated, Raised, type Keywords, type Value } from './values.ts';
 
 type Kind = 'utf-8' | 'utf-8-sig' | 'ascii' | 'latin-1' | 'cp1252' | 'unicode-escape' | WideKind;
 const NAMES: Readonly<Record<string, Kind>> = wordTable({

@@ -1,15 +1,15 @@
 /** Instructions that raise, catch and clean up: `raise`, `except`, `with`. */
-import { traceObjects } from './trace-objects';
-import type { Sys } from '../../linux/kernel';
-import { methodOf } from './attributes';
-import { instanceOf, invoke } from './calling';
-import { BASE_EXCEPTION, raised, typeError, typeOf } from './classes';
-import type { OpName } from './code';
-import type { Frame } from './frame';
-import { NO_VALUE, type Handler, type Work } from './handler';
-import { truth } from './iteration';
-import { PyClass, PyObject, PyTuple, Raised, isSubclass, type Value } from './values';
-import type { Vm } from './vm';
+import { traceObjects } from './trace-objects.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { methodOf } from './attributes.ts';
+import { instanceOf, invoke } from './calling.ts';
+import { BASE_EXCEPTION, raised, typeError, typeOf } from './classes.ts';
+import type { OpName } from './code.ts';
+import type { Frame } from './frame.ts';
+import { NO_VALUE, type Handler, type Work } from './handler.ts';
+import { truth } from './iteration.ts';
+import { PyClass, PyObject, PyTuple, Raised, isSubclass, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 export const ERROR_OPERATIONS: Partial<Record<OpName, Handler>> = {
   RAISE: (vm, f, arg) => {

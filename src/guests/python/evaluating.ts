@@ -1,19 +1,19 @@
 /** `compile`, `eval` and `exec` (`Python/bltinmodule.c`), of texts and of syntax trees. */
-import { special } from './attributes';
-import { str } from './text';
-import { decodeUtf8 } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { plain, typeError, typeOf } from './classes';
-import type { Code } from './code';
-import { compilePython } from './compiler';
-import { compiled, compiledFor, compileValue, frameFor, importModule } from './importing';
-import { CODE } from './trace-objects';
-import { LiveEntries } from './live-entries';
-import { minorFor } from './library-names';
-import { parseExpression } from './parser';
-import { expressionFrom, statementsFrom } from './tree-reading';
-import { PyDict, PyObject, type Keywords, type Names, type Native, type Value } from './values';
-import type { Vm } from './vm';
+import { special } from './attributes.ts';
+import { str } from './text.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { plain, typeError, typeOf } from './classes.ts';
+import type { Code } from './code.ts';
+import { compilePython } from './compiler.ts';
+import { compiled, compiledFor, compileValue, frameFor, importModule } from './importing.ts';
+import { CODE } from './trace-objects.ts';
+import { LiveEntries } from './live-entries.ts';
+import { minorFor } from './library-names.ts';
+import { parseExpression } from './parser.ts';
+import { expressionFrom, statementsFrom } from './tree-reading.ts';
+import { PyDict, PyObject, type Keywords, type Names, type Native, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** `ast.PyCF_ONLY_AST` */
 const ONLY_TREE = 1024;

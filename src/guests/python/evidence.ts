@@ -1,7 +1,7 @@
 /** An exception as evidence. */
-import { rejection, type FatalReason } from '../../api';
-import { ERRNO_NUMBERS } from '../interpreter/errno-numbers';
-import { PyObject, PyTuple } from './values';
+import { rejection, type FatalReason } from '../../api/index.ts';
+import { ERRNO_NUMBERS } from '../interpreter/errno-numbers.ts';
+import { PyObject, PyTuple } from './values.ts';
 
 const PLAIN =
   /^(Exception|(Value|Type|Key|Index|Name|Attribute|Assertion|ZeroDivision|Syntax|Indentation|Import|Runtime|EOF|UnboundLocal)Error)$/;

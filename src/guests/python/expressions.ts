@@ -1,11 +1,11 @@
 /** Reads expressions: the lower half of CPython 3.10's `Grammar/python.gram`. */
-import { awaited, drained } from './async';
-import { bytesOf, cutFormat, cutString, numberValue, unescape } from './literals';
-import { Lexer, PySyntaxError, type Token } from './lexer';
-import type { Argument, Expr, FormatPart, Loop, Parameter, Place } from './tree';
-import { ELLIPSIS } from './values';
-import { tooDeep } from './tree-depth';
-import { Nesting, concatBytes } from '../../lib/base';
+import { awaited, drained } from './async.ts';
+import { bytesOf, cutFormat, cutString, numberValue, unescape } from './literals.ts';
+import { Lexer, PySyntaxError, type Token } from './lexer.ts';
+import type { Argument, Expr, FormatPart, Loop, Parameter, Place } from './tree.ts';
+import { ELLIPSIS } from './values.ts';
+import { tooDeep } from './tree-depth.ts';
+import { Nesting, concatBytes } from '../../lib/base/index.ts';
 
 export const KEYWORDS: ReadonlySet<string> = new Set(
   (

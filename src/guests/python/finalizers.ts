@@ -4,14 +4,14 @@
  *
  * Knowingly different: objects in a cycle end as early as others; classes of packages are not finalized.
  */
-import type { Sys } from '../../linux/kernel';
-import { Frame } from './frame';
-import { printTo } from './output';
-import { tracebackText } from './traceback';
-import { repr } from './text';
-import { PyFunction, Raised, lookup, type PyObject, type Value } from './values';
-import { LiveEntries } from './live-entries';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { Frame } from './frame.ts';
+import { printTo } from './output.ts';
+import { tracebackText } from './traceback.ts';
+import { repr } from './text.ts';
+import { PyFunction, Raised, lookup, type PyObject, type Value } from './values.ts';
+import { LiveEntries } from './live-entries.ts';
+import type { Vm } from './vm.ts';
 
 /** So many times it is looked at every print; from then on at one in so many. */
 const LOOKS = 100;

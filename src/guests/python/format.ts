@@ -1,14 +1,14 @@
 /** `format()`, f-strings and `%`: the format language of `Python/formatter_unicode.c`. */
-import { checkText, toRadix } from '../../lib/base';
-import { characterCount, latinText } from './bytes-text';
+import { checkText, toRadix } from '../../lib/base/index.ts';
+import { characterCount, latinText } from './bytes-text.ts';
 
-import type { Sys } from '../../linux/kernel';
-import { special } from './attributes';
-import { numeric, getItem } from './keys';
-import { floatText, repr, str } from './text';
-import { plain, raised, typeError, typeOf, valueError, bytesOf } from './classes';
-import { PyDict, PyFloat, PyTuple, isInt, type Value } from './values';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { special } from './attributes.ts';
+import { numeric, getItem } from './keys.ts';
+import { floatText, repr, str } from './text.ts';
+import { plain, raised, typeError, typeOf, valueError, bytesOf } from './classes.ts';
+import { PyDict, PyFloat, PyTuple, isInt, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** So many digits after the point; what lies in the middle goes to the even one, as in C. */
 export function fixed(x: number, digits: number): string {

@@ -1,6 +1,6 @@
 /** One call on the machine's stack: plain data. */
-import type { Code } from './code';
-import { Cell, type Names, type PyGenerator, type PyObject, type Value } from './values';
+import type { Code } from './code.ts';
+import { Cell, type Names, type PyGenerator, type PyObject, type Value } from './values.ts';
 
 /** A `try` that is under way. */
 export interface Block {

@@ -1,6 +1,6 @@
 /** Exception groups (`Objects/exceptions.c`), and how `except*` takes them apart. */
-import { wordTable } from '../../lib/base';
-import { natives } from './builtins';
+import { wordTable } from '../../lib/base/index.ts';
+import { natives } from './builtins.ts';
 import {
   BASE_EXCEPTION,
   EXCEPTION,
@@ -11,8 +11,8 @@ import {
   typeError,
   typeOf,
   valueError,
-} from './classes';
-import { itemsOf } from './iteration';
+} from './classes.ts';
+import { itemsOf } from './iteration.ts';
 import {
   PyClass,
   PyList,
@@ -22,8 +22,8 @@ import {
   tuple,
   type Native,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 const partsOf = (v: Value): readonly PyObject[] => {
   const found = v instanceof PyObject ? v.names.get('exceptions') : undefined;

@@ -1,8 +1,8 @@
 /** What an instruction does: nothing more, work that makes calls, or `DONE` when the run is over. */
-import type { Sys } from '../../linux/kernel';
-import type { Frame } from './frame';
-import type { Value } from './values';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Frame } from './frame.ts';
+import type { Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 export const DONE: unique symbol = Symbol('done');
 export type Work = Sys<Value> | typeof DONE | undefined;

@@ -1,8 +1,8 @@
 /** pip's checks of downloaded files against the hashes of an index or a requirements file. */
-import { toHex } from '../../lib/base';
-import { DIGESTS } from '../interpreter/registries';
-import type { Wish } from './requirements';
-import { NotInstallable } from './wheels';
+import { toHex } from '../../lib/base/index.ts';
+import { DIGESTS } from '../interpreter/registries.ts';
+import type { Wish } from './requirements.ts';
+import { NotInstallable } from './wheels.ts';
 
 const MISMATCH =
   'ERROR: THESE PACKAGES DO NOT MATCH THE HASHES FROM THE REQUIREMENTS FILE. If you have updated the package versions, please update the hashes. Otherwise, examine the package contents carefully; someone may have tampered with them.';

@@ -1,5 +1,5 @@
 /** How much memory a program's objects would take in CPython: a walk over all that can be reached. */
-import { HOST_OBJECT_BYTES, bigintBytes, type HeapSize } from '../interpreter/heap';
+import { HOST_OBJECT_BYTES, bigintBytes, type HeapSize } from '../interpreter/heap.ts';
 import {
   Cell,
   PyByteArray,
@@ -16,9 +16,9 @@ import {
   PyMethod,
   PyView,
   type Value,
-} from './values';
-import { Frame } from './frame';
-import type { Vm } from './vm';
+} from './values.ts';
+import { Frame } from './frame.ts';
+import type { Vm } from './vm.ts';
 
 /** sizeof of small objects in CPython 3.10 on 64 bits. */
 const OBJECT_BYTES = 48;

@@ -1,10 +1,10 @@
 /** An option that a constructor only stores looks as if it were read, so it must be listed to get a notice. */
 import { expect, test } from 'vitest';
-import { unreadParameters } from './ignored-options';
-import PACKAGES from './packages/texts.json';
-import { parsePython } from './parser';
-import LIBRARY from './texts.json';
-import type { Expr, Stmt } from './tree';
+import { unreadParameters } from './ignored-options.ts';
+import PACKAGES from './packages/texts.json' with { type: 'json' };
+import { parsePython } from './parser.ts';
+import LIBRARY from './texts.json' with { type: 'json' };
+import type { Expr, Stmt } from './tree.ts';
 
 /** Attributes that are there for the program to read, or that only tune performance. */
 const DATA = `

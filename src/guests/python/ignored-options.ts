@@ -2,14 +2,14 @@
  * Notices about options that Drydock's own Python modules accept but don't implement. They are found without a
  * list: an optional parameter that a function never reads can't have an effect.
  */
-import { english } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { nameSet } from '../interpreter/heap';
-import { reportIgnored } from '../interpreter/ignored';
-import { minorFor } from './library-names';
-import type { Parameter } from './tree';
-import type { Keywords, PyFunction, Value } from './values';
-import type { Vm } from './vm';
+import { english } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { nameSet } from '../interpreter/heap.ts';
+import { reportIgnored } from '../interpreter/ignored.ts';
+import { minorFor } from './library-names.ts';
+import type { Parameter } from './tree.ts';
+import type { Keywords, PyFunction, Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Options that only tune performance or document something, so that ignoring them changes no result. */
 const HARMLESS = nameSet(`

@@ -1,8 +1,8 @@
 /** A lock for each module that is being imported, so that other threads wait for all of it (`_ModuleLock`). */
-import type { Sys } from '../../linux/kernel';
-import { OBJECT } from './classes';
-import { PyObject } from './values';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { OBJECT } from './classes.ts';
+import { PyObject } from './values.ts';
+import type { Vm } from './vm.ts';
 
 const RELEASED = 'released';
 

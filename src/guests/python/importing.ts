@@ -1,14 +1,14 @@
 /** Finds and runs modules (`Lib/importlib/_bootstrap.py`): built-in, of the library, on `sys.path`. */
-import { type Expr } from './tree';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import type { Code } from './code';
-import { compilePython } from './compiler';
-import { cpythonSource } from './cpython-pack';
-import { Frame } from './frame';
-import { importLocksOf } from './import-locks';
-import { PySyntaxError } from './lexer';
-import { parseExpression, parsePython } from './parser';
-import { builtin, exceptionType, makeException } from './classes';
+import { type Expr } from './tree.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import type { Code } from './code.ts';
+import { compilePython } from './compiler.ts';
+import { cpythonSource } from './cpython-pack.ts';
+import { Frame } from './frame.ts';
+import { importLocksOf } from './import-locks.ts';
+import { PySyntaxError } from './lexer.ts';
+import { parseExpression, parsePython } from './parser.ts';
+import { builtin, exceptionType, makeException } from './classes.ts';
 import {
   NotSimulated,
   Cell,
@@ -21,17 +21,17 @@ import {
   tuple,
   type Names,
   type Value,
-} from './values';
-import type { Vm } from './vm';
-import { isPackageSource } from './packages/entry';
+} from './values.ts';
+import type { Vm } from './vm.ts';
+import { isPackageSource } from './packages/entry.ts';
 import {
   CPYTHON_MODULES,
   lacksModule,
   minorFor,
   moduleInLibrary,
   UNKNOWN_MODULES,
-} from './library-names';
-import { BY_NAME } from './packages/index-of';
+} from './library-names.ts';
+import { BY_NAME } from './packages/index-of.ts';
 
 /** Makers of modules that are written in TypeScript; filled by those. */
 export const NATIVE_MODULES = new Map<string, (vm: Vm) => Names>();

@@ -1,7 +1,7 @@
 /** The package indexes that pip's options, variables and configuration files name. */
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { registryUrl, withVariables } from '../interpreter/registries';
-import type { IndexOption } from './requirements';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { registryUrl, withVariables } from '../interpreter/registries.ts';
+import type { IndexOption } from './requirements.ts';
 
 type Env = Readonly<Record<string, string>>;
 const userFile = (env: Env) => `${env['HOME'] ?? '/root'}/.config/pip/pip.conf`;

@@ -1,5 +1,5 @@
 /** The programs in Python images. */
-export { python } from './python';
-export { pip, pythonModules } from './pip';
-export { projectTool } from './uv';
-export { virtualenv } from './sites';
+export { python } from './python.ts';
+export { pip, pythonModules } from './pip.ts';
+export { projectTool } from './uv.ts';
+export { virtualenv } from './sites.ts';

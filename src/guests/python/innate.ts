@@ -1,8 +1,8 @@
 /** Attributes that built-in types have without a place for them: `__name__`, `__class__`, `real`. */
-import { isSubclass, lookup } from './values';
-import { BASE_EXCEPTION, OBJECT, TYPE, typeOf } from './classes';
-import { namesDict } from './keys';
-import { traceObjects, codeObject } from './trace-objects';
+import { isSubclass, lookup } from './values.ts';
+import { BASE_EXCEPTION, OBJECT, TYPE, typeOf } from './classes.ts';
+import { namesDict } from './keys.ts';
+import { traceObjects, codeObject } from './trace-objects.ts';
 import {
   PyBuiltin,
   PyClass,
@@ -19,8 +19,8 @@ import {
   PyTuple,
   PyWrapper,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 export function innate(vm: Vm, self: Value, name: string, type: PyClass): Value | undefined {
   if (name === '__class__') return type;

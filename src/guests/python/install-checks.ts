@@ -1,9 +1,9 @@
 /** Reasons for pip to refuse an installation: a Python that the distribution manages, or missing build tools. */
-import { rejection } from '../../api';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { compileError } from '../builders/native-dependencies';
-import { defaultsOf } from './index-settings';
-import { NotInstallable } from './wheels';
+import { rejection } from '../../api/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { compileError } from '../builders/native-dependencies.ts';
+import { defaultsOf } from './index-settings.ts';
+import { NotInstallable } from './wheels.ts';
 
 /** PEP 668. The Python of the official images, in /usr/local, is not managed. */
 export function* checkUnmanaged(args: readonly string[], env: ProcessStart['env']): Sys<void> {

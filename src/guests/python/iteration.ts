@@ -1,13 +1,13 @@
 /** Iterators (`Objects/iterobject.c`, generators of `genobject.c`). */
-import { dataLength } from './heap-size';
-import { checkItems } from '../../lib/base';
-import { same } from './keys';
-import type { Sys } from '../../linux/kernel';
-import { special } from './attributes';
-import { OP_NUMBERS } from './code';
-import type { Frame } from './frame';
-import { membersOf } from './set-order';
-import { exceptionType, plain, raised, typeError, typeOf } from './classes';
+import { dataLength } from './heap-size.ts';
+import { checkItems } from '../../lib/base/index.ts';
+import { same } from './keys.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { special } from './attributes.ts';
+import { OP_NUMBERS } from './code.ts';
+import type { Frame } from './frame.ts';
+import { membersOf } from './set-order.ts';
+import { exceptionType, plain, raised, typeError, typeOf } from './classes.ts';
 import {
   PyByteArray,
   PyComplex,
@@ -24,8 +24,8 @@ import {
   isSubclass,
   tuple,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Items of a built-in container at this moment; undefined for anything else. */
 export function itemsOf(value: Value): readonly Value[] | undefined {

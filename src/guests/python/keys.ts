@@ -1,9 +1,9 @@
 /** Equality and hashing: what makes two keys of a dict, or members of a set, the same. */
-import { Nesting, checkEntries } from '../../lib/base';
-import { toComplex } from './complex';
-import { bytesOf, plain, raised, typeError, typeOf, BOOL } from './classes';
-import { askNow, idNow } from './asking';
-import { LiveEntries } from './live-entries';
+import { Nesting, checkEntries } from '../../lib/base/index.ts';
+import { toComplex } from './complex.ts';
+import { bytesOf, plain, raised, typeError, typeOf, BOOL } from './classes.ts';
+import { askNow, idNow } from './asking.ts';
+import { LiveEntries } from './live-entries.ts';
 import {
   PyByteArray,
   PyComplex,
@@ -24,7 +24,7 @@ import {
   PyMethod,
   PyView,
   Raised,
-} from './values';
+} from './values.ts';
 
 /** Values within values. */
 const NESTING = new Nesting(300, () =>

@@ -1,8 +1,8 @@
 /** Built-in names that are written in Python: their module is loaded when a program first uses one. */
-import type { Sys } from '../../linux/kernel';
-import { importModule } from './importing';
-import type { Value } from './values';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { importModule } from './importing.ts';
+import type { Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** By their names in the module `_late`; those with a `$` cannot be written in Python. */
 export const LATE: ReadonlyMap<string, string> = new Map([

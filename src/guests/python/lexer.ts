@@ -2,7 +2,7 @@
  * Splits Python source into tokens, with INDENT and DEDENT as `Parser/tokenizer.c` makes them. Its
  * complaints are CPython 3.10's.
  */
-import { wordTable } from '../../lib/base';
+import { wordTable } from '../../lib/base/index.ts';
 
 export interface Token {
   readonly kind: 'name' | 'number' | 'string' | 'op' | 'newline' | 'indent' | 'dedent' | 'end';

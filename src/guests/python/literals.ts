@@ -1,7 +1,7 @@
 /** Values of number and string tokens (`Parser/string_parser.c`), and the cutting of f-strings. */
-import { concatBytes, encodeUtf8, wordTable } from '../../lib/base';
-import { codeNamed } from './character-names';
-import { NotSimulated, PyComplex, float, int, type Value } from './values';
+import { concatBytes, encodeUtf8, wordTable } from '../../lib/base/index.ts';
+import { codeNamed } from './character-names.ts';
+import { NotSimulated, PyComplex, float, int, type Value } from './values.ts';
 
 export function numberValue(text: string): Value {
   const bare = text.replace(/_/g, '');

@@ -1,6 +1,6 @@
 /** The entries of a dict that shows variables or attributes: `vars(x)`, `globals()`, `x.__dict__`. */
-import { CLONE, type CopyValue } from '../../lib/base';
-import type { Key, Names, Value } from './values';
+import { CLONE, type CopyValue } from '../../lib/base/index.ts';
+import type { Key, Names, Value } from './values.ts';
 
 type Entry = readonly [Value, Value];
 /** Names that cannot be written in Python are ours. */

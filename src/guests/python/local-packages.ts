@@ -1,8 +1,8 @@
 /** Packages out of files and folders of the machine: `pip install ./lib.whl`, `pip install .`. */
-import { joinPath } from '../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import type { Package } from './packages/catalog';
-import { NotInstallable, fromSource, fromWheel, modulesOf, readSource } from './wheels';
+import { joinPath } from '../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import type { Package } from './packages/catalog.ts';
+import { NotInstallable, fromSource, fromWheel, modulesOf, readSource } from './wheels.ts';
 
 /** Folders of a project that are no part of its package. */
 const LEFT_OUT = new Set(['node_modules', '__pycache__', '.git', 'venv', '.venv', 'build', 'dist']);

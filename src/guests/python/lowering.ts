@@ -1,5 +1,5 @@
 /** Statements of newer versions, said in those that the compiler knows: `except*`, `type`, and `def f[T]`. */
-import type { ClassNode, Expr, FunctionNode, Handler, Stmt, TypeParameter } from './tree';
+import type { ClassNode, Expr, FunctionNode, Handler, Stmt, TypeParameter } from './tree.ts';
 
 const name = (id: string, line: number): Expr => ({ t: 'name', id, line });
 const none = (line: number): Expr => ({ t: 'const', value: null, line });

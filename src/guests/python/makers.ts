@@ -1,23 +1,23 @@
 /** What built-in types make when they are called: `int('3')`, `list(x)`, `type(x)`, `super()`. */
-import { checkBuffer, fromRadix } from '../../lib/base';
-import { defineDescriptors } from './descriptors';
-import { traceOf } from './trace-objects';
-import { superParts } from './builtins';
-import { fill } from './container-methods';
-import { latinText } from './bytes-text';
-import { decodeText, encodeText } from './encodings';
-import { MAKERS, classBy, typeNew } from './calling';
-import { metaOf } from './class-making';
-import type { Sys } from '../../linux/kernel';
-import { special } from './attributes';
-import { toFloat, wholeOf } from './arithmetic';
-import { complexFrom, toComplex } from './complex';
-import { byteOf } from './operators';
-import { defineNumberMethods } from './number-methods';
-import { collect, iterate, truth } from './iteration';
-import { setOf } from './keys';
-import { asIndex, quoted, simpleStr, str } from './text';
-import * as T from './classes';
+import { checkBuffer, fromRadix } from '../../lib/base/index.ts';
+import { defineDescriptors } from './descriptors.ts';
+import { traceOf } from './trace-objects.ts';
+import { superParts } from './builtins.ts';
+import { fill } from './container-methods.ts';
+import { latinText } from './bytes-text.ts';
+import { decodeText, encodeText } from './encodings.ts';
+import { MAKERS, classBy, typeNew } from './calling.ts';
+import { metaOf } from './class-making.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { special } from './attributes.ts';
+import { toFloat, wholeOf } from './arithmetic.ts';
+import { complexFrom, toComplex } from './complex.ts';
+import { byteOf } from './operators.ts';
+import { defineNumberMethods } from './number-methods.ts';
+import { collect, iterate, truth } from './iteration.ts';
+import { setOf } from './keys.ts';
+import { asIndex, quoted, simpleStr, str } from './text.ts';
+import * as T from './classes.ts';
 import {
   PyModule,
   PyByteArray,
@@ -38,8 +38,8 @@ import {
   type Native,
   type Value,
   PyMethod,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 const { plain, typeError, typeOf, valueError } = T;
 

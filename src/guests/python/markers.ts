@@ -1,5 +1,5 @@
 /** Conditions behind requirements (PEP 508): `; python_version < "3.8" and extra == "test"`. */
-import { isIn } from './packages/index-of';
+import { isIn } from './packages/index-of.ts';
 
 const TOKEN =
   /\s*(?:(["'])(.*?)\1|([()])|(===|~=|==|!=|<=|>=|<|>)|(not\s+in|in|and|or)\b|([\w.]+))/y;

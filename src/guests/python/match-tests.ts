@@ -1,10 +1,10 @@
 /** Built-in functions that patterns of `match` ask; their names cannot be written in Python. */
-import { wordTable } from '../../lib/base';
-import { findAttribute, getAttribute, isWork } from './attributes';
-import { isInstance, natives } from './builtins';
-import { plain, typeError } from './classes';
-import { keyOf } from './keys';
-import { PyClass, PyDict, PyList, PyTuple, type Native, type Value } from './values';
+import { wordTable } from '../../lib/base/index.ts';
+import { findAttribute, getAttribute, isWork } from './attributes.ts';
+import { isInstance, natives } from './builtins.ts';
+import { plain, typeError } from './classes.ts';
+import { keyOf } from './keys.ts';
+import { PyClass, PyDict, PyList, PyTuple, type Native, type Value } from './values.ts';
 
 /** The attribute that a sub-pattern is for; undefined is the whole, as in `int(x)`. */
 function partName(type: Value, which: Value): string | undefined {

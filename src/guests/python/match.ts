@@ -2,8 +2,8 @@
  * The `match` statement, said with `if`. A pattern is read as the expression that it looks like (with
  * `as` for `:=`) and becomes a test that binds names; what looks into values is a built-in of match-tests.ts.
  */
-import type { Expr, Stmt } from './tree';
-import type { Value } from './values';
+import type { Expr, Stmt } from './tree.ts';
+import type { Value } from './values.ts';
 
 export interface Case {
   readonly pattern: Expr;

@@ -1,5 +1,5 @@
 /** Which names a block of code binds (`Python/symtable.c`). */
-import type { Expr, Stmt } from './tree';
+import type { Expr, Stmt } from './tree.ts';
 
 export interface Bound {
   readonly names: Set<string>;

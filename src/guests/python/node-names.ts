@@ -1,5 +1,5 @@
 /** What the module ast calls operators, by their signs. */
-import { wordTable } from '../../lib/base';
+import { wordTable } from '../../lib/base/index.ts';
 
 export const BINARY: Readonly<Record<string, string>> = wordTable({
   '+': 'Add',

@@ -1,5 +1,5 @@
 /** Methods of int, float and complex (`Objects/longobject.c`, `floatobject.c`). */
-import { checkItems, parseBigInt } from '../../lib/base';
+import { checkItems, parseBigInt } from '../../lib/base/index.ts';
 import {
   COMPLEX,
   FLOAT,
@@ -11,11 +11,19 @@ import {
   typeError,
   typeOf,
   valueError,
-} from './classes';
-import { collect } from './iteration';
-import { asIndex } from './text';
-import type { Sys } from '../../linux/kernel';
-import { PyComplex, PyFloat, int, tuple, type Keywords, type Native, type Value } from './values';
+} from './classes.ts';
+import { collect } from './iteration.ts';
+import { asIndex } from './text.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import {
+  PyComplex,
+  PyFloat,
+  int,
+  tuple,
+  type Keywords,
+  type Native,
+  type Value,
+} from './values.ts';
 
 const big = (v: Value | undefined) => BigInt(plain(v!) as number);
 const real = (v: Value | undefined) => (plain(v!) as PyFloat).value;

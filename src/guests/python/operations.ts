@@ -1,16 +1,16 @@
 /** What each instruction does. A handler answers nothing, work that makes calls, or `DONE`. */
-import { dataLength, ownBytes } from './heap-size';
-import { checkItems, joinChecked } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { negate } from './arithmetic';
-import { deleteAttribute, getAttribute, isWork, setAttribute, special } from './attributes';
-import { invoke } from './calling';
-import { CLASS_OPERATIONS } from './class-operations';
-import { ERROR_OPERATIONS } from './error-operations';
-import { OPS, type CallShape, type OpName } from './code';
-import type { Frame } from './frame';
-import { DONE, NO_VALUE, type Handler, type Work } from './handler';
-import { format } from './format';
+import { dataLength, ownBytes } from './heap-size.ts';
+import { checkItems, joinChecked } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { negate } from './arithmetic.ts';
+import { deleteAttribute, getAttribute, isWork, setAttribute, special } from './attributes.ts';
+import { invoke } from './calling.ts';
+import { CLASS_OPERATIONS } from './class-operations.ts';
+import { ERROR_OPERATIONS } from './error-operations.ts';
+import { OPS, type CallShape, type OpName } from './code.ts';
+import type { Frame } from './frame.ts';
+import { DONE, NO_VALUE, type Handler, type Work } from './handler.ts';
+import { format } from './format.ts';
 import {
   collect,
   iterate,
@@ -22,8 +22,8 @@ import {
   truth,
   wake,
   isRaised,
-} from './iteration';
-import { addTo, setItem, setOf } from './keys';
+} from './iteration.ts';
+import { addTo, setItem, setOf } from './keys.ts';
 import {
   binary,
   compare,
@@ -34,9 +34,9 @@ import {
   quickItem,
   quickSetItem,
   setItemOf,
-} from './operators';
-import { repr, str } from './text';
-import { plain, raised, typeError, typeOf, valueError } from './classes';
+} from './operators.ts';
+import { repr, str } from './text.ts';
+import { plain, raised, typeError, typeOf, valueError } from './classes.ts';
 import {
   Cell,
   PyByteArray,
@@ -50,10 +50,10 @@ import {
   PyTuple,
   type Keywords,
   type Value,
-} from './values';
-import { LATE, lateName } from './late-names';
-import { notDefined } from './suggestions';
-import type { Vm } from './vm';
+} from './values.ts';
+import { LATE, lateName } from './late-names.ts';
+import { notDefined } from './suggestions.ts';
+import type { Vm } from './vm.ts';
 
 type Done = typeof DONE;
 const NO_NAMES: Keywords = new Map();

@@ -1,17 +1,23 @@
 /** Binary operators, comparisons and subscripts (`Objects/abstract.c`). */
-import { concatItems, repeated, repetitionOf, roomOf } from './repetition';
-import { checkBuffer, checkItems, checkText, concatBytes, wordTable } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { arithmetic } from './arithmetic';
-import { special } from './attributes';
-import { latinText } from './bytes-text';
-import { minorFor } from './library-names';
-import { lateName } from './late-names';
-import { percent, bytesPercent } from './format';
-import { collect, iterate, itemsOf, next, rangeLength, truth } from './iteration';
-import { getItem, keyIn, numeric, same, setItem, setOf } from './keys';
-import { asIndex } from './text';
-import { bytesOf, plain, raised, typeError, typeOf, valueError } from './classes';
+import { concatItems, repeated, repetitionOf, roomOf } from './repetition.ts';
+import {
+  checkBuffer,
+  checkItems,
+  checkText,
+  concatBytes,
+  wordTable,
+} from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { arithmetic } from './arithmetic.ts';
+import { special } from './attributes.ts';
+import { latinText } from './bytes-text.ts';
+import { minorFor } from './library-names.ts';
+import { lateName } from './late-names.ts';
+import { percent, bytesPercent } from './format.ts';
+import { collect, iterate, itemsOf, next, rangeLength, truth } from './iteration.ts';
+import { getItem, keyIn, numeric, same, setItem, setOf } from './keys.ts';
+import { asIndex } from './text.ts';
+import { bytesOf, plain, raised, typeError, typeOf, valueError } from './classes.ts';
 import {
   NOT_IMPLEMENTED,
   PyByteArray,
@@ -27,8 +33,8 @@ import {
   lookup,
   PyView,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 const METHODS: Readonly<Record<string, string>> = wordTable({
   '+': 'add',

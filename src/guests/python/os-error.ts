@@ -1,8 +1,8 @@
 /** OSError and its kin from errno (`Objects/exceptions.c`, PEP 3151). */
-import { errnoText, type Errno, type SysError } from '../../linux/kernel';
-import { ERRNO_NUMBERS } from '../interpreter/errno-numbers';
-import { exceptionType, makeException } from './classes';
-import type { PyObject, Value } from './values';
+import { errnoText, type Errno, type SysError } from '../../linux/kernel/index.ts';
+import { ERRNO_NUMBERS } from '../interpreter/errno-numbers.ts';
+import { exceptionType, makeException } from './classes.ts';
+import type { PyObject, Value } from './values.ts';
 
 const CLASSES: Partial<Record<Errno, string>> = {
   EACCES: 'PermissionError',

@@ -2,8 +2,8 @@
  * The standard streams as CPython buffers them: standard output by lines on a terminal and by 8 KiB
  * elsewhere, at once with `-u` or PYTHONUNBUFFERED; standard error by lines.
  */
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import type { Vm } from './vm';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import type { Vm } from './vm.ts';
 
 interface Streams {
   out: string;

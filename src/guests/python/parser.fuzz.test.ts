@@ -1,9 +1,9 @@
 /** Whatever a learner types, the compiler makes code of it or says a syntax error. */
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { compilePython } from './compiler';
-import { PySyntaxError } from './lexer';
-import { parsePython } from './parser';
+import { RandomStream } from '../../lib/base/index.ts';
+import { compilePython } from './compiler.ts';
+import { PySyntaxError } from './lexer.ts';
+import { parsePython } from './parser.ts';
 
 const PIECES = [
   ...'( ) [ ] { } : , . = == + - * ** / // % @ -> := \\ ; ` $ ? ~ < > !='.split(' '),

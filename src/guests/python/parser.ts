@@ -1,10 +1,10 @@
 /** Reads statements: the upper half of CPython 3.10's `Grammar/python.gram`. */
-import { asyncFor, asyncWith } from './async';
-import { BLOCKS_MAX, ExpressionReader, TOO_MANY_BLOCKS } from './expressions';
-import { matchStatement, takesAll, type Case } from './match';
-import { Lexer, PySyntaxError, type Token } from './lexer';
-import { checkDepth } from './tree-depth';
-import { definitionWithTypes, groupHandlers, typeAlias } from './lowering';
+import { asyncFor, asyncWith } from './async.ts';
+import { BLOCKS_MAX, ExpressionReader, TOO_MANY_BLOCKS } from './expressions.ts';
+import { matchStatement, takesAll, type Case } from './match.ts';
+import { Lexer, PySyntaxError, type Token } from './lexer.ts';
+import { checkDepth } from './tree-depth.ts';
+import { definitionWithTypes, groupHandlers, typeAlias } from './lowering.ts';
 import type {
   Argument,
   ClassNode,
@@ -14,7 +14,7 @@ import type {
   ImportName,
   Stmt,
   TypeParameter,
-} from './tree';
+} from './tree.ts';
 
 const AUGMENTED = /^(\+|-|\*|\/|\/\/|%|@|&|\||\^|>>|<<|\*\*)=$/;
 

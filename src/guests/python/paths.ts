@@ -1,8 +1,8 @@
 /** What can stand for a path: a text, bytes, or an object with `__fspath__`. */
-import { askNow } from './asking';
-import { decodeUtf8 } from './bytes-text';
-import { typeError, typeOf } from './classes';
-import { PyObject, lookup, type Value } from './values';
+import { askNow } from './asking.ts';
+import { decodeUtf8 } from './bytes-text.ts';
+import { typeError, typeOf } from './classes.ts';
+import { PyObject, lookup, type Value } from './values.ts';
 
 export function pathText(v: Value | undefined): string {
   if (typeof v === 'string') return v;

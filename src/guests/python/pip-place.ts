@@ -1,8 +1,8 @@
 /** The folders that `pip install` writes to (pip's `locations`, and `decide_user_install`). */
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import type { Order } from './requirements';
-import { userBase } from './sites';
-import { NotInstallable } from './wheels';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import type { Order } from './requirements.ts';
+import { userBase } from './sites.ts';
+import { NotInstallable } from './wheels.ts';
 
 export interface Place {
   readonly short: string;

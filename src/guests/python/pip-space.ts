@@ -1,11 +1,11 @@
 /** The estimated disk space of pip's packages and download cache, as size stubs. */
-import { sizeStub } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { PYTHON_SIZES } from '../sizes/python';
-import { noticeUnknownSizes, resolve, writeStub } from '../sizes/table';
-import { defaultsOf } from './index-settings';
-import { canonical, type Package } from './packages/catalog';
-import { isByName } from './packages/index-of';
+import { sizeStub } from '../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { PYTHON_SIZES } from '../sizes/python.ts';
+import { noticeUnknownSizes, resolve, writeStub } from '../sizes/table.ts';
+import { defaultsOf } from './index-settings.ts';
+import { canonical, type Package } from './packages/catalog.ts';
+import { isByName } from './packages/index-of.ts';
 
 /** The size of installed files in a gzipped layer, relative to their size on disk. */
 const GZIP_RATIO = 0.35;

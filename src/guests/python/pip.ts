@@ -2,17 +2,17 @@
  * The program `pip` 22.0.4: install, uninstall, list, freeze, show over the simulated index. Its words
  * are pip's; an installation writes Drydock's own files, and pip-space.ts adds the real package's size.
  */
-import { compareText } from '../../lib/go-compat';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { writeStub } from '../sizes/table';
-import { configure, indexesOf } from './index-settings';
-import { isUnavailable } from './packages/availability';
-import { PACKAGES, canonical, type Package } from './packages/catalog';
-import { isByName, isIn, newestOf, packageAt, versionFor } from './packages/index-of';
-import { parseWish, readOrder, type Wish } from './requirements';
-import { NotInstallable, wheelName } from './wheels';
-import { SimpleIndex, noDistribution } from './simple-index';
-import { osErrorText } from './os-error';
+import { compareText } from '../../lib/go-compat/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { writeStub } from '../sizes/table.ts';
+import { configure, indexesOf } from './index-settings.ts';
+import { isUnavailable } from './packages/availability.ts';
+import { PACKAGES, canonical, type Package } from './packages/catalog.ts';
+import { isByName, isIn, newestOf, packageAt, versionFor } from './packages/index-of.ts';
+import { parseWish, readOrder, type Wish } from './requirements.ts';
+import { NotInstallable, wheelName } from './wheels.ts';
+import { SimpleIndex, noDistribution } from './simple-index.ts';
+import { osErrorText } from './os-error.ts';
 import {
   cacheFolder,
   keepDownload,
@@ -20,10 +20,10 @@ import {
   takeDependencySpace,
   writeOwnBytecode,
   withRealSize,
-} from './pip-space';
-import { placeFor, type Place } from './pip-place';
-import { siteOf } from './sites';
-import { checkBuildable, checkUnmanaged } from './install-checks';
+} from './pip-space.ts';
+import { placeFor, type Place } from './pip-place.ts';
+import { siteOf } from './sites.ts';
+import { checkBuildable, checkUnmanaged } from './install-checks.ts';
 
 const NEWEST = '22.1.2';
 const BAR = '━'.repeat(40);

@@ -1,9 +1,9 @@
 /** Programs as CPython 3.10.5 and 3.12.1 ran them: both streams, and how they ended. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decodeUtf8 } from '../../lib/base';
-import type { OutputListener } from '../../linux/kernel/files/outside-pipe';
-import { pythonBench } from '../../testing/python-bench';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import type { OutputListener } from '../../linux/kernel/files/outside-pipe.ts';
+import { pythonBench } from '../../testing/python-bench.ts';
 
 interface Case {
   readonly code: string;

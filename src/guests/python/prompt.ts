@@ -1,16 +1,16 @@
 /** The prompt of `python3` on a terminal: reads an entry, runs it, goes on. */
-import { sys, type Sys } from '../../linux/kernel';
-import { readLine } from './builtins';
-import { compilePython } from './compiler';
-import { Frame } from './frame';
-import { syntaxError } from './importing';
-import { PySyntaxError } from './lexer';
-import { flushOutput, printTo } from './output';
-import { parsePython } from './parser';
-import { tracebackText } from './traceback';
-import { Raised, type PyModule } from './values';
-import type { Vm } from './vm';
-import type { Code } from './code';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { readLine } from './builtins.ts';
+import { compilePython } from './compiler.ts';
+import { Frame } from './frame.ts';
+import { syntaxError } from './importing.ts';
+import { PySyntaxError } from './lexer.ts';
+import { flushOutput, printTo } from './output.ts';
+import { parsePython } from './parser.ts';
+import { tracebackText } from './traceback.ts';
+import { Raised, type PyModule } from './values.ts';
+import type { Vm } from './vm.ts';
+import type { Code } from './code.ts';
 
 export function* prompt(vm: Vm, main: PyModule, version: string): Sys<void> {
   yield* printTo(

@@ -3,10 +3,10 @@
  * Models CPython 3.10 (`Modules/main.c`) on a machine of our own, see vm.ts. Not modelled is named:
  * modules of the library that are missing, complex numbers.
  */
-import { finalize } from './finalizers';
-import { plain } from './classes';
-import { traceObjects } from './trace-objects';
-import { decodeUtf8, encodeUtf8, EndlessMatch } from '../../lib/base';
+import { finalize } from './finalizers.ts';
+import { plain } from './classes.ts';
+import { traceObjects } from './trace-objects.ts';
+import { decodeUtf8, encodeUtf8, EndlessMatch } from '../../lib/base/index.ts';
 import {
   SysError,
   onDeepStack,
@@ -14,29 +14,29 @@ import {
   type ProcessStart,
   type Program,
   type Sys,
-} from '../../linux/kernel';
-import './special-methods';
-import './string-methods';
-import { asyncNames } from './async-names';
-import { builtInNames } from './builtins';
-import { invoke } from './calling';
-import { decodeText } from './encodings';
-import { Frame } from './frame';
-import { compileFile, importModule, sourceToRun, withoutMark } from './importing';
-import { installMakers } from './makers';
-import { groupNames } from './groups';
-import { matchNames } from './match-tests';
-import { closeFiles, fileNames } from './modules/files';
-import './modules';
-import { closeOutput, openStreams, printTo } from './output';
-import { readOptions, type Options } from './options';
-import { pip } from './pip';
-import { prompt } from './prompt';
-import { str } from './text';
-import { makeEnvironments, siteOf } from './sites';
-import { schedule } from './threads';
-import { isError, tracebackText } from './traceback';
-import { notModelled } from './unmodelled';
+} from '../../linux/kernel/index.ts';
+import './special-methods.ts';
+import './string-methods.ts';
+import { asyncNames } from './async-names.ts';
+import { builtInNames } from './builtins.ts';
+import { invoke } from './calling.ts';
+import { decodeText } from './encodings.ts';
+import { Frame } from './frame.ts';
+import { compileFile, importModule, sourceToRun, withoutMark } from './importing.ts';
+import { installMakers } from './makers.ts';
+import { groupNames } from './groups.ts';
+import { matchNames } from './match-tests.ts';
+import { closeFiles, fileNames } from './modules/files.ts';
+import './modules/index.ts';
+import { closeOutput, openStreams, printTo } from './output.ts';
+import { readOptions, type Options } from './options.ts';
+import { pip } from './pip.ts';
+import { prompt } from './prompt.ts';
+import { str } from './text.ts';
+import { makeEnvironments, siteOf } from './sites.ts';
+import { schedule } from './threads.ts';
+import { isError, tracebackText } from './traceback.ts';
+import { notModelled } from './unmodelled.ts';
 import {
   NotSimulated,
   PyList,
@@ -45,9 +45,9 @@ import {
   type PyObject,
   type Value,
   PyFunction,
-} from './values';
-import { Vm } from './vm';
-import { WARM_UP } from './warm-up';
+} from './values.ts';
+import { Vm } from './vm.ts';
+import { WARM_UP } from './warm-up.ts';
 
 installMakers();
 /** Death by SIGINT as a shell tells it. */

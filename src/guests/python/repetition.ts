@@ -1,8 +1,8 @@
 /** Repetition and concatenation of sequences, within the size limits. */
-import { checkBuffer, checkItems, checkText, repeatStart } from '../../lib/base';
-import { ownBytes } from './heap-size';
-import { asIndex } from './text';
-import { PyByteArray, PyList, PyTuple, type Value } from './values';
+import { checkBuffer, checkItems, checkText, repeatStart } from '../../lib/base/index.ts';
+import { ownBytes } from './heap-size.ts';
+import { asIndex } from './text.ts';
+import { PyByteArray, PyList, PyTuple, type Value } from './values.ts';
 
 interface Repetition {
   readonly v: string | Uint8Array | PyByteArray | PyList | PyTuple;

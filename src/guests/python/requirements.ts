@@ -1,11 +1,11 @@
 /** What pip is asked to install: on its command line, in files of requirements, in a project's own file. */
-import { decodeUtf8 } from '../../lib/base';
-import { joinPath } from '../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { archivePackage, projectPackage } from './local-packages';
-import { markerHolds } from './markers';
-import type { Package } from './packages/catalog';
-import { wideText } from './wide-encodings';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { joinPath } from '../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { archivePackage, projectPackage } from './local-packages.ts';
+import { markerHolds } from './markers.ts';
+import type { Package } from './packages/catalog.ts';
+import { wideText } from './wide-encodings.ts';
 
 export interface Wish {
   readonly name: string;

@@ -3,7 +3,7 @@
  * is itself, so programs see the same order on every machine. Texts have other hashes in each run; here they stay
  * in the order in which they came.
  */
-import type { PySet, Value } from './values';
+import type { PySet, Value } from './values.ts';
 
 const LINEAR_PROBES = 9;
 const SHIFT = 32;

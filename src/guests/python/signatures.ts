@@ -2,8 +2,8 @@
  * What built-in functions say to arguments that they cannot take, in CPython's words (`Python/getargs.c`,
  * `Objects/call.c`). A function looks at nothing itself that its line here has asked for.
  */
-import { wordTable } from '../../lib/base';
-import type { Value } from './values';
+import { wordTable } from '../../lib/base/index.ts';
+import type { Value } from './values.ts';
 
 /**
  * By type or module: name, sign, arguments. `=`: counted as functions count them that C calls directly;

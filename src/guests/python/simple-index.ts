@@ -5,16 +5,16 @@
  * Knowingly different: no credentials are sent, and a failed request is not retried. Real pip shows why it skipped
  * a page only with `-vv`.
  */
-import { reasonPhrase, type FetchedFile } from '../../api';
-import { decodeGoJson, recordOf } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
-import { DIGESTS, NO_LOGIN, bytesIn, fetchOutside, textIn } from '../interpreter/registries';
-import { checkHashes, requireHashes } from './hashes';
-import type { Indexes } from './index-settings';
-import { canonical, type Package } from './packages/catalog';
-import { compareVersions, isIn } from './packages/index-of';
-import type { Wish } from './requirements';
-import { NotInstallable, fromSource, fromWheel, readSource } from './wheels';
+import { reasonPhrase, type FetchedFile } from '../../api/index.ts';
+import { decodeGoJson, recordOf } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { DIGESTS, NO_LOGIN, bytesIn, fetchOutside, textIn } from '../interpreter/registries.ts';
+import { checkHashes, requireHashes } from './hashes.ts';
+import type { Indexes } from './index-settings.ts';
+import { canonical, type Package } from './packages/catalog.ts';
+import { compareVersions, isIn } from './packages/index-of.ts';
+import type { Wish } from './requirements.ts';
+import { NotInstallable, fromSource, fromWheel, readSource } from './wheels.ts';
 
 const ORIGIN = /^https?:\/\/[^\s/]+/i;
 const ACCEPT = 'application/vnd.pypi.simple.v1+json, text/html; q=0.1';

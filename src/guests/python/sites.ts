@@ -2,8 +2,8 @@
  * Where packages lie: beside the interpreter, in a user's own folder, or in a virtual environment, which is
  * known by the pyvenv.cfg above the program that was started (`Lib/site.py`, `Lib/venv`).
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { osErrorText } from './os-error';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { osErrorText } from './os-error.ts';
 
 export interface Site {
   /** `3.10` */

@@ -1,9 +1,9 @@
 /** A stable sort that may ask Python code: merge sort, as few questions as timsort about. */
-import type { Sys } from '../../linux/kernel';
-import { truth } from './iteration';
-import { compare, quickCompare } from './operators';
-import type { Value } from './values';
-import type { Vm } from './vm';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { truth } from './iteration.ts';
+import { compare, quickCompare } from './operators.ts';
+import type { Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 interface Item {
   readonly key: Value;

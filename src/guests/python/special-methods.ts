@@ -2,10 +2,10 @@
  * Special methods of built-in types where a program names them: `super().__setitem__(...)` in a class on
  * dict, `(5).__add__(3)`. Operators do not come by here; they know the built-in types themselves.
  */
-import { usualDir } from './builtins';
-import { OWN_HASH } from './keys';
-import { wordTable } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
+import { usualDir } from './builtins.ts';
+import { OWN_HASH } from './keys.ts';
+import { wordTable } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
 import {
   SPECIAL_METHODS,
   findAttribute,
@@ -15,13 +15,21 @@ import {
   putOfClass,
   removeAttribute,
   special,
-} from './attributes';
-import { construct, isFilledLater, typeNew, wrappedType } from './calling';
-import * as T from './classes';
-import { iterate, next, truth } from './iteration';
-import { binary, compare, deleteItem, item, quickItem, quickSetItem, setItemOf } from './operators';
-import { format } from './format';
-import { repr, str, usualRepr, usualStr } from './text';
+} from './attributes.ts';
+import { construct, isFilledLater, typeNew, wrappedType } from './calling.ts';
+import * as T from './classes.ts';
+import { iterate, next, truth } from './iteration.ts';
+import {
+  binary,
+  compare,
+  deleteItem,
+  item,
+  quickItem,
+  quickSetItem,
+  setItemOf,
+} from './operators.ts';
+import { format } from './format.ts';
+import { repr, str, usualRepr, usualStr } from './text.ts';
 import {
   NOT_IMPLEMENTED,
   PyBuiltin,
@@ -31,7 +39,7 @@ import {
   type Native,
   type Value,
   isSubclass,
-} from './values';
+} from './values.ts';
 
 const { define, plain, typeError } = T;
 

@@ -1,7 +1,7 @@
 /** Programs can be stopped and copied anywhere, however their code is run, and take the time that they should. */
 import { expect, test } from 'vitest';
-import { Bench } from '../../linux/kernel/harness';
-import { python } from './python';
+import { Bench } from '../../linux/kernel/harness.ts';
+import { python } from './python.ts';
 
 function start(code: string): Bench {
   const bench = new Bench({ python });

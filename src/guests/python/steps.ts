@@ -3,11 +3,11 @@
  * all others, and for all other instructions, the handlers of operations.ts are called. What is done here never
  * throws. The numbers of the instructions are written out, since only so the `switch` is a table of jumps.
  */
-import { LONG_TEXT } from '../interpreter/pace';
-import type { OpName, OpNumber } from './code';
-import { beginCall } from './beginning';
-import type { Work } from './handler';
-import { HANDLERS } from './operations';
+import { LONG_TEXT } from '../interpreter/pace.ts';
+import type { OpName, OpNumber } from './code.ts';
+import { beginCall } from './beginning.ts';
+import type { Work } from './handler.ts';
+import { HANDLERS } from './operations.ts';
 import {
   Cell,
   PyFloat,
@@ -21,8 +21,8 @@ import {
   PyWrapper,
   lookup,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 type Is<N extends OpName> = OpNumber<N>;
 

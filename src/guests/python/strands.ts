@@ -1,6 +1,6 @@
 /** The strands of Python's threads and tasks, which tell the kernel the request that a call is for. */
-import { NO_STRAND, type Syscall } from '../../linux/kernel';
-import type { Vm } from './vm';
+import { NO_STRAND, type Syscall } from '../../linux/kernel/index.ts';
+import type { Vm } from './vm.ts';
 
 /** The strand for a system call that the current thread is about to make. */
 export function strandFor(vm: Vm, call?: Syscall['call']): number {

@@ -8,16 +8,16 @@ import {
   countIn,
   joinChecked,
   wordTable,
-} from '../../lib/base';
-import { hexOf, latinText } from './bytes-text';
-import { decodeText, encodeText } from './encodings';
-import type { Sys } from '../../linux/kernel';
-import { getAttribute, isWork } from './attributes';
-import { formatText } from './format';
-import { collect, isRaised } from './iteration';
-import { byteOf, item, quickItem } from './operators';
-import { setItem } from './keys';
-import { asIndex } from './text';
+} from '../../lib/base/index.ts';
+import { hexOf, latinText } from './bytes-text.ts';
+import { decodeText, encodeText } from './encodings.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { getAttribute, isWork } from './attributes.ts';
+import { formatText } from './format.ts';
+import { collect, isRaised } from './iteration.ts';
+import { byteOf, item, quickItem } from './operators.ts';
+import { setItem } from './keys.ts';
+import { asIndex } from './text.ts';
 import {
   BYTEARRAY,
   BYTES,
@@ -29,7 +29,7 @@ import {
   typeError,
   typeOf,
   valueError,
-} from './classes';
+} from './classes.ts';
 import {
   PyByteArray,
   PyDict,
@@ -38,8 +38,8 @@ import {
   type Keywords,
   type Native,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 function text(given: Value | undefined): string {
   const v = plain(given ?? null);

@@ -1,10 +1,10 @@
 /** "Did you mean" behind errors about names (`Python/suggestions.c`). */
-import { isLibraryModule } from './importing';
-import { UNKNOWN_MODULES } from './library-names';
-import { absentNames } from './absent-names';
-import { raised, typeOf } from './classes';
-import { PyClass, PyFunction, PyModule, PyObject, type Value } from './values';
-import type { Vm } from './vm';
+import { isLibraryModule } from './importing.ts';
+import { UNKNOWN_MODULES } from './library-names.ts';
+import { absentNames } from './absent-names.ts';
+import { raised, typeOf } from './classes.ts';
+import { PyClass, PyFunction, PyModule, PyObject, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 const MOVE_COST = 2;
 const CASE_COST = 1;

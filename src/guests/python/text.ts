@@ -1,14 +1,14 @@
 /** Texts of values: `repr`, `str`, and how CPython writes numbers and quotes (`Objects/*object.c`). */
-import { HUGE_LENGTH, checkHugeArgument } from '../interpreter/heap';
-import { TextParts } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { special } from './attributes';
-import { escaped, latinText } from './bytes-text';
-import { askNow } from './asking';
-import { argsOf } from './calling';
-import { itemsOf } from './iteration';
-import { membersOf } from './set-order';
-import { exceptionType, BASE_EXCEPTION, plain, typeError, typeOf } from './classes';
+import { HUGE_LENGTH, checkHugeArgument } from '../interpreter/heap.ts';
+import { TextParts } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { special } from './attributes.ts';
+import { escaped, latinText } from './bytes-text.ts';
+import { askNow } from './asking.ts';
+import { argsOf } from './calling.ts';
+import { itemsOf } from './iteration.ts';
+import { membersOf } from './set-order.ts';
+import { exceptionType, BASE_EXCEPTION, plain, typeError, typeOf } from './classes.ts';
 import {
   PyBuiltin,
   PyByteArray,
@@ -32,8 +32,8 @@ import {
   isSubclass,
   lookup,
   type Value,
-} from './values';
-import type { Vm } from './vm';
+} from './values.ts';
+import type { Vm } from './vm.ts';
 
 /** Values within values, before it is given up as CPython does. */
 

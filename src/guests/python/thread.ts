@@ -1,8 +1,8 @@
 /** A thread's state, as plain data. The generators that run it belong to the scheduler in threads.ts. */
-import type { Errno, PollEntry, Syscall } from '../../linux/kernel';
-import { nameSet } from '../interpreter/heap';
-import type { Frame } from './frame';
-import type { Keywords, Native, Value } from './values';
+import type { Errno, PollEntry, Syscall } from '../../linux/kernel/index.ts';
+import { nameSet } from '../interpreter/heap.ts';
+import type { Frame } from './frame.ts';
+import type { Keywords, Native, Value } from './values.ts';
 
 /** `sys.getswitchinterval()` is 5 ms. */
 export const SLICES_PER_TURN = 20;

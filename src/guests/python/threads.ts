@@ -5,7 +5,7 @@
  * A checkpoint can't hold generators. It is therefore made only when each thread is between two instructions or in
  * a `REPEATABLE` built-in, and the generators are then recreated from that state, in the original as in a clone.
  */
-import { assert } from '../../lib/base';
+import { assert } from '../../lib/base/index.ts';
 import {
   SysError,
   mayBlock,
@@ -17,14 +17,14 @@ import {
   type PollEntry,
   type Sys,
   type Syscall,
-} from '../../linux/kernel';
-import { setRunning } from './asking';
-import { invoke } from './calling';
-import { heapSize } from './heap-size';
-import { strandFor } from './strands';
-import { SLICES_PER_TURN, type Thread, type Wait } from './thread';
-import { Raised, type Value } from './values';
-import type { Vm } from './vm';
+} from '../../linux/kernel/index.ts';
+import { setRunning } from './asking.ts';
+import { invoke } from './calling.ts';
+import { heapSize } from './heap-size.ts';
+import { strandFor } from './strands.ts';
+import { SLICES_PER_TURN, type Thread, type Wait } from './thread.ts';
+import { Raised, type Value } from './values.ts';
+import type { Vm } from './vm.ts';
 
 type Step = IteratorResult<Syscall, unknown>;
 type Stepping = Generator<Syscall, Step, unknown>;

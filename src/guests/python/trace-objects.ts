@@ -1,8 +1,8 @@
 /** `e.__traceback__` (`Objects/tracebackobject.c`): where an exception passed, as objects. */
-import { type Code } from './code';
-import { namesDict } from './keys';
-import { OBJECT } from './classes';
-import { PyClass, PyObject, type TraceLine, type Value, tuple } from './values';
+import { type Code } from './code.ts';
+import { namesDict } from './keys.ts';
+import { OBJECT } from './classes.ts';
+import { PyClass, PyObject, type TraceLine, type Value, tuple } from './values.ts';
 
 const TRACEBACK = Object.freeze(new PyClass('traceback', [OBJECT]));
 const FRAME = Object.freeze(new PyClass('frame', [OBJECT]));

@@ -6,16 +6,16 @@
  * several apart by ` ;; `, or `#@ -` for none. The name, and the code, are its own where not said. A file that
  * begins with `#@ -` shows no others.
  */
-import { sys, type Sys } from '../../linux/kernel';
-import { caretsUnder, placeIn } from './carets';
-import { reasonOf } from './evidence';
-import { moduleInLibrary, placeInLibrary } from './library-names';
-import { librarySource, readIfThere } from './importing';
-import { nearestAttribute } from './suggestions';
-import { str } from './text';
-import { EXCEPTION } from './classes';
-import { PyList, PyObject, PyTuple, isSubclass, type TraceLine } from './values';
-import type { Vm } from './vm';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { caretsUnder, placeIn } from './carets.ts';
+import { reasonOf } from './evidence.ts';
+import { moduleInLibrary, placeInLibrary } from './library-names.ts';
+import { librarySource, readIfThere } from './importing.ts';
+import { nearestAttribute } from './suggestions.ts';
+import { str } from './text.ts';
+import { EXCEPTION } from './classes.ts';
+import { PyList, PyObject, PyTuple, isSubclass, type TraceLine } from './values.ts';
+import type { Vm } from './vm.ts';
 
 const CAUSE = '\nThe above exception was the direct cause of the following exception:\n\n';
 const CONTEXT = '\nDuring handling of the above exception, another exception occurred:\n\n';

@@ -1,6 +1,6 @@
 /** How deep a program's text may nest: the compiler goes down into it with calls of its own. */
-import { refuseDeepTree } from '../../lib/base';
-import type { Expr, Stmt } from './tree';
+import { refuseDeepTree } from '../../lib/base/index.ts';
+import type { Expr, Stmt } from './tree.ts';
 
 /** Nodes within nodes: `a + b + c` hangs on its last sign, and an `elif` on the `if` before it. */
 const DEPTH_MAX = 600;

@@ -1,10 +1,10 @@
 /** Nodes of the module ast as our own syntax tree: the way back of modules/syntax.ts, for `compile()`. */
-import { Nesting } from '../../lib/base';
-import { typeError, typeOf } from './classes';
-import { BINARY, COMPARE, UNARY } from './node-names';
-import type { Argument, Expr, FormatPart, Parameter, Place, Stmt } from './tree';
-import { tooDeep } from './tree-depth';
-import { NotSimulated, PyList, PyObject, type Value } from './values';
+import { Nesting } from '../../lib/base/index.ts';
+import { typeError, typeOf } from './classes.ts';
+import { BINARY, COMPARE, UNARY } from './node-names.ts';
+import type { Argument, Expr, FormatPart, Parameter, Place, Stmt } from './tree.ts';
+import { tooDeep } from './tree-depth.ts';
+import { NotSimulated, PyList, PyObject, type Value } from './values.ts';
 
 const NESTING = new Nesting(400, tooDeep);
 

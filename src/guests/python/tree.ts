@@ -1,5 +1,5 @@
 /** The syntax tree of Python, after the grammar of CPython 3.12 (`Parser/Python.asdl`). Frozen by use. */
-import type { Value } from './values';
+import type { Value } from './values.ts';
 
 export interface Argument {
   /** `name=value`; for `*value` and `**value` see `star`. */

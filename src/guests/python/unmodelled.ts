@@ -2,16 +2,16 @@
  * Tells errors that a real program would not have had: a name of CPython 3.10 that exists there and not
  * here. The program ends as not simulated then, instead of with an error that says something untrue.
  */
-import { nearestAttribute } from './suggestions';
-import { PACKAGES } from './packages/catalog';
-import type { Vm } from './vm';
-import { NATIVE_MODULES, SOURCE_MODULES } from './importing';
-import { isAbsentMember } from './absent-members';
-import { typeOf } from './classes';
-import { absentNames } from './absent-names';
-import type { Frame } from './frame';
-import type { PyObject } from './values';
-import { argsOf } from './calling';
+import { nearestAttribute } from './suggestions.ts';
+import { PACKAGES } from './packages/catalog.ts';
+import type { Vm } from './vm.ts';
+import { NATIVE_MODULES, SOURCE_MODULES } from './importing.ts';
+import { isAbsentMember } from './absent-members.ts';
+import { typeOf } from './classes.ts';
+import { absentNames } from './absent-names.ts';
+import type { Frame } from './frame.ts';
+import type { PyObject } from './values.ts';
+import { argsOf } from './calling.ts';
 
 const BUILT_IN_NAMES: ReadonlySet<string> = new Set('compile'.split(' '));
 const MARK = 'not simulated: ';

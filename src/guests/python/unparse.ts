@@ -1,7 +1,7 @@
 /** The text of an expression as `ast.unparse` writes it: what an annotation is that is not looked up. */
-import { floatText, quoted } from './text';
-import type { Expr } from './tree';
-import { PyFloat, PySingleton, type Value } from './values';
+import { floatText, quoted } from './text.ts';
+import type { Expr } from './tree.ts';
+import { PyFloat, PySingleton, type Value } from './values.ts';
 
 function constant(v: Value): string {
   if (v === null) return 'None';

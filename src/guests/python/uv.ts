@@ -4,11 +4,11 @@
  *
  * Knowingly different: a lock that they write names the project alone.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { errNotSimulated } from '../builders/stand-in';
-import { pip } from './pip';
-import { makeEnvironments } from './sites';
-import { tomlList } from './toml-list';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { errNotSimulated } from '../builders/stand-in.ts';
+import { pip } from './pip.ts';
+import { makeEnvironments } from './sites.ts';
+import { tomlList } from './toml-list.ts';
 
 const err = (text: string) => sys.write(2, `${text}\n`);
 

@@ -5,12 +5,12 @@
  * Differs from CPython: text is indexed by UTF-16 unit, and objects with an `__eq__` of their own hash
  * by identity.
  */
-import { CLONE, boundedInteger, checkBuffer } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import type { Code } from './code';
-import type { Frame } from './frame';
-import type { Place } from './tree';
-import type { Vm } from './vm';
+import { CLONE, boundedInteger, checkBuffer } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Code } from './code.ts';
+import type { Frame } from './frame.ts';
+import type { Place } from './tree.ts';
+import type { Vm } from './vm.ts';
 
 export class PyFloat {
   constructor(readonly value: number) {}

@@ -5,7 +5,7 @@
  * makes system calls is a generator that the machine delegates to. Calls from TypeScript back into
  * Python (a key of `sorted`) nest; while they do, nothing is checkpointed.
  */
-import { HUGE_INTEGERS, OverLimit, assert, isIntegerTooLarge } from '../../lib/base';
+import { HUGE_INTEGERS, OverLimit, assert, isIntegerTooLarge } from '../../lib/base/index.ts';
 import {
   SysError,
   atDepth,
@@ -14,20 +14,20 @@ import {
   sys,
   type Signal,
   type Sys,
-} from '../../linux/kernel';
-import { Pace } from '../interpreter/pace';
-import { ImportBill } from '../start-costs';
-import { Frame } from './frame';
-import { dataLength, heapSize } from './heap-size';
-import { DONE, type Work } from './handler';
-import { frameOf } from './trace-objects';
-import { steps } from './steps';
-import { IgnoredOptions } from './ignored-options';
-import { libraryPath } from './library-names';
-import { osError } from './os-error';
-import { refusalIn } from './unmodelled';
-import { setRunning } from './asking';
-import { makeException, raised, exceptionType, typeError } from './classes';
+} from '../../linux/kernel/index.ts';
+import { Pace } from '../interpreter/pace.ts';
+import { ImportBill } from '../start-costs.ts';
+import { Frame } from './frame.ts';
+import { dataLength, heapSize } from './heap-size.ts';
+import { DONE, type Work } from './handler.ts';
+import { frameOf } from './trace-objects.ts';
+import { steps } from './steps.ts';
+import { IgnoredOptions } from './ignored-options.ts';
+import { libraryPath } from './library-names.ts';
+import { osError } from './os-error.ts';
+import { refusalIn } from './unmodelled.ts';
+import { setRunning } from './asking.ts';
+import { makeException, raised, exceptionType, typeError } from './classes.ts';
 import {
   NotSimulated,
   PyObject,
@@ -41,12 +41,12 @@ import {
   type PyModule,
   type TraceLine,
   type Value,
-} from './values';
-import { isWork } from './attributes';
-import { argsOf, invoke } from './calling';
-import { TooDeep } from './tree-depth';
-import { wordsThen } from './wording';
-import { Thread } from './thread';
+} from './values.ts';
+import { isWork } from './attributes.ts';
+import { argsOf, invoke } from './calling.ts';
+import { TooDeep } from './tree-depth.ts';
+import { wordsThen } from './wording.ts';
+import { Thread } from './thread.ts';
 
 /** Instructions in a slice, and what it costs: a processor that does sixty million a second. */
 const SLICE = 16_000;

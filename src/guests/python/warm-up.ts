@@ -2,9 +2,9 @@
  * V8 drops the machine's code when a program first comes to an instruction that none has used before, or to a kind
  * of value that it has not met there. So all that steps.ts does itself is used once when a program starts.
  */
-import type { Code } from './code';
-import { compilePython } from './compiler';
-import { parsePython } from './parser';
+import type { Code } from './code.ts';
+import { compilePython } from './compiler.ts';
+import { parsePython } from './parser.ts';
 
 const TEXT = `
 class A:

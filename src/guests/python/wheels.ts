@@ -5,13 +5,13 @@
  * written in C is missing.
  */
 import { unzipSync } from 'fflate';
-import { decodeUtf8 } from '../../lib/base';
-import { ArchiveError, plainArchive, readTar } from '../../docker/content';
-import { sys, type Sys } from '../../linux/kernel';
-import type { Package } from './packages/catalog';
-import { native } from './packages/entry';
-import { markerHolds } from './markers';
-import { tomlList } from './toml-list';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { ArchiveError, plainArchive, readTar } from '../../docker/content/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import type { Package } from './packages/catalog.ts';
+import { native } from './packages/entry.ts';
+import { markerHolds } from './markers.ts';
+import { tomlList } from './toml-list.ts';
 
 /** By their paths below the archive's or the project's folder. */
 export type Contents = ReadonlyMap<string, Uint8Array>;

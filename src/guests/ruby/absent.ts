@@ -1,8 +1,8 @@
 /** Tells what the real Ruby has and this one lacks, which is not simulated, from what is a mistake in both. */
-import { NotSimulated } from './errors';
-import REAL from './real-names.json';
-import { RubyClass, type Value } from './values';
-import type { World } from './world';
+import { NotSimulated } from './errors.ts';
+import REAL from './real-names.json' with { type: 'json' };
+import { RubyClass, type Value } from './values.ts';
+import type { World } from './world.ts';
 
 /** Methods by `Class` and `Class.`, constants by `Class::`, and the standard `libraries` (testdata/names.rb). */
 const NAMES: ReadonlyMap<string, string> = new Map(Object.entries(REAL));

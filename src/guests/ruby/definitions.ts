@@ -1,10 +1,10 @@
 /** `def`, `class` and `module`, and the frames in which files and the bodies of classes run. */
-import { deeper, type Sys } from '../../linux/kernel';
-import { NotSimulated } from './errors';
-import { placed } from './invocation';
-import { Places } from './places';
-import type { Node } from './syntax/tree';
-import { isLibraryFile, Jump, RubyClass, type Frame, type Method, type Value } from './values';
+import { deeper, type Sys } from '../../linux/kernel/index.ts';
+import { NotSimulated } from './errors.ts';
+import { placed } from './invocation.ts';
+import { Places } from './places.ts';
+import type { Node } from './syntax/tree.ts';
+import { isLibraryFile, Jump, RubyClass, type Frame, type Method, type Value } from './values.ts';
 
 /** A class asks each of them for a method, one call within the other. */
 const PARENTS_MAX = 200;

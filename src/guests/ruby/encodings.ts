@@ -1,5 +1,5 @@
 /** Ruby's texts are of two kinds here: UTF-8, held as characters, and bytes. */
-import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../lib/base';
+import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../lib/base/index.ts';
 
 interface Encoded {
   text: string;

@@ -1,2 +1,2 @@
 /** The programs in Ruby images. */
-export { ruby } from './program';
+export { ruby } from './program.ts';

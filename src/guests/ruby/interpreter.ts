@@ -1,9 +1,9 @@
 /** Runs Ruby from the tree of its text. Everything yields: a system call, or nothing but a deeper stack. */
-import { checkText } from '../../lib/base';
-import type { Sys } from '../../linux/kernel';
-import { Definitions } from './definitions';
-import { appended } from './encodings';
-import type { Arguments, Call, Code, Node, Pair } from './syntax/tree';
+import { checkText } from '../../lib/base/index.ts';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { Definitions } from './definitions.ts';
+import { appended } from './encodings.ts';
+import type { Arguments, Call, Code, Node, Pair } from './syntax/tree.ts';
 import {
   Float,
   Hash,
@@ -14,7 +14,7 @@ import {
   RubyObject,
   type Frame,
   type Value,
-} from './values';
+} from './values.ts';
 
 type Of<K extends Node['k']> = Node & { k: K };
 

@@ -1,21 +1,21 @@
 /**
  * Calls of methods and blocks: finding them, giving the parameters their values, and the time that it all takes.
  */
-import { english } from '../../lib/base';
-import { LONG_TEXT, Pace } from '../interpreter/pace';
+import { english } from '../../lib/base/index.ts';
+import { LONG_TEXT, Pace } from '../interpreter/pace.ts';
 import {
   HUGE_LENGTH,
   bigintBytes,
   checkHugeArgument,
   measureHeap,
   nameSet,
-} from '../interpreter/heap';
-import { reportIgnored } from '../interpreter/ignored';
-import { ImportBill } from '../start-costs';
-import { deeper, sys, type Sys } from '../../linux/kernel';
-import { isPartial, refuseIfReal } from './absent';
-import { NotSimulated } from './errors';
-import type { Code, Node, Param } from './syntax/tree';
+} from '../interpreter/heap.ts';
+import { reportIgnored } from '../interpreter/ignored.ts';
+import { ImportBill } from '../start-costs.ts';
+import { deeper, sys, type Sys } from '../../linux/kernel/index.ts';
+import { isPartial, refuseIfReal } from './absent.ts';
+import { NotSimulated } from './errors.ts';
+import type { Code, Node, Param } from './syntax/tree.ts';
 import {
   Hash,
   isLibraryFile,
@@ -28,8 +28,8 @@ import {
   type Method,
   type Native,
   type Value,
-} from './values';
-import { World } from './world';
+} from './values.ts';
+import { World } from './world.ts';
 
 const CALLS_MAX = 10_000;
 /** Calls after which the process pays for its time, and what they cost. */

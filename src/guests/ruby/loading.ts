@@ -1,14 +1,14 @@
 /** Texts become programs: files of the machine, those of the library, and what `eval` is given. */
-import type { Sys } from '../../linux/kernel';
-import { isReal } from './absent';
-import { BadSyntax } from './errors';
-import type { Interpreter } from './interpreter';
-import { natives } from './natives/table';
-import { parse } from './syntax/parser';
-import type { Scope } from './syntax/scanner';
-import type { Node } from './syntax/tree';
-import TEXTS from './texts.json';
-import { isLibraryFile, type Frame, type Value, type Variables } from './values';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { isReal } from './absent.ts';
+import { BadSyntax } from './errors.ts';
+import type { Interpreter } from './interpreter.ts';
+import { natives } from './natives/table.ts';
+import { parse } from './syntax/parser.ts';
+import type { Scope } from './syntax/scanner.ts';
+import type { Node } from './syntax/tree.ts';
+import TEXTS from './texts.json' with { type: 'json' };
+import { isLibraryFile, type Frame, type Value, type Variables } from './values.ts';
 
 const LIBRARY: ReadonlyMap<string, string> = new Map(Object.entries(TEXTS));
 /** Frozen, and the same for all machines. */

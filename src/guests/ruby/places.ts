@@ -1,9 +1,9 @@
 /** Variables of all kinds and constants: reading them, assigning to them, and `defined?`. */
-import type { Sys } from '../../linux/kernel';
-import { refuseRealConstant } from './absent';
-import { Invocation } from './invocation';
-import type { Call, Node } from './syntax/tree';
-import { isTrue, Raised, RubyClass, RubyObject, type Frame, type Value } from './values';
+import type { Sys } from '../../linux/kernel/index.ts';
+import { refuseRealConstant } from './absent.ts';
+import { Invocation } from './invocation.ts';
+import type { Call, Node } from './syntax/tree.ts';
+import { isTrue, Raised, RubyClass, RubyObject, type Frame, type Value } from './values.ts';
 
 type Of<K extends Node['k']> = Node & { k: K };
 

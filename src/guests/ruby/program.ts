@@ -2,7 +2,7 @@
  * The `ruby` and `irb` programs and gem executables. Their command lines are parsed in library/core/main.rb.
  * Models Ruby 3.1, but where later versions word error messages differently, it follows the image's version.
  */
-import { EndlessMatch } from '../../lib/base';
+import { EndlessMatch } from '../../lib/base/index.ts';
 import {
   onDeepStack,
   signalByName,
@@ -10,19 +10,19 @@ import {
   type ProcessStart,
   type Program,
   type Sys,
-} from '../../linux/kernel';
-import { bytesOf } from './encodings';
-import { NotSimulated } from './errors';
-import { Interpreter } from './interpreter';
-import { LOADING, loadLibrary } from './loading';
-import { COLLECTIONS } from './natives/collections';
-import { MODULES } from './natives/modules';
-import { NUMBERS } from './natives/numbers';
-import { Forever, OBJECTS } from './natives/objects';
-import { PATTERNS } from './natives/patterns';
-import { SYSTEM } from './natives/system';
-import { TEXTS } from './natives/texts';
-import { isTrue, Jump, Raised, RubyObject, Text, type Proc, type Value } from './values';
+} from '../../linux/kernel/index.ts';
+import { bytesOf } from './encodings.ts';
+import { NotSimulated } from './errors.ts';
+import { Interpreter } from './interpreter.ts';
+import { LOADING, loadLibrary } from './loading.ts';
+import { COLLECTIONS } from './natives/collections.ts';
+import { MODULES } from './natives/modules.ts';
+import { NUMBERS } from './natives/numbers.ts';
+import { Forever, OBJECTS } from './natives/objects.ts';
+import { PATTERNS } from './natives/patterns.ts';
+import { SYSTEM } from './natives/system.ts';
+import { TEXTS } from './natives/texts.ts';
+import { isTrue, Jump, Raised, RubyObject, Text, type Proc, type Value } from './values.ts';
 
 const NATIVES = [
   ...OBJECTS,

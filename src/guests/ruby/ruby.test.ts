@@ -1,10 +1,10 @@
 /** Scripts as Debian 12's Ruby 3.1 ran them, with its Sinatra 3.0 and Nokogiri: `ruby NAME.rb > NAME.txt`. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decodeUtf8, takeFaults } from '../../lib/base';
-import type { OutputListener } from '../../linux/kernel/files/outside-pipe';
-import { Bench, Outside } from '../../linux/kernel/harness';
-import { ruby } from './program';
+import { decodeUtf8, takeFaults } from '../../lib/base/index.ts';
+import type { OutputListener } from '../../linux/kernel/files/outside-pipe.ts';
+import { Bench, Outside } from '../../linux/kernel/harness.ts';
+import { ruby } from './program.ts';
 
 const read = (name: string) => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8');
 

@@ -2,9 +2,9 @@
  * Ruby's values. `nil` is null, a symbol is a string of the host, an integer a number as long as that is exact.
  * All is plain data, so that a running program can be copied with its machine.
  */
-import type { Sys } from '../../linux/kernel';
-import type { Interpreter } from './interpreter';
-import type { Code } from './syntax/tree';
+import type { Sys } from '../../linux/kernel/index.ts';
+import type { Interpreter } from './interpreter.ts';
+import type { Code } from './syntax/tree.ts';
 
 export type Value = null | boolean | number | bigint | string | Float | Value[] | RubyObject;
 

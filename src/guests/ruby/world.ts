@@ -1,6 +1,6 @@
 /** The objects of one Ruby process: its classes, how methods and constants are found, and how it complains. */
-import { checkEntries, checkItems } from '../../lib/base';
-import { NotSimulated } from './errors';
+import { checkEntries, checkItems } from '../../lib/base/index.ts';
+import { NotSimulated } from './errors.ts';
 import {
   Float,
   Hash,
@@ -12,7 +12,7 @@ import {
   type Frame,
   type Method,
   type Value,
-} from './values';
+} from './values.ts';
 
 /** What the interpreter itself needs, each with its parent; the library has the rest. */
 const CLASSES =

@@ -1,6 +1,6 @@
 /** A password that is typed, as getpass(3) asks for it. */
-import { decodeUtf8 } from '../../lib/base';
-import { SysError, sys, type Sys } from '../../linux/kernel';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
 
 export function* askSecret(label: string): Sys<string> {
   yield* sys.write(2, label);

@@ -1,6 +1,6 @@
 /** The web server of busybox, which the stand-in nginx uses. */
-import { encodeUtf8, NO_BYTES } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { encodeUtf8, NO_BYTES } from '../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import {
   findFile,
   httpDate,
@@ -10,7 +10,7 @@ import {
   type HttpRequest,
   type HttpResponse,
   type ServerState,
-} from './http-server';
+} from './http-server.ts';
 
 interface SiteConfig {
   readonly root: string;

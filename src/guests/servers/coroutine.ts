@@ -3,8 +3,8 @@
  * suspended wherever it would block. Like a process, it keeps a journal of its system calls, so the server can
  * checkpoint at any time.
  */
-import { SysError, polled, sys, withStrand } from '../../linux/kernel';
-import type { Errno, PollEntry, Sys } from '../../linux/kernel';
+import { SysError, polled, sys, withStrand } from '../../linux/kernel/index.ts';
+import type { Errno, PollEntry, Sys } from '../../linux/kernel/index.ts';
 
 /** An unused connection to an upstream server, kept for a later request. */
 export interface IdleConnection {

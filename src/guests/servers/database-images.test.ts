@@ -1,6 +1,6 @@
 /** What the database images say when they are started without a password, and that they serve with one. */
 import { expect, test } from 'vitest';
-import { TestMachine } from '../../docker/engine/testdata/test-machine';
+import { TestMachine } from '../../docker/engine/testdata/test-machine.ts';
 
 function started(image: string, env: readonly string[] = []) {
   const machine = new TestMachine('real');

@@ -9,8 +9,8 @@ import {
   SysError,
   type ProcessStart,
   type Sys,
-} from '../../linux/kernel';
-import type { Signal } from '../../linux/kernel';
+} from '../../linux/kernel/index.ts';
+import type { Signal } from '../../linux/kernel/index.ts';
 
 const FORWARDED: readonly Signal[] = [
   'HUP',

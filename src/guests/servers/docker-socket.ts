@@ -1,7 +1,7 @@
 /** What the engine says to a program whose container has its socket mounted. */
-import { HttpReader } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { SysError, sys, type Errno, type Sys } from '../../linux/kernel';
+import { HttpReader } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { SysError, sys, type Errno, type Sys } from '../../linux/kernel/index.ts';
 
 export const DOCKER_SOCKET = '/var/run/docker.sock';
 

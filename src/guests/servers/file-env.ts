@@ -2,7 +2,7 @@
  * `NAME` or, for secrets, `NAME_FILE`: how the entry scripts of the official database images take their
  * settings.
  */
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 
 /** The value, or what is wrong with it. */
 export type FromEnv = { readonly value: string } | { readonly wrong: string };

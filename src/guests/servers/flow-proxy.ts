@@ -5,10 +5,10 @@
  * Knowingly different: no HAProxy runs, and of its configuration only the routes are shown; labels other
  * than those of `ROUTE` have no effect; the listener tells every proxy of all services each round.
  */
-import type { Service } from '../../api';
-import { concatBytes, decodeGoJson, encodeUtf8 } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { askDocker } from './docker-socket';
+import type { Service } from '../../api/index.ts';
+import { concatBytes, decodeGoJson, encodeUtf8 } from '../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { askDocker } from './docker-socket.ts';
 import {
   catchSignals,
   serve,
@@ -16,8 +16,8 @@ import {
   type HttpResponse,
   type Memory,
   type ServerState,
-} from './http-server';
-import { ask, UpstreamFault, type Answered, type Exchange } from './upstream';
+} from './http-server.ts';
+import { ask, UpstreamFault, type Answered, type Exchange } from './upstream.ts';
 
 const ROUTE = ['servicePath', 'port', 'reqPathSearch', 'reqPathReplace'] as const;
 type Route = Readonly<Partial<Record<(typeof ROUTE)[number] | 'serviceName', string>>>;

@@ -2,9 +2,15 @@
  * gosu and su-exec, with which the entry scripts of official images give up root: `gosu USER[:GROUP]
  * COMMAND`. The command takes the process's place, so signals reach it.
  */
-import { memoized } from '../../lib/base';
-import { SysError, sys, type Identity, type ProcessStart, type Sys } from '../../linux/kernel';
-import { which } from './which';
+import { memoized } from '../../lib/base/index.ts';
+import {
+  SysError,
+  sys,
+  type Identity,
+  type ProcessStart,
+  type Sys,
+} from '../../linux/kernel/index.ts';
+import { which } from './which.ts';
 
 export function* gosu(start: ProcessStart): Sys<number> {
   const [, spec = '', ...command] = start.argv;

@@ -3,8 +3,8 @@
  * tutum's and, of stefanprodan/podinfo and elasticsearch 2, the first page (and
  * podinfo's health checks).
  */
-import { encodeUtf8 } from '../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import {
   catchSignals,
   httpDate,
@@ -14,8 +14,8 @@ import {
   type HttpRequest,
   type HttpResponse,
   type ServerState,
-} from './http-server';
-import { sha256Hex } from '../../docker/content';
+} from './http-server.ts';
+import { sha256Hex } from '../../docker/content/index.ts';
 
 interface Greeting {
   readonly kind: 'host' | 'text' | 'pod' | 'page' | 'search';

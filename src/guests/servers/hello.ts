@@ -1,5 +1,5 @@
 /** The program of the hello-world image, and of its stand-in. */
-import { sys, type Sys } from '../../linux/kernel';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
 
 const TEXT = `
 Hello from Docker!

@@ -1,5 +1,5 @@
 /** HTTP requests and responses, as the built-in web servers parse and write them. */
-import { HttpReader, parseHead } from '../../api';
+import { HttpReader, parseHead } from '../../api/index.ts';
 import {
   NO_BYTES,
   concatBytes,
@@ -9,8 +9,8 @@ import {
   memoized,
   oncePer,
   textOfBytes,
-} from '../../lib/base';
-import type { SocketAddress } from '../../linux/kernel';
+} from '../../lib/base/index.ts';
+import type { SocketAddress } from '../../linux/kernel/index.ts';
 
 export interface HttpRequest {
   readonly method: string;

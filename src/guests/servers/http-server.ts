@@ -3,7 +3,14 @@
  * connections by poll(2), requests parsed as they come, keep-alive, and a checkpoint every few turns so that
  * a clone of the machine starts here again.
  */
-import { NO_BYTES, SECOND_US, concatBytes, encodeUtf8, memoized, wordTable } from '../../lib/base';
+import {
+  NO_BYTES,
+  SECOND_US,
+  concatBytes,
+  encodeUtf8,
+  memoized,
+  wordTable,
+} from '../../lib/base/index.ts';
 import {
   NO_STRAND,
   SysError,
@@ -13,19 +20,19 @@ import {
   type PollEntry,
   type Signal,
   type Sys,
-} from '../../linux/kernel';
-import { TlsServer, type ServerTls } from '../../lib/pki';
-import { Coroutine, type Memory, type Outcome, type Suspended } from './coroutine';
+} from '../../linux/kernel/index.ts';
+import { TlsServer, type ServerTls } from '../../lib/pki/index.ts';
+import { Coroutine, type Memory, type Outcome, type Suspended } from './coroutine.ts';
 import {
   endsWithLastChunk,
   HEAD_BYTES_MAX,
   LAST_CHUNK,
   parseRequest,
   responseBytes,
-} from './http-message';
-import type { HttpRequest, HttpResponse, Peer } from './http-message';
+} from './http-message.ts';
+import type { HttpRequest, HttpResponse, Peer } from './http-message.ts';
 
-export { keepsAlive, parseRequest } from './http-message';
+export { keepsAlive, parseRequest } from './http-message.ts';
 export type { HttpRequest, HttpResponse, Memory, Peer };
 
 /** Answers one request. Module-level functions only. */

@@ -2,8 +2,8 @@
  * httpbin 0.9.2 behind gunicorn 19.9, as `kennethreitz/httpbin` runs it: what a request was, said back. The
  * page at `/` and what no lesson asks for (images, caches, cookies, encodings) is not simulated.
  */
-import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import {
   catchSignals,
   httpDate,
@@ -12,7 +12,7 @@ import {
   type HttpRequest,
   type HttpResponse,
   type ServerState,
-} from './http-server';
+} from './http-server.ts';
 
 const PORT = 80;
 /** The defaults of gunicorn's gevent worker. */

@@ -1,6 +1,6 @@
 /** Notices for settings that a simulated server accepts, but whose effect isn't simulated. */
-import { english } from '../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { english } from '../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 
 export function* reportIgnored(server: string, names: readonly string[]): Sys<void> {
   const list = [...new Set(names)].join(', ');

@@ -1,7 +1,7 @@
 /** Programs that come only with images: servers and their entrypoints. */
-import type { Program, ProgramTable } from '../../linux/kernel';
-import { BUILDERS } from '../builders';
-import { dockerInit } from './docker-init';
+import type { Program, ProgramTable } from '../../linux/kernel/index.ts';
+import { BUILDERS } from '../builders/index.ts';
+import { dockerInit } from './docker-init.ts';
 import {
   httpEcho,
   jwilderWhoami,
@@ -9,16 +9,16 @@ import {
   podinfo,
   elasticsearch2,
   tutumHello,
-} from './greeters';
-import { gosu } from './gosu';
-import { hello, helloStandIn } from './hello';
-import { busyboxHttpd } from './busybox-httpd';
-import { registry } from './registry';
-import { ryuk } from './ryuk';
-import { cowsay } from './whalesay';
-import { unsimulatedServer } from './unsimulated-server';
-import { whoami } from './whoami';
-import { LATE_PROGRAMS } from '../parts';
+} from './greeters.ts';
+import { gosu } from './gosu.ts';
+import { hello, helloStandIn } from './hello.ts';
+import { busyboxHttpd } from './busybox-httpd.ts';
+import { registry } from './registry.ts';
+import { ryuk } from './ryuk.ts';
+import { cowsay } from './whalesay.ts';
+import { unsimulatedServer } from './unsimulated-server.ts';
+import { whoami } from './whoami.ts';
+import { LATE_PROGRAMS } from '../parts.ts';
 
 export const guestPrograms: ProgramTable = new Map<string, Program>([
   ['docker-init', dockerInit],

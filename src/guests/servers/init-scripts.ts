@@ -4,10 +4,10 @@
  *
  * Known difference: the final server doesn't inherit those variables.
  */
-import { wordTable } from '../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { exitCodeOf, inBash } from './last-exec';
-import { errorOf } from './privileges';
+import { wordTable } from '../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { exitCodeOf, inBash } from './last-exec.ts';
+import { errorOf } from './privileges.ts';
 
 export const SCRIPTS = '/docker-entrypoint-initdb.d';
 const UNPACK: Readonly<Record<string, string>> = wordTable({

@@ -1,6 +1,12 @@
 /** Commands of entrypoint scripts, including the final `exec "$@"` and its error messages. */
-import { SysError, signalNumber, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { which } from './which';
+import {
+  SysError,
+  signalNumber,
+  sys,
+  type ProcessStart,
+  type Sys,
+} from '../../linux/kernel/index.ts';
+import { which } from './which.ts';
 
 type Argv = readonly string[];
 

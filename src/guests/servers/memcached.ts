@@ -1,8 +1,8 @@
 /** memcached: its text protocol, whole but for cas and the meta commands. It forgets all when it ends. */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { catchSignals } from './http-server';
-import { converse, type Client, type SocketServer, type Turn } from './socket-server';
-import { reportIgnored } from './ignored-settings';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { catchSignals } from './http-server.ts';
+import { converse, type Client, type SocketServer, type Turn } from './socket-server.ts';
+import { reportIgnored } from './ignored-settings.ts';
 
 interface Item {
   readonly flags: string;

@@ -1,14 +1,14 @@
 /** mongod and its entry script: the server starts, logs, listens and ends as the real one. */
-import { rejection } from '../../api';
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { fileEnv, fileEnvError } from './file-env';
-import { catchSignals } from './http-server';
-import { STORE, answer, loadStore, saveStore, type World } from './mongo/server';
-import { converse, listenOn, type SocketServer } from './socket-server';
-import { inBash, lastExec, spawn } from './last-exec';
-import { reportIgnored } from './ignored-settings';
-import { runInitScripts, SCRIPTS } from './init-scripts';
-import { isRoot, switchUser, takeOwnership } from './privileges';
+import { rejection } from '../../api/index.ts';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { fileEnv, fileEnvError } from './file-env.ts';
+import { catchSignals } from './http-server.ts';
+import { STORE, answer, loadStore, saveStore, type World } from './mongo/server.ts';
+import { converse, listenOn, type SocketServer } from './socket-server.ts';
+import { inBash, lastExec, spawn } from './last-exec.ts';
+import { reportIgnored } from './ignored-settings.ts';
+import { runInitScripts, SCRIPTS } from './init-scripts.ts';
+import { isRoot, switchUser, takeOwnership } from './privileges.ts';
 
 const PORT = 27017;
 const DATA = '/data/db';

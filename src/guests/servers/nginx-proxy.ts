@@ -4,11 +4,11 @@
  *
  * Not simulated: certificates, VIRTUAL_PATH, VIRTUAL_PROTO.
  */
-import { decodeGoJson } from '../../lib/base';
-import type { ContainerSummary } from '../../api';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { askDocker } from './docker-socket';
-import { catchSignals } from './http-server';
+import { decodeGoJson } from '../../lib/base/index.ts';
+import type { ContainerSummary } from '../../api/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { askDocker } from './docker-socket.ts';
+import { catchSignals } from './http-server.ts';
 
 const SOCKET = '/tmp/docker.sock';
 const NO_SOCKET = `ERROR: you need to share your Docker host socket with a volume at ${SOCKET}

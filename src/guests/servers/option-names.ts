@@ -2,7 +2,7 @@
  * Option names of database servers, from `mysqld --verbose --help` and `pg_settings`. Each line of the table has a
  * version, the names that it added, and the names that it removed (`!name`).
  */
-import NAMES from './option-names.json';
+import NAMES from './option-names.json' with { type: 'json' };
 
 /** Undefined if the version is older than the table. */
 export function optionNames(server: keyof typeof NAMES, version: string): Set<string> | undefined {

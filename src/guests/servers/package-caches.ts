@@ -1,9 +1,9 @@
 /** The package lists and download caches of apt and apk, and the settings that decide whether they are kept. */
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { readIfThere } from '../builders/stand-in';
-import { ALPINE_INDEX_BYTES } from '../sizes/alpine';
-import { ALPINE, debianOf } from '../sizes/distributions';
-import { writeStub } from '../sizes/table';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { readIfThere } from '../builders/stand-in.ts';
+import { ALPINE_INDEX_BYTES } from '../sizes/alpine.ts';
+import { ALPINE, debianOf } from '../sizes/distributions.ts';
+import { writeStub } from '../sizes/table.ts';
 
 export const APT_LISTS = '/var/lib/apt/lists';
 const APT_CACHE = '/var/cache/apt';

@@ -4,10 +4,10 @@
  *
  * Knowingly different: settings are cut down to the lines that people change; the texts are our own.
  */
-import { wordTable } from '../../lib/base';
-import { initScript, zoneFiles } from '../../docker/content';
-import { welcomePage } from '../../docker/hub';
-import { LOADERS } from '../../linux/kernel';
+import { wordTable } from '../../lib/base/index.ts';
+import { initScript, zoneFiles } from '../../docker/content/index.ts';
+import { welcomePage } from '../../docker/hub/index.ts';
+import { LOADERS } from '../../linux/kernel/index.ts';
 
 export type Manager = 'apk' | 'apt' | 'yum';
 

@@ -3,10 +3,10 @@
  *
  * Knowingly different: of Alpine's packages only the names; of Debian's 12 those that people install.
  */
-import { debianPackages, dpkgEntry, type DebianPackage } from '../../api/debian-packages';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { ALPINE_BASE } from '../sizes/alpine';
-import { isKnownPackage, knownPackages } from './package-names';
+import { debianPackages, dpkgEntry, type DebianPackage } from '../../api/debian-packages.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { ALPINE_BASE } from '../sizes/alpine.ts';
+import { isKnownPackage, knownPackages } from './package-names.ts';
 
 const say = (text: string) => sys.write(1, `${text}\n`);
 

@@ -1,6 +1,6 @@
 /** The errors of package managers that can't lock their database: as another user than root, or read-only. */
-import { errnoText, sys, type SysError, type Sys } from '../../linux/kernel';
-import { errorOf, numberedError } from './privileges';
+import { errnoText, sys, type SysError, type Sys } from '../../linux/kernel/index.ts';
+import { errorOf, numberedError } from './privileges.ts';
 
 function* writeError(folder: string): Sys<SysError | undefined> {
   const error = yield* errorOf(sys.access(folder, { write: true }));

@@ -2,11 +2,11 @@
  * Puts packages onto the disk and takes them off again. As with dpkg, each has a list of its programs; settings
  * stay when it goes.
  */
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { placeApache } from './apache/package-files';
-import { filesOfPackage, pathOfProgram, type Files, type Manager } from './package-files';
-import { bareName, needsOf, ownProgramsOf } from './package-names';
-import { isRemovedProgram } from './retired-packages';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { placeApache } from './apache/package-files.ts';
+import { filesOfPackage, pathOfProgram, type Files, type Manager } from './package-files.ts';
+import { bareName, needsOf, ownProgramsOf } from './package-names.ts';
+import { isRemovedProgram } from './retired-packages.ts';
 
 const LISTS = { apt: '/var/lib/dpkg/info', apk: '/lib/apk/db/lists', yum: '/var/lib/rpm/lists' };
 const listOf = (name: string, manager: Manager) => `${LISTS[manager]}/${bareName(name)}.list`;

@@ -2,12 +2,12 @@
  * The disk space of apt's and apk's packages. Each package is one size stub in /usr/lib/packages, and a database
  * records why it was installed, so that a removal frees only what nothing else needs.
  */
-import { sys, type Sys } from '../../linux/kernel';
-import { readIfThere } from '../builders/stand-in';
-import type { Distribution } from '../sizes/distributions';
-import { IMAGE_PACKAGES } from '../sizes/image-packages';
-import { noticeUnknownSizes, resolve, writeStub } from '../sizes/table';
-import { listedPaths } from './package-placing';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { readIfThere } from '../builders/stand-in.ts';
+import type { Distribution } from '../sizes/distributions.ts';
+import { IMAGE_PACKAGES } from '../sizes/image-packages.ts';
+import { noticeUnknownSizes, resolve, writeStub } from '../sizes/table.ts';
+import { listedPaths } from './package-placing.ts';
 
 const STUBS = '/usr/lib/packages';
 const DATABASES = { apt: '/var/lib/dpkg/reasons', apk: '/lib/apk/db/reasons' };

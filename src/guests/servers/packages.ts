@@ -5,12 +5,12 @@
  *
  * Known differences: versions aren't shown, libraries only take space, and yum's packages have no sizes.
  */
-import { rejection } from '../../api';
-import { baseOf, humanSize } from '../../lib/go-compat';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { onDemand } from '../on-demand';
-import { ALPINE } from '../sizes/distributions';
-import { noticeUnknownSizes } from '../sizes/table';
+import { rejection } from '../../api/index.ts';
+import { baseOf, humanSize } from '../../lib/go-compat/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { onDemand } from '../on-demand.ts';
+import { ALPINE } from '../sizes/distributions.ts';
+import { noticeUnknownSizes } from '../sizes/table.ts';
 import {
   APT_LISTS,
   cleanApt,
@@ -19,19 +19,19 @@ import {
   keepAptLists,
   readApt,
   type Apt,
-} from './package-caches';
-import { apkAdded, apkRemoved, aptAdded, aptRemoved, askApk, askApt } from './package-lists';
-import { apkLockError, aptLockError } from './package-locks';
-import { bareName, knownPackages, modulesIn, ownProgramsOf, programsOf } from './package-names';
-import { isInstalled, placePackage, removePackage } from './package-placing';
-import { freeSpace, packagesToAdd, takeSpace } from './package-space';
+} from './package-caches.ts';
+import { apkAdded, apkRemoved, aptAdded, aptRemoved, askApk, askApt } from './package-lists.ts';
+import { apkLockError, aptLockError } from './package-locks.ts';
+import { bareName, knownPackages, modulesIn, ownProgramsOf, programsOf } from './package-names.ts';
+import { isInstalled, placePackage, removePackage } from './package-placing.ts';
+import { freeSpace, packagesToAdd, takeSpace } from './package-space.ts';
 import {
   noSuchPackages,
   reportArchivedRepos,
   reportArchivedSources,
   reportRemovedPackages,
-} from './retired-packages';
-import { configureTimeZone } from './tzdata';
+} from './retired-packages.ts';
+import { configureTimeZone } from './tzdata.ts';
 
 const pythonModules = onDemand('python', 'python-modules');
 

@@ -1,6 +1,6 @@
 /** Hashes that htpasswd and openssl made. */
 import { expect, test } from 'vitest';
-import { passwordFits } from './password-hashes';
+import { passwordFits } from './password-hashes.ts';
 
 test.each([
   ['hello', '$apr1$abcdefgh$cy3DSYyOwfhsyu7QOMQzd.'],

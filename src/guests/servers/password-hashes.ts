@@ -1,7 +1,7 @@
 /** Passwords as `htpasswd` and `openssl passwd` write them into a file for a web server. */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
-import { concatBytes, encodeUtf8, toBase64 } from '../../lib/base';
-import { bcrypt } from './bcrypt';
+import { concatBytes, encodeUtf8, toBase64 } from '../../lib/base/index.ts';
+import { bcrypt } from './bcrypt.ts';
 
 const DIGITS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 /** The order in which the hash's bytes are written, three at a time. */

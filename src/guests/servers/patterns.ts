@@ -1,5 +1,5 @@
 /** Regular expressions that people type into configurations and queries. */
-import { LinearRegExp } from '../../lib/base';
+import { LinearRegExp } from '../../lib/base/index.ts';
 
 /** As deep may groups stand in groups; PCRE2 has the same limit. */
 const GROUPS_MAX = 250;

@@ -1,7 +1,7 @@
 /** Startup steps that servers share: taking ownership of data, dropping root, and testing for write access. */
-import { SysError, errnoText, sys, type Sys } from '../../linux/kernel';
-import { ERRNO_NUMBERS } from '../interpreter/errno-numbers';
-import { findUser } from './gosu';
+import { SysError, errnoText, sys, type Sys } from '../../linux/kernel/index.ts';
+import { ERRNO_NUMBERS } from '../interpreter/errno-numbers.ts';
+import { findUser } from './gosu.ts';
 
 /** An error's number and text, as in "13: Permission denied". */
 export const numberedError = ({ errno }: SysError, separator = ': '): string =>

@@ -3,10 +3,10 @@
  *
  * Knowingly different: the packages are laid out when it first runs, not in a layer of the image.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { python } from '../python';
-import { PACKAGES, canonical } from '../python/packages/catalog';
-import { python2 } from './python2';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { python } from '../python/index.ts';
+import { PACKAGES, canonical } from '../python/packages/catalog.ts';
+import { python2 } from './python2.ts';
 
 export function* pythonWithFlask(start: ProcessStart): Sys<number> {
   yield* layOut(start);

@@ -2,8 +2,8 @@
  * The program `python2`. Of Python 2 that runs which means the same in Python 3, as the applications of
  * Docker's older lessons do; a script with anything else says so instead of giving wrong answers.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { python } from '../python';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { python } from '../python/index.ts';
 
 /** What means something else, or nothing, in Python 3. */
 const ONLY_OLD: readonly (readonly [pattern: RegExp, name: string])[] = [

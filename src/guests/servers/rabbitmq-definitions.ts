@@ -1,6 +1,6 @@
 /** Users, virtual hosts and lists of `rabbitmqctl`. Nothing can be sent here, so no queue is ever made. */
-import { decodeGoJson } from '../../lib/base';
-import { SysError, sys, type Sys } from '../../linux/kernel';
+import { decodeGoJson } from '../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
 
 interface Definitions {
   readonly users: Readonly<Record<string, readonly string[]>>;

@@ -2,15 +2,15 @@
  * rabbitmq-server, its entry script and its tools: the server starts, logs, listens and ends as the real
  * one. Its protocol is not simulated: who speaks it is hung up on, and the log says why.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { findUser } from './gosu';
-import { catchSignals } from './http-server';
-import { manage } from './rabbitmq-definitions';
-import { converse, type Client, type SocketServer, type Turn } from './socket-server';
-import { timeText } from './time-text';
-import { runPlaceholder } from './unsimulated-server';
-import { inBash, lastExec } from './last-exec';
-import { reportIgnored, variablesMatching } from './ignored-settings';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { findUser } from './gosu.ts';
+import { catchSignals } from './http-server.ts';
+import { manage } from './rabbitmq-definitions.ts';
+import { converse, type Client, type SocketServer, type Turn } from './socket-server.ts';
+import { timeText } from './time-text.ts';
+import { runPlaceholder } from './unsimulated-server.ts';
+import { inBash, lastExec } from './last-exec.ts';
+import { reportIgnored, variablesMatching } from './ignored-settings.ts';
 
 const PORT = 5672;
 const MANAGEMENT_PORT = 15_672;

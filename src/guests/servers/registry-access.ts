@@ -1,12 +1,17 @@
 /**
  * Who may talk to a registry: its certificate (`registry/registry.go`) and its users (`registry/auth/htpasswd`).
  */
-import { decodeUtf8, encodeUtf8, fromBase64 } from '../../lib/base';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../lib/pki';
-import { bcrypt } from './bcrypt';
-import type { HttpRequest, Memory } from './http-server';
-import type { RegistryAnswer } from './registry-routes';
+import { decodeUtf8, encodeUtf8, fromBase64 } from '../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import {
+  readCertificates,
+  readPrivateKey,
+  samePublicKey,
+  type ServerTls,
+} from '../../lib/pki/index.ts';
+import { bcrypt } from './bcrypt.ts';
+import type { HttpRequest, Memory } from './http-server.ts';
+import type { RegistryAnswer } from './registry-routes.ts';
 
 export interface Users {
   readonly realm: string;

@@ -2,11 +2,11 @@
  * The registry HTTP API v2 as distribution 2.8 answers it: base, catalog, tags, manifests, blobs and
  * uploads, with its error codes. Not modelled: redirects, ranges.
  */
-import { decodeUtf8, encodeUtf8, decodeGoJson, recordOf, wordTable } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
-import { digestOf } from '../../docker/content';
-import type { HttpRequest } from './http-server';
-import { SCHEMA1, oldManifest } from './registry-schema1';
+import { decodeUtf8, encodeUtf8, decodeGoJson, recordOf, wordTable } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { digestOf } from '../../docker/content/index.ts';
+import type { HttpRequest } from './http-server.ts';
+import { SCHEMA1, oldManifest } from './registry-schema1.ts';
 import {
   RegistryPaths,
   linkedBlob,
@@ -17,7 +17,7 @@ import {
   storeBlob,
   writeAt,
   writeLink,
-} from './registry-storage';
+} from './registry-storage.ts';
 
 export interface RegistryAnswer {
   readonly status: number;

@@ -9,10 +9,10 @@ import {
   encodeUtf8,
   recordOf,
   toBase64,
-} from '../../lib/base';
-import { compareText } from '../../lib/go-compat';
-import { bytesOf, elements, newKey, numberOf, publicInfo, sign } from '../../lib/pki';
-import { sha256Hex } from '../../docker/content';
+} from '../../lib/base/index.ts';
+import { compareText } from '../../lib/go-compat/index.ts';
+import { bytesOf, elements, newKey, numberOf, publicInfo, sign } from '../../lib/pki/index.ts';
+import { sha256Hex } from '../../docker/content/index.ts';
 
 /** Of the layer that an instruction without files has: a gzipped tar of nothing. */
 const EMPTY = 'sha256:a3ed95caeb02ffe68cdd9fd84406680ae93d633cb16422d00e8a7c22955b46d4';

@@ -3,9 +3,9 @@
  * digest, and for each repository links to its layers, manifests and tags. Nothing is held in memory, so
  * whoever changes a file in the volume changes what the registry gives out.
  */
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { SysError, sys, type Sys } from '../../linux/kernel';
-import { digestOf } from '../../docker/content';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { digestOf } from '../../docker/content/index.ts';
 
 const hexOf = (digest: string) => digest.replace('sha256:', '');
 

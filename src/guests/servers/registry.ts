@@ -3,9 +3,9 @@
  * network, its data in its volume, its log. Not modelled: tokens, certificates of clients, other storage
  * than files, notifications, being a mirror of the Hub; those answer that they are not simulated.
  */
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { PLAIN_HTTP_ANSWER } from '../../lib/pki';
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { PLAIN_HTTP_ANSWER } from '../../lib/pki/index.ts';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import {
   catchSignals,
   httpDate,
@@ -16,10 +16,15 @@ import {
   type HttpResponse,
   type Memory,
   type ServerState,
-} from './http-server';
-import { challenge, isAllowed, readKeyPair, type Users } from './registry-access';
-import { registryRoute, uuidOf, type RegistryAnswer, type RegistryConfig } from './registry-routes';
-import { bindAddress } from './socket-server';
+} from './http-server.ts';
+import { challenge, isAllowed, readKeyPair, type Users } from './registry-access.ts';
+import {
+  registryRoute,
+  uuidOf,
+  type RegistryAnswer,
+  type RegistryConfig,
+} from './registry-routes.ts';
+import { bindAddress } from './socket-server.ts';
 
 const VERSION = '2.8.3';
 const GO = 'go1.20.8';

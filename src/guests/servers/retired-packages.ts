@@ -10,11 +10,11 @@ import {
   REMOVED_PROGRAMS,
   isAfterClusterDate,
   rejection,
-} from '../../api';
-import { english } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
-import { readIfThere } from '../builders/stand-in';
-import { pathsIn } from './package-caches';
+} from '../../api/index.ts';
+import { english } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
+import { readIfThere } from '../builders/stand-in.ts';
+import { pathsIn } from './package-caches.ts';
 
 interface Source {
   readonly url: string;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import { InlineCluster } from '../../host/inline';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
 
 test('what a test left behind goes when its connection has been gone for a while', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });

@@ -2,10 +2,10 @@
  * testcontainers/ryuk: tests tell it by which labels their containers are known; when the last of them has hung up
  * for ten seconds, all that carries those labels is removed. Speaks as 0.8 does, whichever release was asked for.
  */
-import { decodeGoJson, decodeUtf8, encodeUtf8, recordOf } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { askDocker } from './docker-socket';
-import { catchSignals } from './http-server';
+import { decodeGoJson, decodeUtf8, encodeUtf8, recordOf } from '../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { askDocker } from './docker-socket.ts';
+import { catchSignals } from './http-server.ts';
 
 const PORT = 8080;
 /** For the first client, and for another one after the last. */

@@ -1,6 +1,6 @@
 /** The script of a SQL client, read as it arrives, so that a statement runs as soon as its line has ended. */
-import { concatBytes, SECOND_US } from '../../lib/base';
-import { sys, SysError, type Sys } from '../../linux/kernel';
+import { concatBytes, SECOND_US } from '../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../linux/kernel/index.ts';
 
 /** Plain data, which a client saves with `sys.turn`. */
 export interface Source {

@@ -3,9 +3,9 @@
  * requests and plain noise for all. Whatever comes, no program of ours may fail by itself.
  */
 import { expect, test } from 'vitest';
-import { encodeUtf8, takeFaults } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { DatabaseMachine } from './testdata/database-machine';
+import { encodeUtf8, takeFaults } from '../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { DatabaseMachine } from './testdata/database-machine.ts';
 
 /** Sends what its second argument holds to a port of this machine, and hears what comes of it. */
 function* throwAt(start: ProcessStart): Sys<number> {

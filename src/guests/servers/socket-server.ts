@@ -3,8 +3,8 @@
  * clients by poll(2), and a checkpoint each turn so that a clone of the machine starts here again. What a
  * client sends is text of one character a byte.
  */
-import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../lib/base';
-import { SysError, sys, type Signal, type Sys } from '../../linux/kernel';
+import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../lib/base/index.ts';
+import { SysError, sys, type Signal, type Sys } from '../../linux/kernel/index.ts';
 
 export { bytesOfText, textOfBytes };
 

@@ -4,10 +4,10 @@
  * Known differences: the menus list fewer zones, in one column. Packages that depend on tzdata raise a notice
  * instead of asking.
  */
-import { decodeUtf8, english } from '../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { readIfThere } from '../builders/stand-in';
-import { isInstalled } from './package-placing';
+import { decodeUtf8, english } from '../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { readIfThere } from '../builders/stand-in.ts';
+import { isInstalled } from './package-placing.ts';
 
 const ZONES = '/usr/share/zoneinfo';
 const AREAS =

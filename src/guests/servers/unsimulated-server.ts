@@ -2,13 +2,13 @@
  * The executable of a server that isn't simulated, such as Grafana or a compiled app. The file's second line has
  * the server's name and ports, with which it starts the placeholder server.
  */
-import type { ReplacedApp } from '../../api';
-import { decodeUtf8, english } from '../../lib/base';
-import { SMALL_MEMORY_BYTES, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { nginxProxy } from './nginx-proxy';
-import { which } from './which';
-import { onDemand } from '../on-demand';
-import { START_MS } from '../start-costs';
+import type { ReplacedApp } from '../../api/index.ts';
+import { decodeUtf8, english } from '../../lib/base/index.ts';
+import { SMALL_MEMORY_BYTES, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { nginxProxy } from './nginx-proxy.ts';
+import { which } from './which.ts';
+import { onDemand } from '../on-demand.ts';
+import { START_MS } from '../start-costs.ts';
 
 /** Asked for that, a program ends; nothing is known to say. */
 const QUESTIONS = ['--help', '-h', 'help', '--version', '-version', '-v', '-V', 'version'];

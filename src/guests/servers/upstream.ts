@@ -1,11 +1,18 @@
 /** One request to a server behind a web server, and its answer; all built-in proxies use it. */
-import { HttpReader, parseHead } from '../../api';
-import { concatBytes, encodeUtf8, decodeUtf8, english, NO_BYTES, SECOND_US } from '../../lib/base';
-import { SysError, sys, type Errno, type Sys } from '../../linux/kernel';
-import type { Memory } from './coroutine';
-import { readFastcgi } from './nginx/fastcgi';
-import { secureUpstream } from './nginx/secure-upstream';
-import type { Peer, Proxy } from './nginx/settings';
+import { HttpReader, parseHead } from '../../api/index.ts';
+import {
+  concatBytes,
+  encodeUtf8,
+  decodeUtf8,
+  english,
+  NO_BYTES,
+  SECOND_US,
+} from '../../lib/base/index.ts';
+import { SysError, sys, type Errno, type Sys } from '../../linux/kernel/index.ts';
+import type { Memory } from './coroutine.ts';
+import { readFastcgi } from './nginx/fastcgi.ts';
+import { secureUpstream } from './nginx/secure-upstream.ts';
+import type { Peer, Proxy } from './nginx/settings.ts';
 
 /** How to speak with it, and how long to wait. */
 export type Exchange = Pick<Proxy, 'protocol' | 'tls' | 'connectTimeoutUs' | 'readTimeoutUs'>;

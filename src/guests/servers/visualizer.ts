@@ -4,11 +4,11 @@
  *
  * Knowingly different: the page is drawn here, not by a script in the browser.
  */
-import type { Node, Service, Task } from '../../api';
-import { decodeGoJson, encodeUtf8, recordOf } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { node } from '../javascript';
-import { DOCKER_SOCKET, askDocker } from './docker-socket';
+import type { Node, Service, Task } from '../../api/index.ts';
+import { decodeGoJson, encodeUtf8, recordOf } from '../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { node } from '../javascript/index.ts';
+import { DOCKER_SOCKET, askDocker } from './docker-socket.ts';
 import {
   catchSignals,
   httpDate,
@@ -17,7 +17,7 @@ import {
   type HttpRequest,
   type HttpResponse,
   type ServerState,
-} from './http-server';
+} from './http-server.ts';
 
 const PORT = 8080;
 

@@ -1,6 +1,6 @@
 /** `cowsay` as docker/whalesay has it, with its whale. */
-import { decodeUtf8 } from '../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 
 const WHALE = `    \\
      \\

@@ -1,5 +1,5 @@
 /** Looks a command up in PATH, as execvp(3) does. */
-import { SysError, sys, type Sys } from '../../linux/kernel';
+import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
 
 export function* which(command: string, path: string): Sys<string | undefined> {
   if (command.includes('/')) return command;

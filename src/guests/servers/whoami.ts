@@ -1,7 +1,7 @@
 /** traefik/whoami: says who answers, over which addresses, and what was asked. */
-import { encodeUtf8 } from '../../lib/base';
-import { parseDuration } from '../../lib/go-compat';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { parseDuration } from '../../lib/go-compat/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import {
   catchSignals,
   httpDate,
@@ -11,7 +11,7 @@ import {
   type HttpRequest,
   type HttpResponse,
   type ServerState,
-} from './http-server';
+} from './http-server.ts';
 
 interface WhoamiConfig {
   readonly verbose: boolean;

@@ -4,7 +4,7 @@
  * Rows of table.ts, from Alpine 3.18.5's APKINDEX files for x86_64 (copies are in NeeasTooID/UbuntuPROOT on
  * GitHub). Python packages include their `-pyc` packages, and Python 2's names point to Python 3.
  */
-export { default as ALPINE_ROWS } from './apk.json';
+export { default as ALPINE_ROWS } from './apk.json' with { type: 'json' };
 
 export const ALPINE_BASE = (
   'alpine-baselayout-data musl busybox busybox-binsh alpine-baselayout alpine-keys ' +

@@ -1,9 +1,9 @@
 /** The size tables of Debian and Alpine. Ubuntu and other Debian releases use the closest Debian table. */
-import { oncePer } from '../../lib/base';
-import { ALPINE_BASE, ALPINE_ROWS } from './alpine';
-import BOOKWORM from './bookworm.json';
-import { sizeTable, type SizeTable } from './table';
-import TRIXIE from './trixie.json';
+import { oncePer } from '../../lib/base/index.ts';
+import { ALPINE_BASE, ALPINE_ROWS } from './alpine.ts';
+import BOOKWORM from './bookworm.json' with { type: 'json' };
+import { sizeTable, type SizeTable } from './table.ts';
+import TRIXIE from './trixie.json' with { type: 'json' };
 
 export interface Distribution {
   readonly manager: 'apt' | 'apk';

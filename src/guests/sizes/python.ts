@@ -5,8 +5,8 @@
  * Download sizes come from GitHub: the uv.lock files of pydantic/pydantic-ai, pydantic/logfire, ag2ai/faststream
  * and Physical-Intelligence/openpi, or else published pip logs. That of json-tricks is Debian's.
  */
-import DEBIAN from './pip.json';
-import { sizeTable } from './table';
+import DEBIAN from './pip.json' with { type: 'json' };
+import { sizeTable } from './table.ts';
 
 /**
  * Rows with their own installed size:

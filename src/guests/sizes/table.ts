@@ -2,8 +2,8 @@
  * Tables of package sizes, and dependency resolution without versions or conflicts. A row holds a name, the
  * installed and download sizes in KiB, and relations: `a|b` is a choice, and `?a` a recommendation.
  */
-import { english, sizeStub } from '../../lib/base';
-import { sys, type Sys } from '../../linux/kernel';
+import { english, sizeStub } from '../../lib/base/index.ts';
+import { sys, type Sys } from '../../linux/kernel/index.ts';
 
 type Relations = readonly (readonly string[])[];
 

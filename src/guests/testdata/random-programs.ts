@@ -2,10 +2,10 @@
  * Programs at random: pieces of valid ones, torn and put together again, and built-in functions called with
  * anything. Whatever comes of them, no fault of ours may.
  */
-import { RandomStream, takeFaults, type ContainedFault } from '../../lib/base';
-import { Bench } from '../../linux/kernel/harness';
-import { node } from '../javascript';
-import { python } from '../python';
+import { RandomStream, takeFaults, type ContainedFault } from '../../lib/base/index.ts';
+import { Bench } from '../../linux/kernel/harness.ts';
+import { node } from '../javascript/index.ts';
+import { python } from '../python/index.ts';
 
 export type Guest = 'node' | 'python';
 

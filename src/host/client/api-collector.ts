@@ -1,7 +1,7 @@
 /** Collector that buffers one Engine API exchange into a complete response. */
-import { concatBytes, decodeUtf8 } from '../../lib/base';
-import type { ApiHead } from '../../api';
-import type { ApiHandlers, ApiResponse } from '../protocol/cluster-host';
+import { concatBytes, decodeUtf8 } from '../../lib/base/index.ts';
+import type { ApiHead } from '../../api/index.ts';
+import type { ApiHandlers, ApiResponse } from '../protocol/cluster-host.ts';
 
 /** A response whose body can be read as text. */
 export class CollectedResponse implements ApiResponse {

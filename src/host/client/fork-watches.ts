@@ -1,8 +1,8 @@
 /** The page's end of the forks that are running: their progress, and their recordings so far. */
-import type { ClusterReport } from '../protocol/cluster-host';
-import type { ForkNews, ForkRecording, ForkRequest, ForkWatch } from '../protocol/fork-data';
-import type { ClusterControl } from '../protocol/messages';
-import { applyPatch } from '../protocol/patch';
+import type { ClusterReport } from '../protocol/cluster-host.ts';
+import type { ForkNews, ForkRecording, ForkRequest, ForkWatch } from '../protocol/fork-data.ts';
+import type { ClusterControl } from '../protocol/messages.ts';
+import { applyPatch } from '../protocol/patch.ts';
 
 interface Running extends Pick<ForkRequest, 'to'>, ForkWatch {
   readonly reports: ClusterReport[];

@@ -3,8 +3,8 @@
  * their handlers. It is the same for clusters on this thread, in workers and on real engines; only the
  * connection differs.
  */
-import type { ApiRequest, LookAnswer, Protocol } from '../../api';
-import { ApiCollector } from './api-collector';
+import type { ApiRequest, LookAnswer, Protocol } from '../../api/index.ts';
+import { ApiCollector } from './api-collector.ts';
 import type {
   ApiExchange,
   ApiHandlers,
@@ -19,29 +19,34 @@ import type {
   SeekHandlers,
   SentAction,
   Topic,
-} from '../protocol/cluster-host';
-import type { Connect, Connection } from '../protocol/connection';
-import type { ForkRecording, ForkRequest, ForkWatch } from '../protocol/fork-data';
-import { ForkWatches } from './fork-watches';
-import { canFork } from '../older/forks';
+} from '../protocol/cluster-host.ts';
+import type { Connect, Connection } from '../protocol/connection.ts';
+import type { ForkRecording, ForkRequest, ForkWatch } from '../protocol/fork-data.ts';
+import { ForkWatches } from './fork-watches.ts';
+import { canFork } from '../older/forks.ts';
 import {
   ATTEMPT_US,
   type ClusterControl,
   type ClusterPlan,
   type FromCluster,
   type ToCluster,
-} from '../protocol/messages';
-import { FIRST, MissingBuild, CURRENT_BUILD, WITH_FIXED_TOPICS, buildOf } from '../older/builds';
-import { missingPackIn, type MissingPack } from '../packs/missing-pack';
-import { printedPack } from '../older/printed-pack';
-import { applyPatch } from '../protocol/patch';
-import { parseRun } from '../../sim/loop/saved-run';
-import type { Ask } from '../sources/questions';
-import type { BackgroundCopy, Sandbox } from '../protocol/sandbox-data';
-import { Subscribers } from './subscribers';
-import { grown, type TerminalText } from '../protocol/terminal-log';
-import type { AttemptRequest, ExecAnswer, ExecRequest, SimulatedHost } from '../protocol/sim-host';
-import { english } from '../../lib/base';
+} from '../protocol/messages.ts';
+import { FIRST, MissingBuild, CURRENT_BUILD, WITH_FIXED_TOPICS, buildOf } from '../older/builds.ts';
+import { missingPackIn, type MissingPack } from '../packs/missing-pack.ts';
+import { printedPack } from '../older/printed-pack.ts';
+import { applyPatch } from '../protocol/patch.ts';
+import { parseRun } from '../../sim/loop/saved-run.ts';
+import type { Ask } from '../sources/questions.ts';
+import type { BackgroundCopy, Sandbox } from '../protocol/sandbox-data.ts';
+import { Subscribers } from './subscribers.ts';
+import { grown, type TerminalText } from '../protocol/terminal-log.ts';
+import type {
+  AttemptRequest,
+  ExecAnswer,
+  ExecRequest,
+  SimulatedHost,
+} from '../protocol/sim-host.ts';
+import { english } from '../../lib/base/index.ts';
 
 const SIMULATED: Capabilities = {
   pacing: true,

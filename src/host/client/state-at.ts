@@ -1,6 +1,6 @@
 /** A single reading of a simulated cluster, for callers that don't follow its updates. */
-import type { ClusterUpdate } from '../protocol/cluster-host';
-import type { SimulatedHost } from '../protocol/sim-host';
+import type { ClusterUpdate } from '../protocol/cluster-host.ts';
+import type { SimulatedHost } from '../protocol/sim-host.ts';
 
 /**
  * Requests the state of all nodes at `now`. Regular updates are paced by the wall clock, so relying on them

@@ -1,9 +1,9 @@
 /** The subscribers of a cluster. Rebuilds the cluster's state from raw updates and passes it on to them. */
-import { SCREEN_PARTS } from '../../api';
-import type { ClusterUpdate, LoggedInput, Outline, Topic } from '../protocol/cluster-host';
-import type { RawUpdate } from '../protocol/messages';
-import { applyPatch } from '../protocol/patch';
-import { ScreenStore } from '../protocol/screens';
+import { SCREEN_PARTS } from '../../api/index.ts';
+import type { ClusterUpdate, LoggedInput, Outline, Topic } from '../protocol/cluster-host.ts';
+import type { RawUpdate } from '../protocol/messages.ts';
+import { applyPatch } from '../protocol/patch.ts';
+import { ScreenStore } from '../protocol/screens.ts';
 
 const TOPICS: readonly Topic[] = [...SCREEN_PARTS, 'events'];
 const MAX_INPUTS = 1000;

@@ -2,7 +2,7 @@
  * The reference run for comparing hosts: forms a swarm with one service, then advances to a given time. Each
  * input's virtual time is derived from the run itself, so the hash is the same wherever the nodes run.
  */
-import type { ExecAnswer, SimulatedHost } from '../protocol/sim-host';
+import type { ExecAnswer, SimulatedHost } from '../protocol/sim-host.ts';
 
 /**
  * Inputs are given at multiples of 10 ms of virtual time, and never while a simulation window is still

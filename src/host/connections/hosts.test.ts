@@ -1,12 +1,12 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO, LocalCluster, parseRun } from '../../sim/loop';
-import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
-import type { ClusterUpdate } from '../protocol/cluster-host';
-import { connectLocal } from './local-connection';
-import type { Connect } from '../protocol/connection';
-import { MessageHost } from '../client/message-host';
-import { installBuiltWorkers } from '../testdata/built-threads';
-import { connectWorker } from './worker-connection';
+import { DEFAULT_SCENARIO, LocalCluster, parseRun } from '../../sim/loop/index.ts';
+import { createToyMachine } from '../../sim/loop/testdata/toy-machine.ts';
+import type { ClusterUpdate } from '../protocol/cluster-host.ts';
+import { connectLocal } from './local-connection.ts';
+import type { Connect } from '../protocol/connection.ts';
+import { MessageHost } from '../client/message-host.ts';
+import { installBuiltWorkers } from '../testdata/built-threads.ts';
+import { connectWorker } from './worker-connection.ts';
 
 const TOYS = ['src/host/testdata/toy-cluster.ts', 'src/host/testdata/toy-node.ts'];
 let takeAway = () => {};

@@ -2,11 +2,11 @@
  * Connection to a cluster on the same thread. As with a worker, messages are delivered in a separate event
  * loop turn, so callbacks never run reentrantly.
  */
-import type { MachineFactory } from '../../sim/loop';
-import { ClusterDriver } from '../driver/driver';
-import { LocalFleet } from '../fleet/fleet';
-import type { Connect } from '../protocol/connection';
-import { asking, type AsyncComputer } from '../sources/questions';
+import type { MachineFactory } from '../../sim/loop/index.ts';
+import { ClusterDriver } from '../driver/driver.ts';
+import { LocalFleet } from '../fleet/fleet.ts';
+import type { Connect } from '../protocol/connection.ts';
+import { asking, type AsyncComputer } from '../sources/questions.ts';
 
 export function connectLocal(makeMachine: MachineFactory, compute?: AsyncComputer): Connect {
   return (receive) => {

@@ -1,10 +1,10 @@
 /** Connection to a cluster on an earlier release's simulator build, whose files are served next to the page. */
-import { FIRST, MissingBuild } from '../older/builds';
-import type { Connect } from '../protocol/connection';
-import { connectWorker } from './worker-connection';
-import { inBatches } from '../older/batches';
+import { FIRST, MissingBuild } from '../older/builds.ts';
+import type { Connect } from '../protocol/connection.ts';
+import { connectWorker } from './worker-connection.ts';
+import { inBatches } from '../older/batches.ts';
 import archived from '../../../releases/builds.json' with { type: 'json' };
-import { inTodaysWords } from '../older/messages';
+import { inTodaysWords } from '../older/messages.ts';
 
 interface ArchivedBuild {
   readonly commit: string;

@@ -2,9 +2,9 @@
  * Determinism of the full simulated node on every Node.js host: the same seed and inputs give the same hash.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createHost, runTrace, type HostKind } from '../create';
-import type { SimulatedHost } from '../protocol/sim-host';
-import { installBuiltWorkers } from '../testdata/built-threads';
+import { createHost, runTrace, type HostKind } from '../create.ts';
+import type { SimulatedHost } from '../protocol/sim-host.ts';
+import { installBuiltWorkers } from '../testdata/built-threads.ts';
 
 const hosts: SimulatedHost[] = [];
 let takeAway = () => {};

@@ -2,9 +2,9 @@
  * Connection to a cluster that runs the workers' script on the page's own thread. The built site uses it for
  * `?host=inline`, so that the simulator is built only once (scripts/build/one-simulator.ts).
  */
-import type { Ports } from '../driver/cluster-worker';
-import type { Connect } from '../protocol/connection';
-import { connectWorker } from './worker-connection';
+import type { Ports } from '../driver/cluster-worker.ts';
+import type { Connect } from '../protocol/connection.ts';
+import { connectWorker } from './worker-connection.ts';
 
 /** The exports of workers/cluster.ts. */
 interface Script {

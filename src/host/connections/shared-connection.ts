@@ -3,9 +3,9 @@
  * and each cluster adds only its own state. The cluster ends with its frame, which holds a lock for its
  * lifetime.
  */
-import type { Connect } from '../protocol/connection';
-import { connectWorker } from './worker-connection';
-import type { WorkerLike } from '../fleet/worker-fleet';
+import type { Connect } from '../protocol/connection.ts';
+import { connectWorker } from './worker-connection.ts';
+import type { WorkerLike } from '../fleet/worker-fleet.ts';
 
 export const connectShared: Connect = async (receive, broke) => {
   const lock = `drydock-frame-${Math.random()}`;

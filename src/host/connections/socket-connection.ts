@@ -2,15 +2,15 @@
  * Connection to a cluster of real engines. Sends the same messages as to a worker, as JSON over one WebSocket
  * to the backend (`npm run real`). Control calls carry an ID that their responses echo.
  */
-import { fromJson, toJson, english } from '../../lib/base';
+import { fromJson, toJson, english } from '../../lib/base/index.ts';
 import {
   MESSAGE_FILE_MB,
   MESSAGE_MAX_BYTES,
   type ClusterControl,
   type FromCluster,
   type ToCluster,
-} from '../protocol/messages';
-import type { Connect } from '../protocol/connection';
+} from '../protocol/messages.ts';
+import type { Connect } from '../protocol/connection.ts';
 
 /** A message from the page to the backend. */
 export type ToBackend =

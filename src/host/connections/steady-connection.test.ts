@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import type { Connect, Connection } from '../protocol/connection';
-import type { FromCluster } from '../protocol/messages';
-import { LOST } from './socket-connection';
-import { keepConnected } from './steady-connection';
+import type { Connect, Connection } from '../protocol/connection.ts';
+import type { FromCluster } from '../protocol/messages.ts';
+import { LOST } from './socket-connection.ts';
+import { keepConnected } from './steady-connection.ts';
 
 it('marks notices as offline until the cluster is back, and keeps the last one', async () => {
   let lose = (_message: string) => {};

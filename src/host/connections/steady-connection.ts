@@ -2,10 +2,10 @@
  * A connection to real engines that survives interruptions: a Wi-Fi dropout, a page restored from browser
  * history, or a backend restart. The cluster survives but its shells don't, so terminals get new ones.
  */
-import type { ClusterControl, FromCluster, ToCluster } from '../protocol/messages';
-import type { Connect, Connection } from '../protocol/connection';
-import { LOST } from './socket-connection';
-import { english } from '../../lib/base';
+import type { ClusterControl, FromCluster, ToCluster } from '../protocol/messages.ts';
+import type { Connect, Connection } from '../protocol/connection.ts';
+import { LOST } from './socket-connection.ts';
+import { english } from '../../lib/base/index.ts';
 
 /** Reconnection is attempted once a second for one minute. */
 const TRIES = 60;

@@ -1,10 +1,10 @@
 /** Connection to a cluster in a dedicated worker. */
 import { wrap } from 'comlink';
-import type { Ports } from '../driver/cluster-worker';
-import type { ClusterControl, FromCluster } from '../protocol/messages';
-import type { Connect } from '../protocol/connection';
-import type { WorkerLike } from '../fleet/worker-fleet';
-import { english } from '../../lib/base';
+import type { Ports } from '../driver/cluster-worker.ts';
+import type { ClusterControl, FromCluster } from '../protocol/messages.ts';
+import type { Connect } from '../protocol/connection.ts';
+import type { WorkerLike } from '../fleet/worker-fleet.ts';
+import { english } from '../../lib/base/index.ts';
 
 /**
  * Connects over two new ports to the worker that `spawn` creates. `lock` names the lock that tells a shared

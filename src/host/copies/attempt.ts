@@ -1,6 +1,6 @@
 /** Dry runs: a command line that runs in a copy of the cluster, and so has no side effects. */
-import type { Copy } from './copy';
-import { ATTEMPT_US, type AttemptRequest, type ExecAnswer } from '../protocol/messages';
+import type { Copy } from './copy.ts';
+import { ATTEMPT_US, type AttemptRequest, type ExecAnswer } from '../protocol/messages.ts';
 
 /**
  * The limit on a dry run's work, because the cluster waits until the dry run ends. It counts simulation steps and

@@ -1,9 +1,9 @@
 /** Background copies of the cluster. Unlike a sandbox, they take turns with the cluster, so it doesn't wait. */
-import { SECOND_US } from '../../lib/base';
-import type { Copy } from './copy';
-import type { CopySchedule } from './copy-schedule';
-import type { BackgroundResult, BackgroundStep } from '../protocol/sandbox-data';
-import { playTrial } from './trial-player';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { Copy } from './copy.ts';
+import type { CopySchedule } from './copy-schedule.ts';
+import type { BackgroundResult, BackgroundStep } from '../protocol/sandbox-data.ts';
+import { playTrial } from './trial-player.ts';
 
 /** A command's limits. Wall time may end it, because no run or grade depends on such a command. */
 const MAX_US = 600 * SECOND_US;

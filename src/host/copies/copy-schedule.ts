@@ -1,7 +1,7 @@
 /** The two ways in which a copy gets the fleet: alone while the cluster waits, or in turns with the cluster. */
-import { Copy } from './copy';
-import type { Runner } from '../run/runner';
-import { TaskTurn } from '../platform/task-turn';
+import { Copy } from './copy.ts';
+import type { Runner } from '../run/runner.ts';
+import { TaskTurn } from '../platform/task-turn.ts';
 
 /** Ends a job that runs in turns. */
 export class Canceled extends Error {}

@@ -1,9 +1,9 @@
 /** The rules that hold for every kind of copy. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import { Copy } from './copy';
-import { createHost } from '../create';
-import type { SimulatedHost } from '../protocol/sim-host';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { Copy } from './copy.ts';
+import { createHost } from '../create.ts';
+import type { SimulatedHost } from '../protocol/sim-host.ts';
 
 const node = 'node1';
 let host: SimulatedHost;

@@ -2,14 +2,14 @@
  * A copy of the whole cluster, on which commands run at full speed. Nothing that happens in it is logged or shown.
  * It borrows the cluster's fleet, so it may run only while copy-schedule.ts has swapped its nodes in.
  */
-import { jsonRequest } from '../../api';
-import { deepClone, encodeUtf8 } from '../../lib/base';
-import type { Exported, NodeResult, NodeWork, SimulationLoop } from '../../sim/loop';
-import type { XrayEvent } from '../protocol/cluster-host';
-import type { ExecOutput } from '../run/execs';
-import type { Fleet } from '../fleet/fleet';
-import type { ExecAnswer, ExecRequest } from '../protocol/messages';
-import { missingPackIn } from '../packs/missing-pack';
+import { jsonRequest } from '../../api/index.ts';
+import { deepClone, encodeUtf8 } from '../../lib/base/index.ts';
+import type { Exported, NodeResult, NodeWork, SimulationLoop } from '../../sim/loop/index.ts';
+import type { XrayEvent } from '../protocol/cluster-host.ts';
+import type { ExecOutput } from '../run/execs.ts';
+import type { Fleet } from '../fleet/fleet.ts';
+import type { ExecAnswer, ExecRequest } from '../protocol/messages.ts';
+import { missingPackIn } from '../packs/missing-pack.ts';
 
 /** The wall time between two calls of `Copy.pause`. */
 const SLICE_MS = 30;

@@ -1,20 +1,26 @@
 /**
  * The script driver for one side of a what-if. Both sides share one clock, so commands don't wait for each other.
  */
-import { SECOND_US, english } from '../../lib/base';
-import { leaderOf, parseCondition } from '../../sim/conditions';
-import type { Exported } from '../../sim/loop';
+import { SECOND_US, english } from '../../lib/base/index.ts';
+import { leaderOf, parseCondition } from '../../sim/conditions/index.ts';
+import type { Exported } from '../../sim/loop/index.ts';
 import {
   answerWith,
   failureText,
   interactiveShells,
   keysOfLine,
   shellName,
-} from '../../sim/script';
-import { stripControls, TIMING, tokenCommand, type Action, type Shell } from '../../sim/script';
-import type { Copy } from './copy';
-import { FRAME_US, type ForkAction, type ForkedCommand } from '../protocol/fork-data';
-import { playAction, type ScriptDriver } from '../run/play-script';
+} from '../../sim/script/index.ts';
+import {
+  stripControls,
+  TIMING,
+  tokenCommand,
+  type Action,
+  type Shell,
+} from '../../sim/script/index.ts';
+import type { Copy } from './copy.ts';
+import { FRAME_US, type ForkAction, type ForkedCommand } from '../protocol/fork-data.ts';
+import { playAction, type ScriptDriver } from '../run/play-script.ts';
 
 export const OUTPUT_MAX = 300;
 const PRINTED_MAX = 20_000;

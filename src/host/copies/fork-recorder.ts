@@ -2,21 +2,21 @@
  * The recording of one side of a what-if: its timed actions are played, and its state is sampled
  * at regular intervals.
  */
-import type { LookAnswer } from '../../api';
-import { english } from '../../lib/base';
-import type { ClusterReport } from '../protocol/cluster-host';
-import type { Copy } from './copy';
+import type { LookAnswer } from '../../api/index.ts';
+import { english } from '../../lib/base/index.ts';
+import type { ClusterReport } from '../protocol/cluster-host.ts';
+import type { Copy } from './copy.ts';
 import {
   FRAME_US,
   type ForkNews,
   type ForkRecording,
   type ForkRequest,
-} from '../protocol/fork-data';
-import type { ForkDriver } from './fork-driver';
-import type { ForkTypist } from './fork-typist';
-import { missingPackIn } from '../packs/missing-pack';
-import { reportOf } from '../updates/node-states';
-import { applyPatch, diff, type Patch } from '../protocol/patch';
+} from '../protocol/fork-data.ts';
+import type { ForkDriver } from './fork-driver.ts';
+import type { ForkTypist } from './fork-typist.ts';
+import { missingPackIn } from '../packs/missing-pack.ts';
+import { reportOf } from '../updates/node-states.ts';
+import { applyPatch, diff, type Patch } from '../protocol/patch.ts';
 
 export class ForkRecorder {
   private readonly reports: ClusterReport[] = [];

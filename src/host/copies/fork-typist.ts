@@ -1,12 +1,12 @@
 /**
  * The typed lines of a fork. They go to the user's own shells, which have the working directory and the variables.
  */
-import type { CommandTrace } from '../../api';
-import type { SavedRun } from '../../sim/loop';
-import { keysOfLine, stripControls, type NodeCommand } from '../../sim/script';
-import type { Copy } from './copy';
-import { OUTPUT_MAX, POLL_US, type ForkDriver } from './fork-driver';
-import { terminalsOf } from '../run/known-run';
+import type { CommandTrace } from '../../api/index.ts';
+import type { SavedRun } from '../../sim/loop/index.ts';
+import { keysOfLine, stripControls, type NodeCommand } from '../../sim/script/index.ts';
+import type { Copy } from './copy.ts';
+import { OUTPUT_MAX, POLL_US, type ForkDriver } from './fork-driver.ts';
+import { terminalsOf } from '../run/known-run.ts';
 
 const CTRL_C = '\u0003';
 

@@ -2,20 +2,20 @@
  * Forks: the copies of a cluster that a what-if compares. Those that are requested together advance in step, and
  * send their frames after each turn.
  */
-import { english } from '../../lib/base';
-import { SimulationLoop, type SavedRun } from '../../sim/loop';
-import type { Copy } from './copy';
-import { Canceled, type CopySchedule } from './copy-schedule';
+import { english } from '../../lib/base/index.ts';
+import { SimulationLoop, type SavedRun } from '../../sim/loop/index.ts';
+import type { Copy } from './copy.ts';
+import { Canceled, type CopySchedule } from './copy-schedule.ts';
 import {
   MAX_FORK_NODES as MAX_NODES,
   type ForkRecording,
   type ForkRequest,
-} from '../protocol/fork-data';
-import { ForkDriver } from './fork-driver';
-import { ForkRecorder } from './fork-recorder';
-import { ForkTypist } from './fork-typist';
-import type { FromCluster } from '../protocol/messages';
-import type { Runner } from '../run/runner';
+} from '../protocol/fork-data.ts';
+import { ForkDriver } from './fork-driver.ts';
+import { ForkRecorder } from './fork-recorder.ts';
+import { ForkTypist } from './fork-typist.ts';
+import type { FromCluster } from '../protocol/messages.ts';
+import type { Runner } from '../run/runner.ts';
 
 export class Forks {
   private cancellations = 0;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import { createHost } from '../create';
-import { InlineCluster } from '../inline';
-import type { SandboxStep } from '../protocol/sandbox-data';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { createHost } from '../create.ts';
+import { InlineCluster } from '../inline/index.ts';
+import type { SandboxStep } from '../protocol/sandbox-data.ts';
 
 const run = (command: string) => [{ node: 'node1', command }];
 const STEPS: readonly SandboxStep[] = [

@@ -1,13 +1,13 @@
 /** The simulator's side of a sandbox: the steps and snapshots of a copy that has the fleet to itself. */
-import { SECOND_US, english } from '../../lib/base';
-import { serializeRun } from '../../sim/loop';
-import type { Copy, Kept } from './copy';
-import { CURRENT_BUILD } from '../older/builds';
-import { missingPackIn } from '../packs/missing-pack';
-import { reportOf } from '../updates/node-states';
-import type { Sandbox, SandboxState, SandboxStep } from '../protocol/sandbox-data';
-import { ScreenStore } from '../protocol/screens';
-import { playTrial } from './trial-player';
+import { SECOND_US, english } from '../../lib/base/index.ts';
+import { serializeRun } from '../../sim/loop/index.ts';
+import type { Copy, Kept } from './copy.ts';
+import { CURRENT_BUILD } from '../older/builds.ts';
+import { missingPackIn } from '../packs/missing-pack.ts';
+import { reportOf } from '../updates/node-states.ts';
+import type { Sandbox, SandboxState, SandboxStep } from '../protocol/sandbox-data.ts';
+import { ScreenStore } from '../protocol/screens.ts';
+import { playTrial } from './trial-player.ts';
 
 const COMMAND_US = 120 * SECOND_US;
 const PARTS = ['engine', 'swarm', 'raft', 'load'] as const;

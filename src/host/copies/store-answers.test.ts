@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_STORE_API, type StoreApi } from '../../api';
-import { isAcknowledged, readOutcome, requestWords } from './store-answers';
+import { DEFAULT_STORE_API, type StoreApi } from '../../api/index.ts';
+import { isAcknowledged, readOutcome, requestWords } from './store-answers.ts';
 
 const sent = (status: number, answer: string) =>
   ({ node: 'node1', method: 'GET', path: '/', sentAt: 0, status, answer }) as const;

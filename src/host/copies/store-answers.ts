@@ -2,7 +2,12 @@
  * The requests of a store's API as `chaos traffic send` arguments, and the meaning of the answers.
  * Untranslated: HTTP and chaos commands.
  */
-import { filledIn, type RequestTemplate, type SingleRequest, type StoreApi } from '../../api';
+import {
+  filledIn,
+  type RequestTemplate,
+  type SingleRequest,
+  type StoreApi,
+} from '../../api/index.ts';
 
 const REDIRECTS = [301, 302, 307, 308];
 const MISDIRECTED = 421;

@@ -2,11 +2,17 @@
  * The clients of a trial. They follow a replica that redirects them, or that refuses because it isn't the leader.
  * Untranslated: its strings are chaos commands.
  */
-import { DEFAULT_STORE_API, type SingleRequest, type StoreApi } from '../../api';
-import type { StoreRequest, TrialOrder } from '../../api';
-import { MILLISECOND_US } from '../../lib/base';
-import type { Copy } from './copy';
-import { isAcknowledged, isRedirect, isReferral, readOutcome, requestWords } from './store-answers';
+import { DEFAULT_STORE_API, type SingleRequest, type StoreApi } from '../../api/index.ts';
+import type { StoreRequest, TrialOrder } from '../../api/index.ts';
+import { MILLISECOND_US } from '../../lib/base/index.ts';
+import type { Copy } from './copy.ts';
+import {
+  isAcknowledged,
+  isRedirect,
+  isReferral,
+  readOutcome,
+  requestWords,
+} from './store-answers.ts';
 
 const SLACK_US = 50 * MILLISECOND_US;
 const LOCATION = /^(?:(?:https?:)?\/\/)?([^/:]*)[^/]*(\/[!-~]*)?/;

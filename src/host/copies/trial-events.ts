@@ -1,11 +1,11 @@
 /** The playing of a trial's lines: requests at their times, faults when they are due and allowed, and waits. */
-import { TRIAL_LIMITS, type FaultEvent, type TrialEvent } from '../../api';
-import { MILLISECOND_US } from '../../lib/base';
-import type { Copy } from './copy';
-import type { Ask } from './store-client';
-import { unsyncedFiles } from './trial-evidence';
-import type { TrialFaults } from './trial-faults';
-import type { TrialSession } from './trial-session';
+import { TRIAL_LIMITS, type FaultEvent, type TrialEvent } from '../../api/index.ts';
+import { MILLISECOND_US } from '../../lib/base/index.ts';
+import type { Copy } from './copy.ts';
+import type { Ask } from './store-client.ts';
+import { unsyncedFiles } from './trial-evidence.ts';
+import type { TrialFaults } from './trial-faults.ts';
+import type { TrialSession } from './trial-session.ts';
 
 /** The pause between two requests to a replica that the trial waits for. */
 const POLL_US = 250 * MILLISECOND_US;

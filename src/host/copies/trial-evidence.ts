@@ -2,11 +2,17 @@
  * Evidence of what a store met besides its trial's faults: refusals of the simulator, and Swarm's stops.
  * Untranslated: its strings are API paths.
  */
-import { isTypeCheckNote, replicasAmong } from '../../api';
-import type { ContainerDetails, ContainerSummary, Doubt, Evidence, TrialOrder } from '../../api';
-import type { WrittenFile } from '../../api';
-import { decodeUtf8, type ShortWrite } from '../../lib/base';
-import type { Copy } from './copy';
+import { isTypeCheckNote, replicasAmong } from '../../api/index.ts';
+import type {
+  ContainerDetails,
+  ContainerSummary,
+  Doubt,
+  Evidence,
+  TrialOrder,
+} from '../../api/index.ts';
+import type { WrittenFile } from '../../api/index.ts';
+import { decodeUtf8, type ShortWrite } from '../../lib/base/index.ts';
+import type { Copy } from './copy.ts';
 
 /** A replica's container, and its service if it is a task. */
 export interface Replica {

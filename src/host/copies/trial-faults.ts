@@ -2,7 +2,13 @@
  * The faults of a trial as `chaos` commands, and the rule that at most a minority of the replicas is down.
  * Untranslated: its strings are chaos commands.
  */
-import type { FaultEvent, PlayedFault, StoreRequest, TrialFault, TrialOrder } from '../../api';
+import type {
+  FaultEvent,
+  PlayedFault,
+  StoreRequest,
+  TrialFault,
+  TrialOrder,
+} from '../../api/index.ts';
 
 type Kind = Pick<PlayedFault, 'kind'>;
 /** The requests that have ended, in the order of sending. */

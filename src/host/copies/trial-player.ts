@@ -2,18 +2,23 @@
  * The player of a store's trials. It records what happens on a copy, and `labs/search` judges it.
  * Untranslated: its strings are chaos commands and keys.
  */
-import { misses } from '../../api';
-import type { StoreProblem, StoreRequest, TrialOrder } from '../../api';
-import type { TrialRecording, TrialResult } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { serializeRun } from '../../sim/loop';
-import { CURRENT_BUILD } from '../older/builds';
-import type { Copy, Kept } from './copy';
-import { EventPlayer } from './trial-events';
-import { evidenceSince, filesSince, hasFailedByItself, refusalIn } from './trial-evidence';
-import { runningReplicas, swarmStopsIn, type NodeEvidence, type Replica } from './trial-evidence';
-import { TrialFaults } from './trial-faults';
-import { NoVerdict, TrialSession } from './trial-session';
+import { misses } from '../../api/index.ts';
+import type { StoreProblem, StoreRequest, TrialOrder } from '../../api/index.ts';
+import type { TrialRecording, TrialResult } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { serializeRun } from '../../sim/loop/index.ts';
+import { CURRENT_BUILD } from '../older/builds.ts';
+import type { Copy, Kept } from './copy.ts';
+import { EventPlayer } from './trial-events.ts';
+import { evidenceSince, filesSince, hasFailedByItself, refusalIn } from './trial-evidence.ts';
+import {
+  runningReplicas,
+  swarmStopsIn,
+  type NodeEvidence,
+  type Replica,
+} from './trial-evidence.ts';
+import { TrialFaults } from './trial-faults.ts';
+import { NoVerdict, TrialSession } from './trial-session.ts';
 
 /** A trial ends this soon after healing if the replicas already agree on an up-to-date value. */
 const EARLY_US = SECOND_US;

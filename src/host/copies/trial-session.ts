@@ -2,12 +2,12 @@
  * The clients of one trial, and the limits within which its copy of the cluster runs.
  * Untranslated: its strings are chaos commands.
  */
-import { TRIAL_LIMITS, type Doubt, type StoreRequest, type TrialOrder } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import type { NodeResult } from '../../sim/loop';
-import type { Copy } from './copy';
-import { StoreClient, type Ask } from './store-client';
-import { Wiretap } from './wiretap';
+import { TRIAL_LIMITS, type Doubt, type StoreRequest, type TrialOrder } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { NodeResult } from '../../sim/loop/index.ts';
+import type { Copy } from './copy.ts';
+import { StoreClient, type Ask } from './store-client.ts';
+import { Wiretap } from './wiretap.ts';
 
 /** A trial's work is limited in simulation steps, so that it gets equally far on every computer. */
 const MAX_STEPS = 150_000;

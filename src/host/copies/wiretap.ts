@@ -1,7 +1,7 @@
 /** The messages that programs on different nodes exchange, reassembled from the segments that cross the LAN. */
-import { HttpReader, type NetPayload, type ReplicaMessage } from '../../api';
-import { NO_BYTES, decodeUtf8 } from '../../lib/base';
-import type { NodeResult, NodeWork, SimulationLoop } from '../../sim/loop';
+import { HttpReader, type NetPayload, type ReplicaMessage } from '../../api/index.ts';
+import { NO_BYTES, decodeUtf8 } from '../../lib/base/index.ts';
+import type { NodeResult, NodeWork, SimulationLoop } from '../../sim/loop/index.ts';
 
 const MAX_MESSAGES = 2000;
 const MAX_BODY_LENGTH = 400;

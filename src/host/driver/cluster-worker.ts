@@ -4,15 +4,15 @@
  * Comlink listens to every message on its port.
  */
 import { expose, transfer } from 'comlink';
-import type { ApiRequest, LookAnswer } from '../../api';
-import type { MachineFactory } from '../../sim/loop';
-import { ClusterDriver } from './driver';
-import { LocalFleet, needsOneThread, type Eventually, type Fleet } from '../fleet/fleet';
-import type { ClusterPlan, FromCluster, ToCluster } from '../protocol/messages';
-import { serveNodes, type WorkerScope } from '../fleet/node-worker';
-import { asking, reporting, type Ask, type AsyncComputer } from '../sources/questions';
-import { StagedFleet, type LoadDeferred } from '../fleet/staged-fleet';
-import { WorkerFleet, type WorkerLike } from '../fleet/worker-fleet';
+import type { ApiRequest, LookAnswer } from '../../api/index.ts';
+import type { MachineFactory } from '../../sim/loop/index.ts';
+import { ClusterDriver } from './driver.ts';
+import { LocalFleet, needsOneThread, type Eventually, type Fleet } from '../fleet/fleet.ts';
+import type { ClusterPlan, FromCluster, ToCluster } from '../protocol/messages.ts';
+import { serveNodes, type WorkerScope } from '../fleet/node-worker.ts';
+import { asking, reporting, type Ask, type AsyncComputer } from '../sources/questions.ts';
+import { StagedFleet, type LoadDeferred } from '../fleet/staged-fleet.ts';
+import { WorkerFleet, type WorkerLike } from '../fleet/worker-fleet.ts';
 
 /**
  * The message that gives the worker its ports. It is the only one posted to the worker itself; all later

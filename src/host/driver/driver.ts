@@ -2,18 +2,18 @@
  * The driver, which carries out the page's calls and messages. It runs on the simulation loop's thread (a
  * worker, or the page's thread for the inline host). runner.ts advances time, and seeker.ts rewinds it.
  */
-import { parseRun, serializeRun } from '../../sim/loop';
-import { MAX_NODES, type ApiRequest, type LookAnswer, type Protocol } from '../../api';
-import { NO_BYTES, english } from '../../lib/base';
-import { attempt } from '../copies/attempt';
-import { BackgroundCopies } from '../copies/background';
-import type { ClockState, ClusterReport, RunPart, Speed, Topic } from '../protocol/cluster-host';
-import { CopySchedule } from '../copies/copy-schedule';
-import { ExecRecord } from '../run/execs';
-import { needsOneThread, type Eventually, type Fleet } from '../fleet/fleet';
-import { Forks } from '../copies/fork';
-import type { ForkRecording, ForkRequest } from '../protocol/fork-data';
-import { changesNothing } from '../run/known-run';
+import { parseRun, serializeRun } from '../../sim/loop/index.ts';
+import { MAX_NODES, type ApiRequest, type LookAnswer, type Protocol } from '../../api/index.ts';
+import { NO_BYTES, english } from '../../lib/base/index.ts';
+import { attempt } from '../copies/attempt.ts';
+import { BackgroundCopies } from '../copies/background.ts';
+import type { ClockState, ClusterReport, RunPart, Speed, Topic } from '../protocol/cluster-host.ts';
+import { CopySchedule } from '../copies/copy-schedule.ts';
+import { ExecRecord } from '../run/execs.ts';
+import { needsOneThread, type Eventually, type Fleet } from '../fleet/fleet.ts';
+import { Forks } from '../copies/fork.ts';
+import type { ForkRecording, ForkRequest } from '../protocol/fork-data.ts';
+import { changesNothing } from '../run/known-run.ts';
 import type {
   ClusterControl,
   ClusterPlan,
@@ -22,21 +22,21 @@ import type {
   ExecRequest,
   FromCluster,
   ToCluster,
-} from '../protocol/messages';
-import { diff } from '../protocol/patch';
-import { Questions, type Ask } from '../sources/questions';
-import { Runner } from '../run/runner';
-import { FleetSandbox } from '../copies/sandbox';
+} from '../protocol/messages.ts';
+import { diff } from '../protocol/patch.ts';
+import { Questions, type Ask } from '../sources/questions.ts';
+import { Runner } from '../run/runner.ts';
+import { FleetSandbox } from '../copies/sandbox.ts';
 import type {
   BackgroundResult,
   BackgroundStep,
   Sandbox,
   SandboxStep,
   SentSandboxState,
-} from '../protocol/sandbox-data';
-import { Seeker } from '../run/seeker';
-import { UpdateGate } from '../updates/update-gate';
-import { checkWritten } from './written-file';
+} from '../protocol/sandbox-data.ts';
+import { Seeker } from '../run/seeker.ts';
+import { UpdateGate } from '../updates/update-gate.ts';
+import { checkWritten } from './written-file.ts';
 
 const DEFAULT_EXEC_US = 120_000_000;
 /** How long a step waits: past Swarm's longest election timeout, or for a command to reach the leader. */

@@ -3,9 +3,9 @@
  * that opens someone else's run.
  */
 import { afterEach, expect, it } from 'vitest';
-import { createHost } from '../create';
-import type { TerminalHandlers, TerminalSize, TerminalState } from '../protocol/cluster-host';
-import type { SimulatedHost } from '../protocol/sim-host';
+import { createHost } from '../create.ts';
+import type { TerminalHandlers, TerminalSize, TerminalState } from '../protocol/cluster-host.ts';
+import type { SimulatedHost } from '../protocol/sim-host.ts';
 
 const started: SimulatedHost[] = [];
 afterEach(async () => {

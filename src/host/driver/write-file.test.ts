@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { encodeUtf8 } from '../../lib/base';
-import { DEFAULT_SCENARIO } from '../../sim/loop';
-import { connectInline } from '../connections/inline-connection';
-import { MessageHost } from '../client/message-host';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { DEFAULT_SCENARIO } from '../../sim/loop/index.ts';
+import { connectInline } from '../connections/inline-connection.ts';
+import { MessageHost } from '../client/message-host.ts';
 
 test('writing a file from outside follows symlinks, and fails if the node lacks the bytes', async () => {
   const scenario = { ...DEFAULT_SCENARIO, nodes: 1 };

@@ -1,6 +1,6 @@
 /** Verification of a `write-file` input. The input gets no response, so the file is read back. */
-import { english } from '../../lib/base';
-import { jsonRequest, type ApiRequest, type LookAnswer } from '../../api';
+import { english } from '../../lib/base/index.ts';
+import { jsonRequest, type ApiRequest, type LookAnswer } from '../../api/index.ts';
 
 /** Only the end of a larger file is compared. */
 const COMPARED_MAX = 1 << 20;

@@ -3,7 +3,7 @@
  * nodes for each window (a span of virtual time) and reads their displayed state between windows, without
  * knowing where they run.
  */
-import { NO_BYTES, assert, encodeUtf8, noteFault } from '../../lib/base';
+import { NO_BYTES, assert, encodeUtf8, noteFault } from '../../lib/base/index.ts';
 import type {
   ApiRequest,
   Glance,
@@ -11,7 +11,7 @@ import type {
   Machine,
   MachineConfig,
   MemberQuery,
-} from '../../api';
+} from '../../api/index.ts';
 import {
   NodeRunner,
   type LocalCluster,
@@ -19,9 +19,9 @@ import {
   type NodeResult,
   type NodeWork,
   type Scenario,
-} from '../../sim/loop';
-import { ScreenSource, type Observation, type ScreenPatch } from '../protocol/screens';
-import type { AsyncComputer } from '../sources/questions';
+} from '../../sim/loop/index.ts';
+import { ScreenSource, type Observation, type ScreenPatch } from '../protocol/screens.ts';
+import type { AsyncComputer } from '../sources/questions.ts';
 
 export type Eventually<T> = T | Promise<T>;
 

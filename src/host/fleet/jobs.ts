@@ -1,10 +1,10 @@
 /** Asynchronous handlers for the jobs that nodes request from their host (api/machine.ts). */
-import { english } from '../../lib/base';
-import type { HashJob, LoadAnswer, LoadJob, PacksJob } from '../../api';
-import type { PartName, loadPart } from '../../sim/node';
-import { whyLeftOut } from '../packs/left-out';
-import { fetchPacks } from '../packs/packs';
-import type { AsyncComputer } from '../sources/questions';
+import { english } from '../../lib/base/index.ts';
+import type { HashJob, LoadAnswer, LoadJob, PacksJob } from '../../api/index.ts';
+import type { PartName, loadPart } from '../../sim/node/index.ts';
+import { whyLeftOut } from '../packs/left-out.ts';
+import { fetchPacks } from '../packs/packs.ts';
+import type { AsyncComputer } from '../sources/questions.ts';
 
 /** Functions that the caller passes in from the simulator code, so that this file doesn't have to import it. */
 interface Machines {

@@ -3,12 +3,12 @@
  * requests, and responds to requests in order. If a node needs an asynchronous result, such as a hash, the
  * response is sent once that result has arrived and the node has finished.
  */
-import { withStack } from '../../lib/base';
-import type { MachineFactory } from '../../sim/loop';
-import { LocalFleet, type Eventually, type Fleet } from './fleet';
-import type { FromNodes, ToNodes } from '../protocol/messages';
-import { Questions, asking, type AsyncComputer } from '../sources/questions';
-import { StagedFleet, type LoadDeferred } from './staged-fleet';
+import { withStack } from '../../lib/base/index.ts';
+import type { MachineFactory } from '../../sim/loop/index.ts';
+import { LocalFleet, type Eventually, type Fleet } from './fleet.ts';
+import type { FromNodes, ToNodes } from '../protocol/messages.ts';
+import { Questions, asking, type AsyncComputer } from '../sources/questions.ts';
+import { StagedFleet, type LoadDeferred } from './staged-fleet.ts';
 
 /** The subset of a worker's global scope that is used here. */
 export interface WorkerScope {

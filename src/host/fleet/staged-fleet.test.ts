@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { DeferredCode } from '../../lib/base';
-import { DEFAULT_SCENARIO } from '../../sim/loop';
-import { ToyMachine } from '../../sim/loop/testdata/toy-machine';
-import { ClusterDriver } from '../driver/driver';
-import { LocalFleet } from './fleet';
-import { StagedFleet } from './staged-fleet';
+import { DeferredCode } from '../../lib/base/index.ts';
+import { DEFAULT_SCENARIO } from '../../sim/loop/index.ts';
+import { ToyMachine } from '../../sim/loop/testdata/toy-machine.ts';
+import { ClusterDriver } from '../driver/driver.ts';
+import { LocalFleet } from './fleet.ts';
+import { StagedFleet } from './staged-fleet.ts';
 
 type Use = (code: DeferredCode) => unknown;
 

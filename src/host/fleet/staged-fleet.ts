@@ -4,12 +4,12 @@
  * nodes, waits for the code, and repeats the calls on new nodes. Nodes are deterministic, so the run doesn't
  * depend on when the code arrives.
  */
-import type { ApiRequest, MachineConfig, MemberQuery } from '../../api';
-import { deepClone, deferred, type DeferredCode, english } from '../../lib/base';
-import type { NodeWork } from '../../sim/loop';
-import type { Eventually, Fleet } from './fleet';
-import type { Observation } from '../protocol/screens';
-import type { AsyncComputer } from '../sources/questions';
+import type { ApiRequest, MachineConfig, MemberQuery } from '../../api/index.ts';
+import { deepClone, deferred, type DeferredCode, english } from '../../lib/base/index.ts';
+import type { NodeWork } from '../../sim/loop/index.ts';
+import type { Eventually, Fleet } from './fleet.ts';
+import type { Observation } from '../protocol/screens.ts';
+import type { AsyncComputer } from '../sources/questions.ts';
 
 /**
  * The delay before the lazy-loaded simulator code is prefetched, so that the page's own downloads go first.

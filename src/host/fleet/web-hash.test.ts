@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { hashHere } from '../../sim/node';
-import { installWorkers } from '../node/worker-threads';
-import { WebHasher } from './web-hash';
+import { hashHere } from '../../sim/node/index.ts';
+import { installWorkers } from '../node/worker-threads.ts';
+import { WebHasher } from './web-hash.ts';
 
 const bytes = (length: number, seed: number) =>
   Uint8Array.from({ length }, (_, i) => (i * i + seed) % 251);

@@ -3,9 +3,9 @@
  * instructions but returns a promise, which a node can't await. The first job with several inputs starts a
  * worker, and later jobs split their inputs between that worker and the current thread.
  */
-import type { HashJob } from '../../api';
-import type { WorkerScope } from './node-worker';
-import type { WorkerLike } from './worker-fleet';
+import type { HashJob } from '../../api/index.ts';
+import type { WorkerScope } from './node-worker.ts';
+import type { WorkerLike } from './worker-fleet.ts';
 
 type Parts = readonly Uint8Array[];
 type Hashes = readonly Uint8Array[];

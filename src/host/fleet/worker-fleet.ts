@@ -2,13 +2,19 @@
  * Nodes in workers: either one worker per node or a shared pool. Each worker responds in order, so a queue of
  * pending requests is the only bookkeeping needed.
  */
-import type { ApiRequest, Glance, LookAnswer, MachineConfig, MemberQuery } from '../../api';
-import type { NodeResult, NodeWork } from '../../sim/loop';
-import type { Fleet } from './fleet';
-import type { FromNodes, ToNodes } from '../protocol/messages';
-import type { Ask } from '../sources/questions';
-import type { Observation, ScreenPatch } from '../protocol/screens';
-import { english } from '../../lib/base';
+import type {
+  ApiRequest,
+  Glance,
+  LookAnswer,
+  MachineConfig,
+  MemberQuery,
+} from '../../api/index.ts';
+import type { NodeResult, NodeWork } from '../../sim/loop/index.ts';
+import type { Fleet } from './fleet.ts';
+import type { FromNodes, ToNodes } from '../protocol/messages.ts';
+import type { Ask } from '../sources/questions.ts';
+import type { Observation, ScreenPatch } from '../protocol/screens.ts';
+import { english } from '../../lib/base/index.ts';
 
 /** The subset of Worker that is used here, in the browser and in Node. */
 export interface WorkerLike {

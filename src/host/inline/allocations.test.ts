@@ -1,7 +1,7 @@
 /** Programs that allocate too much memory either fail as real ones do or report the simulator's limit. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { sample } from '../../testing/sample';
-import { InlineCluster } from './index';
+import { sample } from '../../testing/sample.ts';
+import { InlineCluster } from './index.ts';
 
 const KILLED = /^(?:signal: killed\n)?$/;
 const STRING = 'not simulated: a string longer than 256 MiB';

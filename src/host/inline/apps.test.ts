@@ -1,11 +1,11 @@
 /** Placeholders that fail like apps, under the traffic of a whole stack. */
 import { beforeAll, expect, test } from 'vitest';
-import { ALLOW_APPS, imageVersion, sumOfCounts } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { explain } from '../../model/why';
-import { sample } from '../../testing/sample';
-import { sourceOf } from '../../testing/why-cases';
-import { InlineCluster } from './inline-cluster';
+import { ALLOW_APPS, imageVersion, sumOfCounts } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { explain } from '../../model/why/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { sourceOf } from '../../testing/why-cases.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 const API = 'registry.example.com/team/api:1';
 const CHECK = '--health-cmd "node check.js" --health-interval 1s --health-start-period 30s';

@@ -1,9 +1,9 @@
 /** The backlog of listening sockets, and the memory that an overloaded server takes. */
 import { expect, test } from 'vitest';
-import { sumOfCounts } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { sample } from '../../testing/sample';
-import { InlineCluster } from './inline-cluster';
+import { sumOfCounts } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 function serve(command: string): InlineCluster {
   const cluster = new InlineCluster({ seed: 1, nodes: 2, hub: 'real' });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from './inline-cluster';
+import { InlineCluster } from './inline-cluster.ts';
 
 const DOCKERFILE = [
   'FROM busybox:1.35 AS left',

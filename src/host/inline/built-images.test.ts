@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readSnapshots } from '../../backend/snapshots/read';
-import { InlineCluster } from './inline-cluster';
+import { readSnapshots } from '../../backend/snapshots/read.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../e2e/repositories/images/site');
 const RUN = 'docker run --rm school/site cat /www/index.html';

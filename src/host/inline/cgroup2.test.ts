@@ -1,7 +1,7 @@
 /** cgroup v2 on a node with Docker 29, compared with a recording of Linux and systemd. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { InlineCluster } from '.';
+import { InlineCluster } from './index.ts';
 
 const cluster = new InlineCluster({ seed: 1, nodes: 1, cpus: 1, engineVersion: '29.7.2' });
 const run = (command: string) => cluster.exec('node1', `{ ${command}; } 2>&1`).stdout;

@@ -3,7 +3,7 @@
  * input.
  */
 import { describe, expect, it } from 'vitest';
-import { InlineCluster } from '.';
+import { InlineCluster } from './index.ts';
 
 const SECOND = 1_000_000;
 const PROMPT = /\$ $|# $/;

@@ -1,8 +1,8 @@
 /** Tests that a cluster cloned while programs are running on it continues exactly like the original. */
 import { expect, test } from 'vitest';
-import type { Kernel } from '../../linux/kernel';
-import { systemOf } from '../../testing/fuzz/cluster/inside';
-import { InlineCluster } from './inline-cluster';
+import type { Kernel } from '../../linux/kernel/index.ts';
+import { systemOf } from '../../testing/fuzz/cluster/inside.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 const APP = 'require "sinatra"; n = 0; get("/") { (n += 1).to_s }';
 

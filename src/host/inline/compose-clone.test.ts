@@ -1,7 +1,7 @@
 /** Tests that a cluster cloned while Compose is starting services or following logs matches the original. */
 import { expect, it } from 'vitest';
-import { sample } from '../../testing/sample';
-import { InlineCluster } from '.';
+import { sample } from '../../testing/sample.ts';
+import { InlineCluster } from './index.ts';
 
 const SECOND = 1_000_000;
 const FILE = `services:

@@ -3,9 +3,14 @@
  * was recreated.
  */
 import { describe, expect, it } from 'vitest';
-import { jsonRequest, type ProjectXray, type ProjectsXray, type SettingChange } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { InlineCluster } from '.';
+import {
+  jsonRequest,
+  type ProjectXray,
+  type ProjectsXray,
+  type SettingChange,
+} from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { InlineCluster } from './index.ts';
 
 const SECOND = 1_000_000;
 

@@ -3,8 +3,8 @@
  * engine.
  */
 import { expect, test } from 'vitest';
-import { takeFaults } from '../../lib/base';
-import { InlineCluster } from './inline-cluster';
+import { takeFaults } from '../../lib/base/index.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 const DIG = `import os
 os.chdir('/tmp')

@@ -4,15 +4,15 @@
  * pauses after it.
  */
 import { describe, expect, it } from 'vitest';
-import { playDemo } from '../../bin/labs/verify-demo';
-import { readDemo } from '../../labs/demos/read-demo';
-import { staleMessages } from '../../scripts/committed/generator';
-import { playForStills } from '../../scripts/committed/stills';
-import { DEMOS, DEMO_PATIENCE_S, demoNamed, type Demo } from '../../sim/loop';
-import { IS_GATE, sample } from '../../testing/sample';
-import { resetSafetyChecks, checkSafety } from '../../ui/state/safety';
-import { modelOf } from '../../model';
-import { InlineCluster } from '.';
+import { playDemo } from '../../bin/labs/verify-demo.ts';
+import { readDemo } from '../../labs/demos/read-demo.ts';
+import { staleMessages } from '../../scripts/committed/generator.ts';
+import { playForStills } from '../../scripts/committed/stills.ts';
+import { DEMOS, DEMO_PATIENCE_S, demoNamed, type Demo } from '../../sim/loop/index.ts';
+import { IS_GATE, sample } from '../../testing/sample.ts';
+import { resetSafetyChecks, checkSafety } from '../../ui/state/safety.ts';
+import { modelOf } from '../../model/index.ts';
+import { InlineCluster } from './index.ts';
 
 /** The maximum duration of one step (beat) of a built-in demo, in virtual time. */
 const LONGEST_BEAT_US = 90_000_000;

@@ -3,12 +3,12 @@
  * running.
  */
 import { afterEach, expect, test, vi } from 'vitest';
-import type { ApiCall } from '../../api';
-import { SECOND_US, takeFaults } from '../../lib/base';
-import { Engine } from '../../docker/engine';
-import { Kernel, sys, type TerminalOptions } from '../../linux/kernel';
-import { otherPrograms } from '../../sim/node/other-programs';
-import { InlineCluster } from './inline-cluster';
+import type { ApiCall } from '../../api/index.ts';
+import { SECOND_US, takeFaults } from '../../lib/base/index.ts';
+import { Engine } from '../../docker/engine/index.ts';
+import { Kernel, sys, type TerminalOptions } from '../../linux/kernel/index.ts';
+import { otherPrograms } from '../../sim/node/other-programs.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 const PLANTED = 'planted';
 

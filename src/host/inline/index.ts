@@ -1,2 +1,2 @@
-export * from './inline-cluster';
-export type { ExecRun, TypedTerminal } from './sessions';
+export * from './inline-cluster.ts';
+export type { ExecRun, TypedTerminal } from './sessions.ts';

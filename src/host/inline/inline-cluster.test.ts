@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
-import { InlineCluster } from '.';
+import { createToyMachine } from '../../sim/loop/testdata/toy-machine.ts';
+import { InlineCluster } from './index.ts';
 
 function start(seed = 1): InlineCluster {
   return new InlineCluster({ seed, nodes: 3, createMachine: createToyMachine });

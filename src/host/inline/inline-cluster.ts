@@ -3,22 +3,33 @@
  * runners, the fuzzer and the benchmark use it to advance time, type into terminals, run command lines and read
  * the nodes' state. The page's cluster uses the same simulation loop, but follows the wall clock.
  */
-import { assert, encodeUtf8 } from '../../lib/base';
-import type { ApiRequest, MachineConfig, Machine, MachineFault, NodeScreen } from '../../api';
-import type { RequestReport } from '../../api';
-import { createMachine as createRealMachine } from '../../sim/node';
-import { scenarioWith, LocalCluster, type Computer } from '../../sim/loop';
-import type { Flight, SavedRun, Scenario } from '../../sim/loop';
-import type { ApiExchange, ApiHandlers, ClusterReport, XrayEvent } from '../protocol/cluster-host';
-import { ApiCollector, type CollectedResponse } from '../client/api-collector';
-import { Copy } from '../copies/copy';
-import { LocalFleet } from '../fleet/fleet';
-import { computeHere } from '../node/beside';
-import { reportOf } from '../updates/node-states';
-import { FleetSandbox } from '../copies/sandbox';
-import type { Sandbox } from '../protocol/sandbox-data';
-import type { SourceSnapshot } from '../sources/snapshots';
-import { Sessions, type ExecRun, type TypedTerminal } from './sessions';
+import { assert, encodeUtf8 } from '../../lib/base/index.ts';
+import type {
+  ApiRequest,
+  MachineConfig,
+  Machine,
+  MachineFault,
+  NodeScreen,
+} from '../../api/index.ts';
+import type { RequestReport } from '../../api/index.ts';
+import { createMachine as createRealMachine } from '../../sim/node/index.ts';
+import { scenarioWith, LocalCluster, type Computer } from '../../sim/loop/index.ts';
+import type { Flight, SavedRun, Scenario } from '../../sim/loop/index.ts';
+import type {
+  ApiExchange,
+  ApiHandlers,
+  ClusterReport,
+  XrayEvent,
+} from '../protocol/cluster-host.ts';
+import { ApiCollector, type CollectedResponse } from '../client/api-collector.ts';
+import { Copy } from '../copies/copy.ts';
+import { LocalFleet } from '../fleet/fleet.ts';
+import { computeHere } from '../node/beside.ts';
+import { reportOf } from '../updates/node-states.ts';
+import { FleetSandbox } from '../copies/sandbox.ts';
+import type { Sandbox } from '../protocol/sandbox-data.ts';
+import type { SourceSnapshot } from '../sources/snapshots.ts';
+import { Sessions, type ExecRun, type TypedTerminal } from './sessions.ts';
 
 export interface InlineOptions extends Partial<Scenario> {
   /** Creates each node. The default creates a full simulated node. */

@@ -1,8 +1,8 @@
 /** Layer digests computed by the host must match those of the archives that `docker save` writes. */
 import { expect, test } from 'vitest';
-import { RELEASES, versionNamed } from '../../api/versions';
-import { sample } from '../../testing/sample';
-import { InlineCluster } from './inline-cluster';
+import { RELEASES, versionNamed } from '../../api/versions/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 const DOCKERFILE = [
   'FROM busybox:1.35',

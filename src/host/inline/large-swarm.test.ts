@@ -1,9 +1,9 @@
 /** A swarm that the simulation loop forms, whose nodes share their gossip tables. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import { NodeRunner, parseRun } from '../../sim/loop';
-import { InlineCluster } from './inline-cluster';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { NodeRunner, parseRun } from '../../sim/loop/index.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 const NODES = 51;
 const CURL = "for i in 1 2 3; do curl -sm2 -o /dev/null -w '%{http_code} ' 127.0.0.1; done";

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '.';
+import { InlineCluster } from './index.ts';
 
 test.each([
   ['docker login', true],

@@ -1,8 +1,8 @@
 /** Tests that inspecting a node has no side effects and reports the kernel's view of a container. */
 import { expect, test } from 'vitest';
-import { jsonRequest, type ContainerXray } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { InlineCluster } from '.';
+import { jsonRequest, type ContainerXray } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { InlineCluster } from './index.ts';
 
 function clusterWithContainer(): InlineCluster {
   const cluster = new InlineCluster({ seed: 3, nodes: 1, hub: 'real' });

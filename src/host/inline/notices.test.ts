@@ -1,8 +1,8 @@
 /** Tests of notices across nodes, power loss and snapshots. */
 import { expect, test } from 'vitest';
-import { NOTICES } from '../../api';
-import { Runtime } from '../../lib/base';
-import { InlineCluster } from './inline-cluster';
+import { NOTICES } from '../../api/index.ts';
+import { Runtime } from '../../lib/base/index.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 test('every node lists each notice of the run once, and a snapshot has its own list', () => {
   const cluster = new InlineCluster({ nodes: 2 });

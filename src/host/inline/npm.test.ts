@@ -1,10 +1,10 @@
 /** Simulated npm installs real packages in the locations where npm would put them. */
 import { beforeAll, expect, test } from 'vitest';
-import type { PacksJob } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { parseRun, serializeRun } from '../../sim/loop';
-import { computeHere } from '../node/beside';
-import { InlineCluster } from './inline-cluster';
+import type { PacksJob } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { parseRun, serializeRun } from '../../sim/loop/index.ts';
+import { computeHere } from '../node/beside.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 let isOnline = true;
 const cluster = new InlineCluster({

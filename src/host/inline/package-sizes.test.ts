@@ -1,8 +1,8 @@
 /** The space that packages take. The real sizes were measured with testing/real/layer-bytes.sh. */
 import { describe, expect, test } from 'vitest';
-import { sample } from '../../testing/sample';
-import { InlineCluster } from '.';
-import REAL from '../testdata/package-sizes.json';
+import { sample } from '../../testing/sample.ts';
+import { InlineCluster } from './index.ts';
+import REAL from '../testdata/package-sizes.json' with { type: 'json' };
 
 const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
 cluster.runFor(1_000_000);

@@ -1,9 +1,9 @@
 /** Python's servers: how many requests they handle at once, kept connections, and what threads cost a clone. */
 import { beforeAll, expect, test } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import type { Kernel } from '../../linux/kernel';
-import { IS_GATE, sample } from '../../testing/sample';
-import { InlineCluster } from './inline-cluster';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { Kernel } from '../../linux/kernel/index.ts';
+import { IS_GATE, sample } from '../../testing/sample.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 /** Each app answers /?NAME with NAME, after a second in which other requests could overwrite it. */
 const FILES = {

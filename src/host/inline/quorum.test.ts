@@ -1,7 +1,7 @@
 /** Swarms of 3, 4, 5 and 7 managers: how many can fail, and what still works without quorum. */
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../testing/sample';
-import { InlineCluster } from '.';
+import { sample } from '../../testing/sample.ts';
+import { InlineCluster } from './index.ts';
 
 const SECOND = 1_000_000;
 const NO_LEADER =

@@ -2,9 +2,9 @@
  * Open sessions of a manually driven cluster: programs, terminals and API exchanges, each with its output so
  * far.
  */
-import { deepClone } from '../../lib/base';
-import type { Exported } from '../../sim/loop';
-import type { ApiHandlers, XrayEvent } from '../protocol/cluster-host';
+import { deepClone } from '../../lib/base/index.ts';
+import type { Exported } from '../../sim/loop/index.ts';
+import type { ApiHandlers, XrayEvent } from '../protocol/cluster-host.ts';
 
 /** A running or finished command line on a node. Times are virtual microseconds. */
 export interface ExecRun {

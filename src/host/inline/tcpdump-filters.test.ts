@@ -1,7 +1,7 @@
 /** A seeded fuzz test of tcpdump's filter expressions. */
 import { expect, test } from 'vitest';
-import { Runtime } from '../../lib/base';
-import { InlineCluster } from './inline-cluster';
+import { Runtime } from '../../lib/base/index.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 const WORDS = (
   'and or not ( ) ! & | = != src dst host net port portrange proto tcp udp ip ip6 80 1-9 - 10.0 1.2.3.4/ ' +

@@ -1,9 +1,9 @@
 /** Tests of the `chaos traffic` load generator against simulated clusters. */
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { sumOfCounts } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { parseCondition } from '../../sim/conditions';
-import { InlineCluster } from './inline-cluster';
+import { sumOfCounts } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { parseCondition } from '../../sim/conditions/index.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 const SLOW_START = `--args "sh -c 'sleep 3; exec nginx -g \\"daemon off;\\"'"`;
 const HEALTH_CHECK =

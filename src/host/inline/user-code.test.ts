@@ -1,8 +1,8 @@
 /** Learners' programs in Python and Node.js: serving over the simulated network, and being stopped. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import { InlineCluster } from './inline-cluster';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { InlineCluster } from './inline-cluster.ts';
 
 /** Recorded from CPython 3.11; for these cases, 3.10 prints the same errors. */
 interface Case {

@@ -3,14 +3,14 @@
  * package archives. The jobs run on the current thread.
  */
 import { fileURLToPath } from 'node:url';
-import type { PacksJob, SourceJob } from '../../api';
-import { hashHere } from '../../sim/node';
-import { provideAll } from '../../sim/node/whole';
-import { packsAnswer } from '../packs/packs';
-import { NOT_ALLOWED } from '../sources/questions';
-import { answerFrom, type SourceSnapshot } from '../sources/snapshots';
-import { readPackSync } from './compact-files';
-import { PAGE, WHY_NO_PACK } from './page-folder';
+import type { PacksJob, SourceJob } from '../../api/index.ts';
+import { hashHere } from '../../sim/node/index.ts';
+import { provideAll } from '../../sim/node/whole.ts';
+import { packsAnswer } from '../packs/packs.ts';
+import { NOT_ALLOWED } from '../sources/questions.ts';
+import { answerFrom, type SourceSnapshot } from '../sources/snapshots.ts';
+import { readPackSync } from './compact-files.ts';
+import { PAGE, WHY_NO_PACK } from './page-folder.ts';
 
 provideAll();
 

@@ -4,8 +4,8 @@
  */
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { compactFile } from './compact-files';
-import { PAGE, WHY_NO_PACK } from './page-folder';
+import { compactFile } from './compact-files.ts';
+import { PAGE, WHY_NO_PACK } from './page-folder.ts';
 
 export function fetchFiles(): void {
   const { fetch: fetchOthers } = globalThis;

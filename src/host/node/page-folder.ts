@@ -2,7 +2,7 @@
  * Location of the web page's static files, for code that runs in Node.js: `public/` in a source checkout, or
  * the built page's `dist/` in a release.
  */
-import { CURRENT_BUILD, UNRELEASED } from '../older/builds';
+import { CURRENT_BUILD, UNRELEASED } from '../older/builds.ts';
 
 export const PAGE = new URL(
   CURRENT_BUILD === UNRELEASED ? '../../../public/' : '../../../dist/',

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import builds from '../../../releases/builds.json' with { type: 'json' };
 import labs from '../../../releases/labs.json' with { type: 'json' };
-import { Archives } from './archives';
-import { BUILD_NAMES, RELEASES, pathsOfBuild, releasedFile, releasedPaths } from './releases';
+import { Archives } from './archives.ts';
+import { BUILD_NAMES, RELEASES, pathsOfBuild, releasedFile, releasedPaths } from './releases.ts';
 
 const LAB_NAMES = labs.map(({ name }) => name);
 

@@ -1,6 +1,6 @@
 /** The `--repo`, `--image` and `--include` options, and the files that publish their snapshots. */
 import { createHash } from 'node:crypto';
-import { SNAPSHOT_INDEX, SNAPSHOTS, type SourceSnapshot } from '../sources/snapshots';
+import { SNAPSHOT_INDEX, SNAPSHOTS, type SourceSnapshot } from '../sources/snapshots.ts';
 
 export type { SourceSnapshot };
 

@@ -1,7 +1,7 @@
 /** Worker thread bootstrap: defines the globals of a browser worker, then runs the worker's entry file. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { loadFromArchives } from './build-modules';
-import { installWorkers } from './worker-threads';
+import { loadFromArchives } from './build-modules.ts';
+import { installWorkers } from './worker-threads.ts';
 
 const port = parentPort!;
 interface Message {

@@ -4,9 +4,9 @@
  * including inside workers.
  */
 import { Worker as Thread } from 'node:worker_threads';
-import { fetchFiles } from './file-fetch';
-import type { WorkerLike } from '../fleet/worker-fleet';
-import { PAGE } from './page-folder';
+import { fetchFiles } from './file-fetch.ts';
+import type { WorkerLike } from '../fleet/worker-fleet.ts';
+import { PAGE } from './page-folder.ts';
 
 /** Location of the built files that threads load instead of the sources, if any. */
 let built: URL | undefined;

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { scratchFolder } from '../../testing/compatibility/commands';
-import { PRIVATE, replaceFileSync } from './write-file';
+import { scratchFolder } from '../../testing/compatibility/commands.ts';
+import { PRIVATE, replaceFileSync } from './write-file.ts';
 
 it("removes a killed writer's temporary file, but not a running one's", () => {
   const folder = scratchFolder();

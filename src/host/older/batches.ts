@@ -1,6 +1,6 @@
 /** Flow control for simulator builds that don't wait for the page: their updates are held on the page's side. */
-import type { Connect } from '../protocol/connection';
-import { UpdateGate } from '../updates/update-gate';
+import type { Connect } from '../protocol/connection.ts';
+import { UpdateGate } from '../updates/update-gate.ts';
 
 export function inBatches(connect: Connect): Connect {
   return async (receive, broke) => {

@@ -1,11 +1,11 @@
 /** Saved runs record their simulator build and checksums of its output. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { DEFAULT_SCENARIO, parseRun, type SavedRun } from '../../sim/loop';
-import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
-import { connectLocal } from '../connections/local-connection';
-import { MissingBuild } from './builds';
-import type { Connect } from '../protocol/connection';
-import { MessageHost } from '../client/message-host';
+import { DEFAULT_SCENARIO, parseRun, type SavedRun } from '../../sim/loop/index.ts';
+import { createToyMachine } from '../../sim/loop/testdata/toy-machine.ts';
+import { connectLocal } from '../connections/local-connection.ts';
+import { MissingBuild } from './builds.ts';
+import type { Connect } from '../protocol/connection.ts';
+import { MessageHost } from '../client/message-host.ts';
 
 const local = connectLocal(createToyMachine);
 const started: MessageHost[] = [];

@@ -1,5 +1,5 @@
 /** Conversion of the Raft log entries of earlier simulator builds, which describe their contents in English. */
-import type { EntryChange, RaftLogEntry } from '../../api';
+import type { EntryChange, RaftLogEntry } from '../../api/index.ts';
 
 interface OlderEntry extends RaftLogEntry {
   /** "2 running, 1 shutdown" or "node2 ready". */

@@ -1,7 +1,7 @@
 /** The what-ifs that the build of 7d17cb3f can play. It has no terminals, conditions or join tokens in them. */
-import { interactiveShells } from '../../sim/script/actions';
-import { tokensIn } from '../../sim/script/values';
-import type { ForkAction, ForkRequest } from '../protocol/fork-data';
+import { interactiveShells } from '../../sim/script/actions.ts';
+import { tokensIn } from '../../sim/script/values.ts';
+import type { ForkAction, ForkRequest } from '../protocol/fork-data.ts';
 
 const isPlain = ({ action, text }: ForkAction) =>
   !action ||

@@ -2,7 +2,7 @@
  * Parser for the routing steps (hops) of a connection as release 752ef0b reported them: it sent them to the
  * page as English sentences.
  */
-import type { HopStep } from '../../api';
+import type { HopStep } from '../../api/index.ts';
 
 type Read = (parts: Readonly<Record<string, string>>, container: string | undefined) => HopStep;
 

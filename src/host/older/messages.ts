@@ -2,21 +2,27 @@
  * Translation of messages from older simulator builds to the current format. Each released format has its
  * conversion step and its types here, and nowhere else. Messages that haven't changed pass through untouched.
  */
-import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base';
-import type { DemoLine, LookAnswer, MessageKind, Objection, PlacementXray } from '../../api';
+import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base/index.ts';
+import type {
+  DemoLine,
+  LookAnswer,
+  MessageKind,
+  Objection,
+  PlacementXray,
+} from '../../api/index.ts';
 import type {
   Flight,
   LoggedInput,
   NodeState,
   TerminalSize,
   XrayEvent,
-} from '../protocol/cluster-host';
-import { sized, sizesOf } from '../run/known-run';
-import type { Connect, Connection } from '../protocol/connection';
-import type { FromCluster, RawUpdate } from '../protocol/messages';
-import { parseRun } from '../../sim/loop';
-import { hopStep } from './hops';
-import { withPrintedEdits } from './printed-edit';
+} from '../protocol/cluster-host.ts';
+import { sized, sizesOf } from '../run/known-run.ts';
+import type { Connect, Connection } from '../protocol/connection.ts';
+import type { FromCluster, RawUpdate } from '../protocol/messages.ts';
+import { parseRun } from '../../sim/loop/index.ts';
+import { hopStep } from './hops.ts';
+import { withPrintedEdits } from './printed-edit.ts';
 
 /**
  * Wraps a connection to a simulator build whose message format has the version `form`, so that the page can

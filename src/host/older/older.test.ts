@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { HopStep } from '../../api';
-import { hopStep } from './hops';
-import { withPrintedEdits } from './printed-edit';
+import type { HopStep } from '../../api/index.ts';
+import { hopStep } from './hops.ts';
+import { withPrintedEdits } from './printed-edit.ts';
 
 const HOPS: readonly HopStep[] = [
   {

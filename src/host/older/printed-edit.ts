@@ -3,7 +3,7 @@
  * terminal output (OSC 7717). Logs, files and shared runs can contain that sequence too, so the resulting
  * edit message is marked `isPrinted`: the user may not have asked for it.
  */
-import type { FromCluster } from '../protocol/messages';
+import type { FromCluster } from '../protocol/messages.ts';
 
 // eslint-disable-next-line no-control-regex
 const EDIT = /\x1b\]7717;edit;(\/[^\x00-\x1f]*)(?:\x07|\x1b\\)/g;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { OutsideInput } from '../../sim/loop';
-import { missingPackIn } from './missing-pack';
-import { WHY_NO_PACK } from '../node/page-folder';
-import { printedPack } from '../older/printed-pack';
+import type { OutsideInput } from '../../sim/loop/index.ts';
+import { missingPackIn } from './missing-pack.ts';
+import { WHY_NO_PACK } from '../node/page-folder.ts';
+import { printedPack } from '../older/printed-pack.ts';
 
 function failure(id: number, missing: string): OutsideInput {
   const answer = { isKept: true, missing, why: 'offline' } as const;

@@ -2,7 +2,7 @@
  * Detection of a pack that a run had, but that its replay lacks. Every simulator build logs a failed download
  * as an input, so this also works for archived builds.
  */
-import type { OutsideInput } from '../../sim/loop';
+import type { OutsideInput } from '../../sim/loop/index.ts';
 
 export interface MissingPack {
   /** The pack's name, without its digest. */

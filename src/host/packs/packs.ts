@@ -3,8 +3,8 @@
  * (`PacksJob`). The page's service worker caches them after the first download. A missing or corrupted pack
  * yields no result, and the requesting program reports the failure.
  */
-import type { HashJob, PacksAnswer, PacksJob } from '../../api';
-import { whyLeftOut } from './left-out';
+import type { HashJob, PacksAnswer, PacksJob } from '../../api/index.ts';
+import { whyLeftOut } from './left-out.ts';
 
 /**
  * A hash function that the caller passes in from the simulator code, so that this file doesn't have to import

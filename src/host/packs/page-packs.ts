@@ -1,5 +1,5 @@
 /** Package archives (packs) embedded in the single-file page, where workers can't read them. */
-import type { PacksAnswer, PacksJob } from '../../api';
+import type { PacksAnswer, PacksJob } from '../../api/index.ts';
 
 export function packsOfPage({ packs }: PacksJob): PacksAnswer {
   const text = document.querySelector('#packs')?.textContent ?? '{}';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseContentPolicy } from './content-policy';
+import { parseContentPolicy } from './content-policy.ts';
 
 test.each([
   ['', true],

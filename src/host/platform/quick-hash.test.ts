@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { layersLab } from '../../docker/engine';
-import { hashLargeWith } from '../../sim/node';
-import { quickHasher } from './quick-hash';
+import { layersLab } from '../../docker/engine/index.ts';
+import { hashLargeWith } from '../../sim/node/index.ts';
+import { quickHasher } from './quick-hash.ts';
 
 test('large contents have the same digest in both implementations', async () => {
   const large = Uint8Array.from({ length: 200_000 }, (_, i) => (i * i) % 251);

@@ -2,7 +2,7 @@
  * SHA-256 in WebAssembly, more than twice as fast as in JavaScript. A simulated node uses it to hash small
  * inputs on its own thread; larger inputs are hashed outside the node (web-hash.ts).
  */
-import { readContentPolicy } from './content-policy';
+import { readContentPolicy } from './content-policy.ts';
 
 export async function quickHasher(): Promise<(parts: readonly Uint8Array[]) => Uint8Array> {
   const allows = await readContentPolicy();

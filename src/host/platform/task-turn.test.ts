@@ -1,6 +1,6 @@
 import { setImmediate as nextRound } from 'node:timers';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { TaskTurn } from './task-turn';
+import { TaskTurn } from './task-turn.ts';
 
 describe('a turn of the event loop', () => {
   it('lets Node poll its sockets on every turn', async () => {

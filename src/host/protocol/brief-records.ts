@@ -1,6 +1,6 @@
 /** A large swarm's records without their bulkiest fields: certificates, plugins, task specs and attachments. */
-import type { Node, NodeScreen, Task } from '../../api';
-import { oncePer } from '../../lib/base';
+import type { Node, NodeScreen, Task } from '../../api/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
 
 type Records = NonNullable<NodeScreen['cluster']>;
 

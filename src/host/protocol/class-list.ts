@@ -1,5 +1,5 @@
 /** The list of a class's clusters that a backend sends to the teacher. */
-import type { NodeState, OnlineLevel } from './cluster-host';
+import type { NodeState, OnlineLevel } from './cluster-host.ts';
 
 export interface ClassCluster {
   /**

@@ -17,9 +17,9 @@ import type {
   RequestReport,
   ScreenPart,
   XrayRecord,
-} from '../../api';
-import type { Fault, Flight, SavedRun } from '../../sim/loop';
-import type { MissingPack } from '../packs/missing-pack';
+} from '../../api/index.ts';
+import type { Fault, Flight, SavedRun } from '../../sim/loop/index.ts';
+import type { MissingPack } from '../packs/missing-pack.ts';
 
 /** The features that a cluster supports. If a feature is unsupported, the page tells the user why. */
 export interface Capabilities {

@@ -1,5 +1,5 @@
 /** The channel that carries messages between the page and a cluster, wherever the cluster runs. */
-import type { ClusterControl, FromCluster, ToCluster } from './messages';
+import type { ClusterControl, FromCluster, ToCluster } from './messages.ts';
 
 /** An established connection to a cluster. */
 export interface Connection {

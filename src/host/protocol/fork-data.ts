@@ -2,10 +2,10 @@
  * Request and result types for one side of a what-if, which compares two copies (forks) of a cluster. See
  * fork.ts.
  */
-import type { LookAnswer } from '../../api';
-import type { Action, NodeCommand } from '../../sim/script/actions';
-import type { ClusterReport, XrayEvent } from './cluster-host';
-import type { Patch } from './patch';
+import type { LookAnswer } from '../../api/index.ts';
+import type { Action, NodeCommand } from '../../sim/script/actions.ts';
+import type { ClusterReport, XrayEvent } from './cluster-host.ts';
+import type { Patch } from './patch.ts';
 
 export interface ForkAction {
   /** Virtual microseconds after the fork, not counting waits for conditions. */

@@ -11,20 +11,20 @@ import type {
   MachineConfig,
   MemberQuery,
   Protocol,
-} from '../../api';
-import type { NodeResult, NodeWork, Scenario } from '../../sim/loop';
-import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed, Topic } from './cluster-host';
-import type { ForkNews, ForkRecording, ForkRequest } from './fork-data';
-import type { Patch } from './patch';
-import type { Question, Reply } from '../sources/questions';
+} from '../../api/index.ts';
+import type { NodeResult, NodeWork, Scenario } from '../../sim/loop/index.ts';
+import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed, Topic } from './cluster-host.ts';
+import type { ForkNews, ForkRecording, ForkRequest } from './fork-data.ts';
+import type { Patch } from './patch.ts';
+import type { Question, Reply } from '../sources/questions.ts';
 import type {
   BackgroundResult,
   BackgroundStep,
   SandboxStep,
   SentSandboxState,
-} from './sandbox-data';
-import type { Observation, ScreenPatch } from './screens';
-import type { TerminalText } from './terminal-log';
+} from './sandbox-data.ts';
+import type { Observation, ScreenPatch } from './screens.ts';
+import type { TerminalText } from './terminal-log.ts';
 
 /**
  * Version of the message format. Each release keeps its simulator build, and later pages still talk to it. So

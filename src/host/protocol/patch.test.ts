@@ -1,6 +1,6 @@
-import { fc } from '../../testing/properties';
+import { fc } from '../../testing/properties.ts';
 import { describe, expect, it } from 'vitest';
-import { applyPatch, diff } from './patch';
+import { applyPatch, diff } from './patch.ts';
 
 function check(before: unknown, after: unknown): unknown {
   const patch = diff(before, after);

@@ -2,7 +2,7 @@
  * Diffs between two states of plain data, sent from a worker to the page. They are small, and
  * applying one preserves the identity of untouched records, so a view can use `===` to skip redrawing.
  */
-import { shallowCopy } from '../../lib/base';
+import { shallowCopy } from '../../lib/base/index.ts';
 
 /** An added, removed or replaced value. The new value, `is`, is absent for a removal. */
 interface Replacement {

@@ -1,9 +1,15 @@
 /**
  * Types for a sandbox: a copy of the cluster that its caller advances step by step, and can reset to snapshots.
  */
-import type { LookAnswer, RaisedNotice, TargetReport, TrialOrder, TrialResult } from '../../api';
-import type { ClusterReport, XrayEvent } from './cluster-host';
-import type { Patch } from './patch';
+import type {
+  LookAnswer,
+  RaisedNotice,
+  TargetReport,
+  TrialOrder,
+  TrialResult,
+} from '../../api/index.ts';
+import type { ClusterReport, XrayEvent } from './cluster-host.ts';
+import type { Patch } from './patch.ts';
 
 /** The parts of a step take effect in this order. */
 export interface SandboxStep {

@@ -3,9 +3,9 @@
  * screen is diffed against the previous one where its node runs, and only the diff is sent, with a sequence
  * number. A page that misses a number requests everything again.
  */
-import { SCREEN_FIELDS, type Machine, type NodeScreen, type ScreenPart } from '../../api';
-import { briefRecords } from './brief-records';
-import { applyPatch, diff, type Patch } from './patch';
+import { SCREEN_FIELDS, type Machine, type NodeScreen, type ScreenPart } from '../../api/index.ts';
+import { briefRecords } from './brief-records.ts';
+import { applyPatch, diff, type Patch } from './patch.ts';
 
 export interface ScreenPatch {
   readonly node: string;

@@ -2,12 +2,12 @@
  * Features of a simulated cluster beyond `ClusterHost`. Headless programs use them to run command lines to
  * completion, advance to a time at full speed, and compare runs by hash.
  */
-import type { ClockState, ClusterHost } from './cluster-host';
-import type { ForkRecording, ForkRequest, ForkWatch } from './fork-data';
-import type { AttemptRequest, ExecAnswer, ExecRequest } from './messages';
-import type { Ask } from '../sources/questions';
-import type { MissingPack } from '../packs/missing-pack';
-import type { BackgroundCopy, Sandbox } from './sandbox-data';
+import type { ClockState, ClusterHost } from './cluster-host.ts';
+import type { ForkRecording, ForkRequest, ForkWatch } from './fork-data.ts';
+import type { AttemptRequest, ExecAnswer, ExecRequest } from './messages.ts';
+import type { Ask } from '../sources/questions.ts';
+import type { MissingPack } from '../packs/missing-pack.ts';
+import type { BackgroundCopy, Sandbox } from './sandbox-data.ts';
 
 export type { AttemptRequest, ExecAnswer, ExecRequest };
 

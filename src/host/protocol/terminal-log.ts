@@ -2,8 +2,8 @@
  * A log of each terminal's output, used to restore its screen after seeking back. Each log is a single
  * append-only string; very long ones are trimmed at the start, like a terminal's scrollback.
  */
-import { Fingerprint } from '../../lib/base';
-import type { TerminalSize, TerminalState } from './cluster-host';
+import { Fingerprint } from '../../lib/base/index.ts';
+import type { TerminalSize, TerminalState } from './cluster-host.ts';
 
 export interface TerminalText {
   readonly terminal: string;

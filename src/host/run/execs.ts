@@ -2,8 +2,8 @@
  * Tracking of the commands that a headless program runs on the nodes of a cluster whose clock is running.
  * Collects their output and reports when they exit or time out.
  */
-import type { Exported } from '../../sim/loop';
-import type { ExecAnswer } from '../protocol/messages';
+import type { Exported } from '../../sim/loop/index.ts';
+import type { ExecAnswer } from '../protocol/messages.ts';
 
 export class ExecRecord {
   stdout = '';

@@ -3,11 +3,11 @@
  * replaying from the start. Snapshots, which are copies of the whole cluster, shorten the replay. A snapshot
  * is valid for every run that has the same inputs up to the snapshot's time, including abandoned branches.
  */
-import { MAX_COPIED_NODES } from '../../api';
-import { deepClone } from '../../lib/base';
-import type { SimulationLoop, SavedRun } from '../../sim/loop';
-import type { Fleet } from '../fleet/fleet';
-import { TerminalLog } from '../protocol/terminal-log';
+import { MAX_COPIED_NODES } from '../../api/index.ts';
+import { deepClone } from '../../lib/base/index.ts';
+import type { SimulationLoop, SavedRun } from '../../sim/loop/index.ts';
+import type { Fleet } from '../fleet/fleet.ts';
+import { TerminalLog } from '../protocol/terminal-log.ts';
 
 /**
  * How long the simulation runs between snapshots, in wall time. Rewinding takes roughly this long, but about twice

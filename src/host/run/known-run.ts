@@ -7,10 +7,10 @@ import {
   type SimulationLoop,
   type OutsideInput,
   type SavedRun,
-} from '../../sim/loop';
-import type { TerminalSize } from '../protocol/cluster-host';
-import type { ToCluster } from '../protocol/messages';
-import type { TerminalText } from '../protocol/terminal-log';
+} from '../../sim/loop/index.ts';
+import type { TerminalSize } from '../protocol/cluster-host.ts';
+import type { ToCluster } from '../protocol/messages.ts';
+import type { TerminalText } from '../protocol/terminal-log.ts';
 
 export class KnownRun {
   private readonly lastId: number;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Pacer } from './pacer';
+import { Pacer } from './pacer.ts';
 
 describe('pacing', () => {
   it('follows wall time at the speed that was set', () => {

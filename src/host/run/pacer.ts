@@ -2,7 +2,7 @@
  * Maps wall time to virtual time. It has no clock of its own; the caller passes in the time. A computer that
  * was asleep or can't keep up doesn't have to catch up on everything it missed.
  */
-import type { ClockState, Speed } from '../protocol/cluster-host';
+import type { ClockState, Speed } from '../protocol/cluster-host.ts';
 
 /**
  * Maximum wall time that the simulation catches up on after a sleep; any more is skipped. Browsers wake a

@@ -6,13 +6,13 @@ import {
   type Effect,
   type Failure,
   type Timing,
-} from '../../sim/script/player';
-import type { Action, Setup } from '../../sim/script/actions';
-import { fillValues, tokensIn, type Token, type Values } from '../../sim/script/values';
+} from '../../sim/script/player.ts';
+import type { Action, Setup } from '../../sim/script/actions.ts';
+import { fillValues, tokensIn, type Token, type Values } from '../../sim/script/values.ts';
 
-export { answerWith, keysOfLine, TIMING, type Failure } from '../../sim/script/player';
-export { seatAt, typeAndWait } from './type-line';
-export { failureText } from '../../sim/script/words';
+export { answerWith, keysOfLine, TIMING, type Failure } from '../../sim/script/player.ts';
+export { seatAt, typeAndWait } from './type-line.ts';
+export { failureText } from '../../sim/script/words.ts';
 
 type Soon<T> = T | Promise<T>;
 /** No answer means success. */

@@ -3,14 +3,14 @@
  * history.
  */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO, parseRun, serializeRun } from '../../sim/loop';
-import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
-import { connectLocal } from '../connections/local-connection';
-import type { Connect } from '../protocol/connection';
-import { MessageHost } from '../client/message-host';
-import type { ClusterPlan } from '../protocol/messages';
-import { installBuiltWorkers } from '../testdata/built-threads';
-import { connectWorker } from '../connections/worker-connection';
+import { DEFAULT_SCENARIO, parseRun, serializeRun } from '../../sim/loop/index.ts';
+import { createToyMachine } from '../../sim/loop/testdata/toy-machine.ts';
+import { connectLocal } from '../connections/local-connection.ts';
+import type { Connect } from '../protocol/connection.ts';
+import { MessageHost } from '../client/message-host.ts';
+import type { ClusterPlan } from '../protocol/messages.ts';
+import { installBuiltWorkers } from '../testdata/built-threads.ts';
+import { connectWorker } from '../connections/worker-connection.ts';
 
 const TOYS = ['src/host/testdata/toy-cluster.ts', 'src/host/testdata/toy-node.ts'];
 let takeAway = () => {};

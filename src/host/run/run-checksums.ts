@@ -3,8 +3,8 @@
  * diverging run is not mistaken for the saved one. A checksum covers the output before its timestamp, so it
  * doesn't depend on the size of the steps in which virtual time advanced.
  */
-import type { RunChecksum } from '../../sim/loop';
-import type { TerminalLog } from '../protocol/terminal-log';
+import type { RunChecksum } from '../../sim/loop/index.ts';
+import type { TerminalLog } from '../protocol/terminal-log.ts';
 
 /** The number of input lines typed between one checksum of the terminal output and the next. */
 const LINES_PER_CHECKSUM = 4;

@@ -6,20 +6,25 @@
  * window ends. It is then stamped with the cluster's current time, logged, and processed immediately, even
  * while paused.
  */
-import { withStack } from '../../lib/base';
-import { SimulationLoop, type ChaosAnswer, type Exported, type Plan } from '../../sim/loop';
-import { Execs } from './execs';
-import { needsOneThread, type Eventually, type Fleet } from '../fleet/fleet';
-import { FlowControl } from '../updates/flow-control';
-import { History } from './history';
-import type { KnownRun } from './known-run';
-import type { ClusterPlan, FromCluster } from '../protocol/messages';
-import { Pacer } from './pacer';
-import { RunChecksums } from './run-checksums';
-import { TaskTurn } from '../platform/task-turn';
-import { TerminalLog } from '../protocol/terminal-log';
-import type { UpdateGate } from '../updates/update-gate';
-import { UpdateMaker } from '../updates/update-maker';
+import { withStack } from '../../lib/base/index.ts';
+import {
+  SimulationLoop,
+  type ChaosAnswer,
+  type Exported,
+  type Plan,
+} from '../../sim/loop/index.ts';
+import { Execs } from './execs.ts';
+import { needsOneThread, type Eventually, type Fleet } from '../fleet/fleet.ts';
+import { FlowControl } from '../updates/flow-control.ts';
+import { History } from './history.ts';
+import type { KnownRun } from './known-run.ts';
+import type { ClusterPlan, FromCluster } from '../protocol/messages.ts';
+import { Pacer } from './pacer.ts';
+import { RunChecksums } from './run-checksums.ts';
+import { TaskTurn } from '../platform/task-turn.ts';
+import { TerminalLog } from '../protocol/terminal-log.ts';
+import type { UpdateGate } from '../updates/update-gate.ts';
+import { UpdateMaker } from '../updates/update-maker.ts';
 
 /** Wall time after which the simulation yields to the event loop, so that pending messages are handled. */
 const SLICE_MS = 10;

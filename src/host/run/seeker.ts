@@ -1,10 +1,10 @@
 /** Seeking: restoring an earlier state, replaying the run from there, and branching on new input. */
-import { SimulationLoop, type SavedRun } from '../../sim/loop';
-import { KnownRun, lastCallOf, sized, sizesOf, terminalsOf } from './known-run';
-import { RunChecksums } from './run-checksums';
-import type { Runner } from './runner';
-import { TerminalLog } from '../protocol/terminal-log';
-import { UpdateMaker } from '../updates/update-maker';
+import { SimulationLoop, type SavedRun } from '../../sim/loop/index.ts';
+import { KnownRun, lastCallOf, sized, sizesOf, terminalsOf } from './known-run.ts';
+import { RunChecksums } from './run-checksums.ts';
+import type { Runner } from './runner.ts';
+import { TerminalLog } from '../protocol/terminal-log.ts';
+import { UpdateMaker } from '../updates/update-maker.ts';
 
 export class Seeker {
   /** True if the cluster was running when a seek paused it. New input then resumes the cluster. */

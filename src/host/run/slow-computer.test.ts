@@ -1,10 +1,10 @@
 /** The wall clock decides how long the host's work takes, and never its result. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import type { ClusterUpdate } from '../protocol/cluster-host';
-import { createHost } from '../create';
-import { fetchWhere } from '../sources/outside';
-import type { SimulatedHost } from '../protocol/sim-host';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ClusterUpdate } from '../protocol/cluster-host.ts';
+import { createHost } from '../create.ts';
+import { fetchWhere } from '../sources/outside.ts';
+import type { SimulatedHost } from '../protocol/sim-host.ts';
 
 const hosts: SimulatedHost[] = [];
 afterEach(async () => {

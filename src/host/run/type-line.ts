@@ -1,5 +1,5 @@
 /** Typing into a terminal and waiting for its prompt, for labs, verdicts and comparisons. */
-import { endsInPrompt } from '../../sim/script/prompt';
+import { endsInPrompt } from '../../sim/script/prompt.ts';
 
 export interface Seat {
   /** The number of characters that the terminal has printed. */

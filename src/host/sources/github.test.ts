@@ -3,8 +3,8 @@
  */
 import { createHash } from 'node:crypto';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { sourceTreeOf, type SourceJob } from '../../api';
-import { GitHub, gitHubName } from './github';
+import { sourceTreeOf, type SourceJob } from '../../api/index.ts';
+import { GitHub, gitHubName } from './github.ts';
 
 const ORIGINS = { api: 'https://api.invalid', raw: 'https://raw.invalid' };
 const TREES = `${ORIGINS.api}/repos/ann/app/git/trees/`;

@@ -6,11 +6,25 @@
  * makes one API request unless its listing is truncated. A retry downloads only what is still missing.
  */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { isBranchName, listedFile, listingProblem, writeSnapshot } from '../../api';
-import type { ListedFile, SourceAnswer, SourceJob } from '../../api';
-import { concatBytes, decodeGoJson, decodeUtf8, encodeUtf8, recordOf, toHex } from '../../lib/base';
-import { follow } from './outside';
-import { FOLDER_MODE, filesBelow, noSource, omissionOf, prefixOf, selectFiles } from './snapshots';
+import { isBranchName, listedFile, listingProblem, writeSnapshot } from '../../api/index.ts';
+import type { ListedFile, SourceAnswer, SourceJob } from '../../api/index.ts';
+import {
+  concatBytes,
+  decodeGoJson,
+  decodeUtf8,
+  encodeUtf8,
+  recordOf,
+  toHex,
+} from '../../lib/base/index.ts';
+import { follow } from './outside.ts';
+import {
+  FOLDER_MODE,
+  filesBelow,
+  noSource,
+  omissionOf,
+  prefixOf,
+  selectFiles,
+} from './snapshots.ts';
 
 export const GITHUB = { api: 'https://api.github.com', raw: 'https://raw.githubusercontent.com' };
 

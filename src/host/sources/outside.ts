@@ -2,11 +2,11 @@
  * Requests to package registries and GitHub on behalf of nodes. They go only to origins that the user has
  * allowed, and without credentials. A redirect is followed if its target is allowed too.
  */
-import type { FetchJob, FetchedFile, Missing } from '../../api';
-import { concatBytes } from '../../lib/base';
-import type { Ask } from './questions';
+import type { FetchJob, FetchedFile, Missing } from '../../api/index.ts';
+import { concatBytes } from '../../lib/base/index.ts';
+import type { Ask } from './questions.ts';
 
-export { packsOfPage } from '../packs/page-packs';
+export { packsOfPage } from '../packs/page-packs.ts';
 export type { Ask };
 
 /** A registry that sends nothing for this long is unreachable. A slow download may take any time. */

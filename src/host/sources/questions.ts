@@ -1,8 +1,8 @@
 /** Requests from nodes to the outside world, answered by the page or whatever else runs the cluster. */
-import type { FetchAnswer, FetchJob, LoadJob, PacksAnswer, PacksJob } from '../../api';
-import type { SourceAnswer, SourceJob } from '../../api';
-import { isWithinPage } from '../packs/pack-location';
-import { noSource } from './snapshots';
+import type { FetchAnswer, FetchJob, LoadJob, PacksAnswer, PacksJob } from '../../api/index.ts';
+import type { SourceAnswer, SourceJob } from '../../api/index.ts';
+import { isWithinPage } from '../packs/pack-location.ts';
+import { noSource } from './snapshots.ts';
 
 export type Question = FetchJob | PacksJob | LoadJob | SourceJob;
 /** The reply to a node's request; undefined if the request was not sent to anyone. */

@@ -5,12 +5,12 @@ import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { strToU8, zipSync } from 'fflate';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../lib/base';
-import { writeTar, type TarEntry } from '../../lib/go-compat';
-import { parseRun } from '../../sim/loop';
-import { createHost } from '../create';
-import { InlineCluster } from '../inline';
-import { fetchWhere } from './outside';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { writeTar, type TarEntry } from '../../lib/go-compat/index.ts';
+import { parseRun } from '../../sim/loop/index.ts';
+import { createHost } from '../create.ts';
+import { InlineCluster } from '../inline/index.ts';
+import { fetchWhere } from './outside.ts';
 
 const file = (name: string, text: string): TarEntry => ({
   name,

@@ -1,6 +1,6 @@
 /** A teacher's snapshots of repositories and image folders, and the answers that nodes get from them. */
-import { sourceTreeOf, writeSnapshot } from '../../api';
-import type { ListedFile, Missing, SourceAnswer, SourceJob } from '../../api';
+import { sourceTreeOf, writeSnapshot } from '../../api/index.ts';
+import type { ListedFile, Missing, SourceAnswer, SourceJob } from '../../api/index.ts';
 
 export interface SnapshotName extends Pick<SourceJob, 'source' | 'name'> {
   readonly branch: string;

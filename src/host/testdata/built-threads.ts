@@ -6,8 +6,8 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
-import { keepPaths, nameOf } from '../../scripts/build/keep-paths';
-import { installWorkers } from '../node/worker-threads';
+import { keepPaths, nameOf } from '../../scripts/build/keep-paths.ts';
+import { installWorkers } from '../node/worker-threads.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 

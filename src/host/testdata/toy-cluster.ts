@@ -1,7 +1,7 @@
 /** A worker that runs the simulation loop with toy nodes (toy-machine.ts), for the tests in src/host. */
-import { serveCluster } from '../driver/cluster-worker';
-import type { WorkerScope } from '../fleet/node-worker';
-import { WorkerFleet } from '../fleet/worker-fleet';
+import { serveCluster } from '../driver/cluster-worker.ts';
+import type { WorkerScope } from '../fleet/node-worker.ts';
+import { WorkerFleet } from '../fleet/worker-fleet.ts';
 
 const spawn = () => new Worker(new URL('./toy-node.ts', import.meta.url), { type: 'module' });
 

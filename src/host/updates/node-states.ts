@@ -1,7 +1,7 @@
 /** The simulation loop's own knowledge of the nodes: their power, faults and links. */
-import { isLarge } from '../../api';
-import type { NodeEntry, SimulationLoop } from '../../sim/loop';
-import type { ClusterReport, LinkState, NodeState } from '../protocol/cluster-host';
+import { isLarge } from '../../api/index.ts';
+import type { NodeEntry, SimulationLoop } from '../../sim/loop/index.ts';
+import type { ClusterReport, LinkState, NodeState } from '../protocol/cluster-host.ts';
 
 /**
  * Returns each node's power state and faults. If `leader` is given, also marks the nodes that are cut off

@@ -1,15 +1,15 @@
 /** Tests the page's feed for a large cluster: what it carries, and how many bytes that takes. */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import type { NodeScreen } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { clusterOf } from '../../sim/conditions';
-import { modelOf, dotsOf } from '../../model';
-import { sample } from '../../testing/sample';
-import { theoryOf } from '../../ui/views/spread/theory';
-import type { ClusterUpdate } from '../protocol/cluster-host';
-import { createHost } from '../create';
-import { Subscribers } from '../client/subscribers';
-import { UpdateMaker } from './update-maker';
+import type { NodeScreen } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { clusterOf } from '../../sim/conditions/index.ts';
+import { modelOf, dotsOf } from '../../model/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { theoryOf } from '../../ui/views/spread/theory.ts';
+import type { ClusterUpdate } from '../protocol/cluster-host.ts';
+import { createHost } from '../create.ts';
+import { Subscribers } from '../client/subscribers.ts';
+import { UpdateMaker } from './update-maker.ts';
 
 const NODES = 75;
 const host = createHost('inline', {

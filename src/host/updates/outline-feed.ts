@@ -2,12 +2,12 @@
  * The page's feed for a large cluster. Only managers and the nodes that a subscriber names are sent in
  * detail, and only one manager sends the swarm's records. Everything else is part of the `Outline`.
  */
-import type { NodeEntry, SimulationLoop } from '../../sim/loop';
-import type { NodeState, Outline, Topic, XrayEvent } from '../protocol/cluster-host';
-import type { Fleet } from '../fleet/fleet';
-import { nodeStates } from './node-states';
-import { diff } from '../protocol/patch';
-import { readRumor } from './rumor';
+import type { NodeEntry, SimulationLoop } from '../../sim/loop/index.ts';
+import type { NodeState, Outline, Topic, XrayEvent } from '../protocol/cluster-host.ts';
+import type { Fleet } from '../fleet/fleet.ts';
+import { nodeStates } from './node-states.ts';
+import { diff } from '../protocol/patch.ts';
+import { readRumor } from './rumor.ts';
 
 export class OutlineFeed {
   /**

@@ -1,8 +1,8 @@
 /** The spread of the latest gossip about one node, read from every node's member list. */
-import type { MemberEntry } from '../../api';
-import type { NodeEntry } from '../../sim/loop';
-import type { Rumor } from '../protocol/cluster-host';
-import type { Fleet } from '../fleet/fleet';
+import type { MemberEntry } from '../../api/index.ts';
+import type { NodeEntry } from '../../sim/loop/index.ts';
+import type { Rumor } from '../protocol/cluster-host.ts';
+import type { Fleet } from '../fleet/fleet.ts';
 
 /** Gossip states by precedence: for the same incarnation (version of a member's record), later ones win. */
 const STATES: readonly MemberEntry['state'][] = ['alive', 'suspect', 'dead', 'left'];

@@ -3,10 +3,10 @@
  * `quick` read at every update, which skips the parts that report no change. The Docker engine doesn't report
  * every change, so a periodic `exact` read rereads its state regardless.
  */
-import type { ScreenPart } from '../../api';
-import type { NodeEntry } from '../../sim/loop';
-import type { Fleet } from '../fleet/fleet';
-import type { Observation, ScreenPatch } from '../protocol/screens';
+import type { ScreenPart } from '../../api/index.ts';
+import type { NodeEntry } from '../../sim/loop/index.ts';
+import type { Fleet } from '../fleet/fleet.ts';
+import type { Observation, ScreenPatch } from '../protocol/screens.ts';
 
 /**
  * Wall time between two `exact` reads of the nodes' state, which also reread each Docker engine. Larger

@@ -3,12 +3,12 @@
  * topic changed.
  */
 import { afterEach, expect, it, vi } from 'vitest';
-import { SCREEN_PARTS, type InFlightReport, type NodeScreen } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { NodeMachine } from '../../sim/node/machine';
-import type { Topic } from '../protocol/cluster-host';
-import { createHost } from '../create';
-import type { SimulatedHost } from '../protocol/sim-host';
+import { SCREEN_PARTS, type InFlightReport, type NodeScreen } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { NodeMachine } from '../../sim/node/machine.ts';
+import type { Topic } from '../protocol/cluster-host.ts';
+import { createHost } from '../create.ts';
+import type { SimulatedHost } from '../protocol/sim-host.ts';
 
 let host: SimulatedHost;
 afterEach(async () => {

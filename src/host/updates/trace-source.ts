@@ -1,7 +1,7 @@
 /** The sender of command traces, which sends each version of a trace once. */
-import type { CommandTrace } from '../../api';
-import type { CommandLog } from '../../sim/loop';
-import type { RawUpdate } from '../protocol/messages';
+import type { CommandTrace } from '../../api/index.ts';
+import type { CommandLog } from '../../sim/loop/index.ts';
+import type { RawUpdate } from '../protocol/messages.ts';
 
 export class TraceSource {
   private sent = new Set<CommandTrace>();

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import type { ClusterUpdate } from '../protocol/cluster-host';
-import { createHost } from '../create';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ClusterUpdate } from '../protocol/cluster-host.ts';
+import { createHost } from '../create.ts';
 
 test('command traces follow a seek in both directions', async () => {
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Connection } from '../protocol/connection';
-import type { FromCluster, RawUpdate, ToCluster } from '../protocol/messages';
-import { inBatches } from '../older/batches';
-import { UpdateGate } from './update-gate';
+import type { Connection } from '../protocol/connection.ts';
+import type { FromCluster, RawUpdate, ToCluster } from '../protocol/messages.ts';
+import { inBatches } from '../older/batches.ts';
+import { UpdateGate } from './update-gate.ts';
 
 const update = (now: number): FromCluster => ({
   kind: 'update',

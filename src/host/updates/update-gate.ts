@@ -3,7 +3,7 @@
  * drawn the last update. The page finds its events by comparing consecutive updates, so none is dropped. Those
  * that were made in the meantime go out together, and the page draws only the result.
  */
-import type { FromCluster } from '../protocol/messages';
+import type { FromCluster } from '../protocol/messages.ts';
 
 /** About three seconds of updates. The page reads them in one go, so this also limits its longest task. */
 export const MAX_HELD_UPDATES = 30;

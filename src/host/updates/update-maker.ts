@@ -7,21 +7,21 @@ import {
   type NodeEntry,
   type SimulationLoop,
   type OutsideAction,
-} from '../../sim/loop';
-import { EXTRA_PARTS, isLarge, SCREEN_PARTS, type RequestReport } from '../../api';
+} from '../../sim/loop/index.ts';
+import { EXTRA_PARTS, isLarge, SCREEN_PARTS, type RequestReport } from '../../api/index.ts';
 import type {
   ClockState,
   LinkState,
   LoggedInput,
   Topic,
   XrayEvent,
-} from '../protocol/cluster-host';
-import type { Fleet } from '../fleet/fleet';
-import type { RawUpdate } from '../protocol/messages';
-import { linkStates, nodeStates } from './node-states';
-import { OutlineFeed } from './outline-feed';
-import { ScreenSchedule } from './screen-schedule';
-import { TraceSource } from './trace-source';
+} from '../protocol/cluster-host.ts';
+import type { Fleet } from '../fleet/fleet.ts';
+import type { RawUpdate } from '../protocol/messages.ts';
+import { linkStates, nodeStates } from './node-states.ts';
+import { OutlineFeed } from './outline-feed.ts';
+import { ScreenSchedule } from './screen-schedule.ts';
+import { TraceSource } from './trace-source.ts';
 
 /** Wall time between two updates. */
 export const UPDATE_MS = 100;

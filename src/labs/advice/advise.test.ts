@@ -1,11 +1,11 @@
 /** Tests of the advice in free play. */
 import { expect, test } from 'vitest';
-import { RELEASES } from '../../api/versions';
-import { commandsOf } from '../../docker/cli';
-import { factText, type Chain } from '../../model/why';
-import { adviceTexts } from './advise';
-import { terminals } from './testdata/terminals';
-import { SUBCOMMANDS } from './typed';
+import { RELEASES } from '../../api/versions/index.ts';
+import { commandsOf } from '../../docker/cli/index.ts';
+import { factText, type Chain } from '../../model/why/index.ts';
+import { adviceTexts } from './advise.ts';
+import { terminals } from './testdata/terminals.ts';
+import { SUBCOMMANDS } from './typed.ts';
 
 const WEB = 'docker run -d --name web nginx';
 

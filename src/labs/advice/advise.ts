@@ -8,18 +8,25 @@ import {
   type ClusterModel,
   type CommandFacts,
   type DockerCall,
-} from '../../model';
-import { explain, factText, focusOf, type Chain, type Link, type Source } from '../../model/why';
-import { isOwnChange } from '../guide/blame';
-import type { Situation } from '../guide/observation';
-import { allows } from '../progress/help';
-import { isByLearner } from '../progress/progress';
-import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
-import { onHostRedirect, onOtherMount, onOtherTarget } from './host-or-container';
-import { isIntended, lessonOf, onOtherDirectory, unmetEffect } from './lesson';
-import { onEmptyNode, onOtherEffect, onServiceName } from './other-effect';
-import { linesOf, type Known, type Remark, type Rule, type Typed } from './rule';
-import { tipText } from './tip-words';
+} from '../../model/index.ts';
+import {
+  explain,
+  factText,
+  focusOf,
+  type Chain,
+  type Link,
+  type Source,
+} from '../../model/why/index.ts';
+import { isOwnChange } from '../guide/blame.ts';
+import type { Situation } from '../guide/observation.ts';
+import { allows } from '../progress/help.ts';
+import { isByLearner } from '../progress/progress.ts';
+import { onContainerShell, onHeldTerminal, onOpenQuote } from './held.ts';
+import { onHostRedirect, onOtherMount, onOtherTarget } from './host-or-container.ts';
+import { isIntended, lessonOf, onOtherDirectory, unmetEffect } from './lesson.ts';
+import { onEmptyNode, onOtherEffect, onServiceName } from './other-effect.ts';
+import { linesOf, type Known, type Remark, type Rule, type Typed } from './rule.ts';
+import { tipText } from './tip-words.ts';
 import {
   onCapital,
   onDashes,
@@ -30,8 +37,8 @@ import {
   onScalePair,
   onUnknownWord,
   withoutDocker,
-} from './typed';
-import { onOtherValue, UNCOUNTED } from './uncounted';
+} from './typed.ts';
+import { onOtherValue, UNCOUNTED } from './uncounted.ts';
 
 export type Advice = { readonly about: Typed } & (
   | { readonly kind: 'tip'; readonly remark: Remark }

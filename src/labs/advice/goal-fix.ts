@@ -3,9 +3,9 @@
  * the one that ends the symptom. Each is tried on a copy of the cluster.
  * Untranslated: the strings are commands.
  */
-import type { Sandbox } from '../../host';
-import { withTokens } from '../../host/run/play-script';
-import { joinLines, SECOND_US, singleQuote } from '../../lib/base';
+import type { Sandbox } from '../../host/index.ts';
+import { withTokens } from '../../host/run/play-script.ts';
+import { joinLines, SECOND_US, singleQuote } from '../../lib/base/index.ts';
 import {
   ErrorWatch,
   isLoss,
@@ -15,21 +15,21 @@ import {
   type Fix,
   type NodeCommand,
   type TriedFix,
-} from '../../model/why';
-import { leaderOf } from '../../sim/conditions';
-import { tokenCommand } from '../../sim/script';
-import type { Situation } from '../guide/observation';
-import { isAboutTerminal } from '../format/check';
-import { isEndless } from '../commands/endless';
-import type { Effect } from '../effects/rehearsal';
-import { entriesIn, idsIn, objectOf, type ObjectId } from '../effects/object-id';
-import { agreesWith, listed, portsOf, type State } from '../effects/state';
-import { expectedOf } from '../guide/expected';
-import { isChallenge, type LabScript } from '../lab/lab';
-import { isSameCommand } from '../progress/command-attempts';
-import { scriptCommand } from '../checks/script';
-import { isUrgent, type Advice } from './advise';
-import { actionsIn, awaitedIn, isUnmet, unmetEffect, type Awaited } from './lesson';
+} from '../../model/why/index.ts';
+import { leaderOf } from '../../sim/conditions/index.ts';
+import { tokenCommand } from '../../sim/script/index.ts';
+import type { Situation } from '../guide/observation.ts';
+import { isAboutTerminal } from '../format/check.ts';
+import { isEndless } from '../commands/endless.ts';
+import type { Effect } from '../effects/rehearsal.ts';
+import { entriesIn, idsIn, objectOf, type ObjectId } from '../effects/object-id.ts';
+import { agreesWith, listed, portsOf, type State } from '../effects/state.ts';
+import { expectedOf } from '../guide/expected.ts';
+import { isChallenge, type LabScript } from '../lab/lab.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import { scriptCommand } from '../checks/script.ts';
+import { isUrgent, type Advice } from './advise.ts';
+import { actionsIn, awaitedIn, isUnmet, unmetEffect, type Awaited } from './lesson.ts';
 
 type Copier = Parameters<typeof tryFixes>[0];
 

@@ -1,6 +1,6 @@
 /** Tips about a terminal that is held by a long-running program or by another shell. */
-import { endlessProgram } from '../commands/endless';
-import { containersOn, hasFlag, onDocker, type Rule } from './rule';
+import { endlessProgram } from '../commands/endless.ts';
+import { containersOn, hasFlag, onDocker, type Rule } from './rule.ts';
 
 export const onHeldTerminal: Rule = ({ node, facts, call }, known) => {
   if (!facts || facts.status !== undefined) return undefined;

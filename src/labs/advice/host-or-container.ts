@@ -1,7 +1,7 @@
 /** Tips about mixing up the host's side and the container's: in a redirection, a mount or a published port. */
-import { lessonWords } from '../commands/lesson-words';
-import { allows } from '../progress/help';
-import type { Lesson, Rule } from './rule';
+import { lessonWords } from '../commands/lesson-words.ts';
+import { allows } from '../progress/help.ts';
+import type { Lesson, Rule } from './rule.ts';
 
 /** The host's shell took a redirection that the step gives to a shell in the container. */
 export const onHostRedirect: Rule = ({ node, text }, { lesson }) => {

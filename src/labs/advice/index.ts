@@ -7,7 +7,7 @@ export {
   isUrgent,
   objectsOf,
   undoneBy,
-} from './advise';
-export type { Advice } from './advise';
-export { fixFor, needsTrial, type AdvisedFix } from './goal-fix';
-export { trialText } from './tip-words';
+} from './advise.ts';
+export type { Advice } from './advise.ts';
+export { fixFor, needsTrial, type AdvisedFix } from './goal-fix.ts';
+export { trialText } from './tip-words.ts';

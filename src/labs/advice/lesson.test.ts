@@ -1,13 +1,13 @@
 /** Tests of the advice in a lab, whose action must get the step further. */
 import { expect, test } from 'vitest';
-import { ownLab } from '../../testing/own-labs';
-import { sample } from '../../testing/sample';
-import { parseLab } from '../format/read-lab';
-import { settingText } from '../guide/words';
-import type { Lab } from '../lab/lab';
-import { inNextStep, labOf, learnerAt, moves } from '../testdata/learner';
-import { causeText } from './advise';
-import { summaryOf } from './testdata/terminals';
+import { ownLab } from '../../testing/own-labs.ts';
+import { sample } from '../../testing/sample.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { settingText } from '../guide/words.ts';
+import type { Lab } from '../lab/lab.ts';
+import { inNextStep, labOf, learnerAt, moves } from '../testdata/learner.ts';
+import { causeText } from './advise.ts';
+import { summaryOf } from './testdata/terminals.ts';
 
 async function after(lab: Lab, step: number, ...lines: string[]): Promise<string> {
   const learner = await learnerAt(lab, step);

@@ -1,20 +1,20 @@
 /** The step's side of advice: what it waits for, and whether a command is what it intends. */
-import { plainImage } from '../../api';
-import { joinLines } from '../../lib/base';
-import { commandFacts, failureOf, flagValues, type CommandFacts } from '../../model';
-import { changesDirectory, lessonWords, quotedLike } from '../commands/lesson-words';
-import type { Situation } from '../guide/observation';
-import { heldCommand } from '../progress/cards';
-import { isSameCommand } from '../progress/command-attempts';
-import { openPredictions } from '../progress/progress';
-import { actionsOf, refusalsIn, type Action } from '../effects/actions';
-import { partsOfLines, playedLines, type Effect } from '../effects/rehearsal';
-import { idsIn, objectOf, type ObjectId } from '../effects/object-id';
-import { agreesWith } from '../effects/state';
-import { isAlike } from '../guide/deeds';
-import { wordsIn } from '../guide/expected';
-import { textOf, type LabCommand, type LabStep } from '../lab/lab';
-import { plainLine, type Lesson, type Rule, type Typed } from './rule';
+import { plainImage } from '../../api/index.ts';
+import { joinLines } from '../../lib/base/index.ts';
+import { commandFacts, failureOf, flagValues, type CommandFacts } from '../../model/index.ts';
+import { changesDirectory, lessonWords, quotedLike } from '../commands/lesson-words.ts';
+import type { Situation } from '../guide/observation.ts';
+import { heldCommand } from '../progress/cards.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import { openPredictions } from '../progress/progress.ts';
+import { actionsOf, refusalsIn, type Action } from '../effects/actions.ts';
+import { partsOfLines, playedLines, type Effect } from '../effects/rehearsal.ts';
+import { idsIn, objectOf, type ObjectId } from '../effects/object-id.ts';
+import { agreesWith } from '../effects/state.ts';
+import { isAlike } from '../guide/deeds.ts';
+import { wordsIn } from '../guide/expected.ts';
+import { textOf, type LabCommand, type LabStep } from '../lab/lab.ts';
+import { plainLine, type Lesson, type Rule, type Typed } from './rule.ts';
 
 export interface Awaited {
   readonly command: LabCommand;

@@ -2,23 +2,23 @@
  * Tips from comparing what a command did with what the step's next line does: where it ran, which object it
  * changed, and what it made. Each names a difference that a goal depends on. Any other difference gets no tip.
  */
-import { nearest } from '../../lib/base';
-import { flagValues } from '../../model';
-import { clusterOf } from '../../sim/conditions';
-import { nameOf, type Action } from '../effects/actions';
-import { idsIn, objectOf, ownerOf } from '../effects/object-id';
-import type { Effect } from '../effects/rehearsal';
-import { portsOf } from '../effects/state';
-import { isLook } from '../guide/deeds';
-import { expectedOf } from '../guide/expected';
-import type { Situation } from '../guide/observation';
-import { spelledFlag } from '../guide/spelling';
-import type { LabCommand } from '../lab/lab';
-import { allows } from '../progress/help';
-import { areMet } from '../progress/progress';
-import { actionsIn, askedWords, awaitedIn, unmetEffect } from './lesson';
-import { onDocker, type Line, type Remark, type Rule } from './rule';
-import type { Tip } from './tips';
+import { nearest } from '../../lib/base/index.ts';
+import { flagValues } from '../../model/index.ts';
+import { clusterOf } from '../../sim/conditions/index.ts';
+import { nameOf, type Action } from '../effects/actions.ts';
+import { idsIn, objectOf, ownerOf } from '../effects/object-id.ts';
+import type { Effect } from '../effects/rehearsal.ts';
+import { portsOf } from '../effects/state.ts';
+import { isLook } from '../guide/deeds.ts';
+import { expectedOf } from '../guide/expected.ts';
+import type { Situation } from '../guide/observation.ts';
+import { spelledFlag } from '../guide/spelling.ts';
+import type { LabCommand } from '../lab/lab.ts';
+import { allows } from '../progress/help.ts';
+import { areMet } from '../progress/progress.ts';
+import { actionsIn, askedWords, awaitedIn, unmetEffect } from './lesson.ts';
+import { onDocker, type Line, type Remark, type Rule } from './rule.ts';
+import type { Tip } from './tips.ts';
 
 interface Attempt {
   readonly line: Line;

@@ -1,10 +1,10 @@
 /** Types and helpers for the rules that find tips ("remarks"). */
-import { joinLines } from '../../lib/base';
-import { flagValues, nodeNamed } from '../../model';
-import type { ClusterModel, CommandFacts, DockerCall } from '../../model';
-import type { Situation } from '../guide/observation';
-import type { LabCommand } from '../lab/lab';
-import type { Tip } from './tips';
+import { joinLines } from '../../lib/base/index.ts';
+import { flagValues, nodeNamed } from '../../model/index.ts';
+import type { ClusterModel, CommandFacts, DockerCall } from '../../model/index.ts';
+import type { Situation } from '../guide/observation.ts';
+import type { LabCommand } from '../lab/lab.ts';
+import type { Tip } from './tips.ts';
 
 export interface Remark {
   readonly tip: Tip;

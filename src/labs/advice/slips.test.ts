@@ -1,13 +1,13 @@
 /** Tests that the action which the adviser offers after a slip leads to the step's goals. */
 import { expect, test } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import { sample } from '../../testing/sample';
-import { allLabs } from '../built-in/every-lab';
-import { textOf, type Lab } from '../lab/lab';
-import type { CarelessLearner } from '../slips/careless-learner';
-import { slipsIn, typed, type Slip } from '../slips/slips';
-import { learnerAt } from '../testdata/learner';
-import { isUrgent } from './advise';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { allLabs } from '../built-in/every-lab.ts';
+import { textOf, type Lab } from '../lab/lab.ts';
+import type { CarelessLearner } from '../slips/careless-learner.ts';
+import { slipsIn, typed, type Slip } from '../slips/slips.ts';
+import { learnerAt } from '../testdata/learner.ts';
+import { isUrgent } from './advise.ts';
 
 /** Plays a slip, the offered action and the rest of the step. Undefined if there was no offer. */
 async function followAdvice(learner: CarelessLearner, { line, moves }: Slip) {

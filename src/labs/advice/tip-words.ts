@@ -1,8 +1,8 @@
 /** The sentences of tips. Text in backticks is shown as code. */
-import { t } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
-import type { Remark } from './rule';
-import type { Tip } from './tips';
+import { t } from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
+import type { Remark } from './rule.ts';
+import type { Tip } from './tips.ts';
 
 export const TIP_WORDS: Wording<Tip> = {
   'open-quote': () =>

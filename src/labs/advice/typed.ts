@@ -1,11 +1,11 @@
 /** Tips about commands that aren't understood: copied placeholders, a missing `docker`, and typos. */
-import { isDockerId } from '../../api';
-import { distance, nearest } from '../../lib/base';
-import { flagValues, nodeNamed } from '../../model';
-import { dockerCallsIn, lessonWords } from '../commands/lesson-words';
-import { containersOn, corrected, hasFailed, onDocker, withWord } from './rule';
-import type { Known, Line, Remark, Rule } from './rule';
-import type { Tip } from './tips';
+import { isDockerId } from '../../api/index.ts';
+import { distance, nearest } from '../../lib/base/index.ts';
+import { flagValues, nodeNamed } from '../../model/index.ts';
+import { dockerCallsIn, lessonWords } from '../commands/lesson-words.ts';
+import { containersOn, corrected, hasFailed, onDocker, withWord } from './rule.ts';
+import type { Known, Line, Remark, Rule } from './rule.ts';
+import type { Tip } from './tips.ts';
 
 /**
  * Matches `<token>`, `{worker-token}` and `[SERVICE]`, but not `{{.Name}}` or the redirection `<file`. The shell

@@ -1,11 +1,11 @@
 /** Tests of the advice about commands that work but don't count, and of how long advice and Undo last. */
 import { expect, test } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import { ownLab } from '../../testing/own-labs';
-import type { CarelessLearner } from '../slips/careless-learner';
-import { falseSentences } from '../slips/statements';
-import { after, learnerAt, moves } from '../testdata/learner';
-import { causeText, undoneBy } from './advise';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { ownLab } from '../../testing/own-labs.ts';
+import type { CarelessLearner } from '../slips/careless-learner.ts';
+import { falseSentences } from '../slips/statements.ts';
+import { after, learnerAt, moves } from '../testdata/learner.ts';
+import { causeText, undoneBy } from './advise.ts';
 
 async function said(learner: CarelessLearner) {
   const advice = await learner.advice();

@@ -2,22 +2,22 @@
  * Tips about a command that worked, but doesn't count for the step. Each needs a trace or an object that proves
  * it, and is gone as soon as that proof is.
  */
-import { isDockerQuery, plainImage } from '../../api';
-import { commandFacts } from '../../model';
-import { clusterOf } from '../../sim/conditions';
-import { chaosCallsIn, dockerCallsIn, lessonWords } from '../commands/lesson-words';
-import { covers, type Action } from '../effects/actions';
-import { pathFrom } from '../effects/files';
-import { directoryIn } from '../effects/line-syntax';
-import { idOf } from '../effects/object-id';
-import { agreesWith } from '../effects/state';
-import { changedBy, expectedOf, wordsIn, type Line as LabLine } from '../guide/expected';
-import { textOf } from '../lab/lab';
-import { isSameCommand } from '../progress/command-attempts';
-import { allows } from '../progress/help';
-import { actionsIn, askedWords, awaitedIn, unmetEffect } from './lesson';
-import { hasFlag, type Lesson, type Line, type Rule } from './rule';
-import type { Tip } from './tips';
+import { isDockerQuery, plainImage } from '../../api/index.ts';
+import { commandFacts } from '../../model/index.ts';
+import { clusterOf } from '../../sim/conditions/index.ts';
+import { chaosCallsIn, dockerCallsIn, lessonWords } from '../commands/lesson-words.ts';
+import { covers, type Action } from '../effects/actions.ts';
+import { pathFrom } from '../effects/files.ts';
+import { directoryIn } from '../effects/line-syntax.ts';
+import { idOf } from '../effects/object-id.ts';
+import { agreesWith } from '../effects/state.ts';
+import { changedBy, expectedOf, wordsIn, type Line as LabLine } from '../guide/expected.ts';
+import { textOf } from '../lab/lab.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import { allows } from '../progress/help.ts';
+import { actionsIn, askedWords, awaitedIn, unmetEffect } from './lesson.ts';
+import { hasFlag, type Lesson, type Line, type Rule } from './rule.ts';
+import type { Tip } from './tips.ts';
 
 interface Work extends Line, Lesson {
   readonly given: readonly Action[];

@@ -1,6 +1,6 @@
 /** The Docker versions that a lab or demo is verified on. */
-import { IMPLIED_RELEASES } from '../../api/versions';
-import type { LabSettings } from '../lab/lab';
+import { IMPLIED_RELEASES } from '../../api/versions/index.ts';
+import type { LabSettings } from '../lab/lab.ts';
 
 export const enginesOf = ({
   engine,

@@ -1,10 +1,10 @@
 /** Tests of the warning about a lab's commands that fail. */
 import { expect, test } from 'vitest';
-import { commandFacts } from '../../model';
-import { labCluster } from '../../testing/lab-cluster';
-import { parseLab } from '../format/read-lab';
-import { failedCommands } from './failed-commands';
-import { verifyLab } from './verify';
+import { commandFacts } from '../../model/index.ts';
+import { labCluster } from '../../testing/lab-cluster.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { failedCommands } from './failed-commands.ts';
+import { verifyLab } from './verify.ts';
 
 const block = (kind: string, text: string) => `~~~${kind}\n${text}\n~~~\n`;
 const STOP = block('run node1', 'docker stop cash');

@@ -2,10 +2,10 @@
  * The commands of a lab that failed when they were run, although nothing says that they should.
  * Untranslated: its messages are for lab authors.
  */
-import { failureOf, type CommandFacts } from '../../model';
-import { LAB_FILE, type LabProblem } from '../format/problems';
-import type { Lab, LabStep } from '../lab/lab';
-import { commandsAfter, squeeze } from '../progress/progress';
+import { failureOf, type CommandFacts } from '../../model/index.ts';
+import { LAB_FILE, type LabProblem } from '../format/problems.ts';
+import type { Lab, LabStep } from '../lab/lab.ts';
+import { commandsAfter, squeeze } from '../progress/progress.ts';
 
 function commandsOf(step: LabStep, lines: readonly string[]) {
   const asked = step.parts.flatMap(({ kind }, i) =>

@@ -1,7 +1,7 @@
 /** What a lab's Dockerfiles and Compose files ask for. */
 import { parseAllDocuments, visit } from 'yaml';
-import { parseDockerfile, type Line } from '../../docker/engine/build/dockerfile/dockerfile';
-import { plannedCalls, type PlannedCall } from '../commands/planned-calls';
+import { parseDockerfile, type Line } from '../../docker/engine/build/dockerfile/dockerfile.ts';
+import { plannedCalls, type PlannedCall } from '../commands/planned-calls.ts';
 
 /** A here-document has no path. */
 export interface Source {

@@ -3,11 +3,11 @@
  * images.
  * Untranslated: its strings run in a shell.
  */
-import { plainImage } from '../../api';
-import { english } from '../../lib/base';
-import { startedBy, type PlannedCall } from '../commands/planned-calls';
-import { baseName } from '../commands/synonyms';
-import type { Source, Stage } from './needs-files';
+import { plainImage } from '../../api/index.ts';
+import { english } from '../../lib/base/index.ts';
+import { startedBy, type PlannedCall } from '../commands/planned-calls.ts';
+import { baseName } from '../commands/synonyms.ts';
+import type { Source, Stage } from './needs-files.ts';
 
 /** Programs that fail in the simulator with any image, and the feature that they need. */
 const COMPILERS: readonly (readonly [programs: string[], lack: string])[] = [

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { readSnapshots } from '../../backend/snapshots/read';
-import { InlineCluster } from '../../host/inline';
-import { parseLab } from '../format/read-lab';
-import { NEEDS_US, needsScript } from './needs';
-import { scriptCommand } from '../checks/script';
+import { readSnapshots } from '../../backend/snapshots/read.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { NEEDS_US, needsScript } from './needs.ts';
+import { scriptCommand } from '../checks/script.ts';
 
 const COMMANDS = [
   'kubectl get nodes; own-tool',

@@ -3,18 +3,18 @@
  * nodes and prints each missing item on its own line.
  * Untranslated: its strings run in a shell.
  */
-import { plainImage } from '../../api';
-import { english, joinLines } from '../../lib/base';
+import { plainImage } from '../../api/index.ts';
+import { english, joinLines } from '../../lib/base/index.ts';
 import {
   commandsOfScript,
   hereDocumentsOfScript,
   outputsOfScript,
   scriptsIn,
-} from '../../linux/shell/syntax/script-commands';
-import { shellName, type Lab, type LabFile } from '../lab/lab';
-import { insideScript } from './needs-inside';
-import { leavesPrompt, promptAfter } from '../commands/prompts';
-import { isDockerLine, lessonWords } from '../commands/lesson-words';
+} from '../../linux/shell/syntax/script-commands.ts';
+import { shellName, type Lab, type LabFile } from '../lab/lab.ts';
+import { insideScript } from './needs-inside.ts';
+import { leavesPrompt, promptAfter } from '../commands/prompts.ts';
+import { isDockerLine, lessonWords } from '../commands/lesson-words.ts';
 import {
   clonedBy,
   imagesMadeBy,
@@ -23,8 +23,8 @@ import {
   startedBy,
   SYSTEM_MANAGERS,
   type PlannedCall,
-} from '../commands/planned-calls';
-import { serviceImagesOf, stagesOf, type Source } from './needs-files';
+} from '../commands/planned-calls.ts';
+import { serviceImagesOf, stagesOf, type Source } from './needs-files.ts';
 
 /** Shell builtins, and commands that labs provide themselves. */
 const SHELL = new Set(

@@ -1,9 +1,9 @@
 /** Tests of `vary`, `evidence`, `accept` and `reject` blocks. */
 import { expect, test } from 'vitest';
-import { verifyAll } from '../../bin/labs/inline-machines';
-import { InlineCluster } from '../../host/inline';
-import { parseLab } from '../format/read-lab';
-import { playsOf } from './plays';
+import { verifyAll } from '../../bin/labs/inline-machines.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { playsOf } from './plays.ts';
 
 const block = (head: string, text: string) => `~~~${head}\n${text}\n~~~\n`;
 const VARY = block('vary', 'cause: a | b\napp, port: shop, 80 | blog, 90');

@@ -3,7 +3,7 @@
  * and `reject` blocks.
  * Untranslated: its messages are for lab authors.
  */
-import type { Lab } from '../lab/lab';
+import type { Lab } from '../lab/lab.ts';
 
 export interface LabPlay {
   /**

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { NodeScreen } from '../../api';
-import { proposeChecks, type ClusterSnapshot } from './proposals';
+import type { NodeScreen } from '../../api/index.ts';
+import { proposeChecks, type ClusterSnapshot } from './proposals.ts';
 
 const ANONYMOUS = 'a'.repeat(64);
 

@@ -3,10 +3,10 @@
  * were false before.
  * Untranslated: its strings are lab syntax.
  */
-import { plainImage, withoutDigest, type ContainerSummary } from '../../api';
-import { parseCheck } from '../format/check';
-import { serviceNamed } from '../../sim/conditions';
-import { clusterOf, type LabView } from '../../sim/conditions/view';
+import { plainImage, withoutDigest, type ContainerSummary } from '../../api/index.ts';
+import { parseCheck } from '../format/check.ts';
+import { serviceNamed } from '../../sim/conditions/index.ts';
+import { clusterOf, type LabView } from '../../sim/conditions/view.ts';
 
 /** The cluster's state at one point in time. `LabView` has no information on volumes, so they are added here. */
 export interface ClusterSnapshot extends LabView {

@@ -2,9 +2,9 @@
  * The structure of check sentences, for the lab editor's highlighting and completion.
  * Untranslated: its strings are lab syntax.
  */
-import { ALL_CONDITIONS, SENTENCES } from '../../sim/conditions';
-import { VOLUME_SENTENCE } from '../../sim/script';
-import { FORMAT_2_SENTENCES } from '../format/check';
+import { ALL_CONDITIONS, SENTENCES } from '../../sim/conditions/index.ts';
+import { VOLUME_SENTENCE } from '../../sim/script/index.ts';
+import { FORMAT_2_SENTENCES } from '../format/check.ts';
 
 /** Example check sentences for alternative wordings. `SENTENCES` has only one example for each pattern. */
 const VARIANTS = [

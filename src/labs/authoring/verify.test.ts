@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { verifyAll } from '../../bin/labs/inline-machines';
-import { InlineCluster } from '../../host/inline';
-import { parseLab } from '../format/read-lab';
+import { verifyAll } from '../../bin/labs/inline-machines.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { parseLab } from '../format/read-lab.ts';
 
 async function prove(...steps: string[]) {
   const lab = parseLab('x', `---\nmachines: 1\n---\n${steps.join('\n')}`);

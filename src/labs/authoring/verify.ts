@@ -3,12 +3,12 @@
  * and verifies that each check fails before its step and passes after it. The caller provides the cluster.
  * Untranslated: its messages are for lab authors.
  */
-import type { CommandTrace, NodeScreen, RequestReport } from '../../api';
-import type { ClusterReport, Sandbox } from '../../host';
-import { commandFacts } from '../../model';
-import { playSurvivals } from '../checks/survival-runs';
-import { clickAnswers } from '../lab/click-answers';
-import { isPlayed, fileOf, isIncident, shellName } from '../lab/lab';
+import type { CommandTrace, NodeScreen, RequestReport } from '../../api/index.ts';
+import type { ClusterReport, Sandbox } from '../../host/index.ts';
+import { commandFacts } from '../../model/index.ts';
+import { playSurvivals } from '../checks/survival-runs.ts';
+import { clickAnswers } from '../lab/click-answers.ts';
+import { isPlayed, fileOf, isIncident, shellName } from '../lab/lab.ts';
 import type {
   Check,
   Lab,
@@ -18,12 +18,12 @@ import type {
   LabShell,
   LabStep,
   SolutionLine,
-} from '../lab/lab';
-import { hasObject } from '../lab/objects';
-import { isNested, promptIn } from '../lab/place';
-import * as way from '../progress/progress';
-import { reasonText } from '../translation/check-words';
-import { scriptCommand, scriptKey, scriptResult, type ScriptAnswer } from '../checks/script';
+} from '../lab/lab.ts';
+import { hasObject } from '../lab/objects.ts';
+import { isNested, promptIn } from '../lab/place.ts';
+import * as way from '../progress/progress.ts';
+import { reasonText } from '../translation/check-words.ts';
+import { scriptCommand, scriptKey, scriptResult, type ScriptAnswer } from '../checks/script.ts';
 import {
   answerWith,
   failureText,
@@ -33,11 +33,11 @@ import {
   typeAndWait,
   withTokens,
   type ScriptDriver,
-} from '../../host/run/play-script';
-import { leaderOf, parseCondition, type LabView, type Reason } from '../../sim/conditions';
-import type { CheckResult } from '../../sim/conditions/view';
-import { keysOfLine, stripControls, tokenCommand } from '../../sim/script';
-import type { Action, Setup, Token } from '../../sim/script';
+} from '../../host/run/play-script.ts';
+import { leaderOf, parseCondition, type LabView, type Reason } from '../../sim/conditions/index.ts';
+import type { CheckResult } from '../../sim/conditions/view.ts';
+import { keysOfLine, stripControls, tokenCommand } from '../../sim/script/index.ts';
+import type { Action, Setup, Token } from '../../sim/script/index.ts';
 
 /** A cluster, on this thread or in a worker, whose virtual time advances only through this interface. */
 export interface LabCluster {

@@ -5,21 +5,21 @@ import {
   notesOf,
   PLACEHOLDER_OFFER,
   TRIAL_LIMITS,
-} from '../../api';
-import type { ContainerDetails, Evidence, StoreProblem } from '../../api';
-import { NEWEST, versionNamed } from '../../api/versions';
-import type { Sandbox, SandboxState } from '../../host';
-import { formatList, t, translated } from '../../i18n';
-import { SECOND_US, decodeUtf8 } from '../../lib/base';
-import { dirOf } from '../../lib/go-compat';
-import type { Pool } from '../../model/try';
-import { nodeName } from '../../sim/loop/scenario';
-import { stripControls } from '../../sim/script';
-import { replicasOf } from '../search/goal';
-import { breakStore } from '../search/search';
-import type { SearchOptions, SearchProgress, SearchResult } from '../search/search';
-import { BUILD, FOLDER, LOGS, STORE, linkCommand, startCommands } from './commands';
-import type { StoreSettings } from './settings';
+} from '../../api/index.ts';
+import type { ContainerDetails, Evidence, StoreProblem } from '../../api/index.ts';
+import { NEWEST, versionNamed } from '../../api/versions/index.ts';
+import type { Sandbox, SandboxState } from '../../host/index.ts';
+import { formatList, t, translated } from '../../i18n/index.ts';
+import { SECOND_US, decodeUtf8 } from '../../lib/base/index.ts';
+import { dirOf } from '../../lib/go-compat/index.ts';
+import type { Pool } from '../../model/try/index.ts';
+import { nodeName } from '../../sim/loop/scenario.ts';
+import { stripControls } from '../../sim/script/index.ts';
+import { replicasOf } from '../search/goal.ts';
+import { breakStore } from '../search/search.ts';
+import type { SearchOptions, SearchProgress, SearchResult } from '../search/search.ts';
+import { BUILD, FOLDER, LOGS, STORE, linkCommand, startCommands } from './commands.ts';
+import type { StoreSettings } from './settings.ts';
 
 export interface StoreFile {
   /** Relative to the folder. */

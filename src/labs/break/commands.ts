@@ -2,9 +2,9 @@
  * The commands that build a folder's store, and start one replica on each node.
  * Untranslated: its strings run in a shell.
  */
-import { nodeAddress, nodeName } from '../../sim/loop/scenario';
-import { expanded } from './placeholders';
-import type { StoreSettings } from './settings';
+import { nodeAddress, nodeName } from '../../sim/loop/scenario.ts';
+import { expanded } from './placeholders.ts';
+import type { StoreSettings } from './settings.ts';
 
 /** The name of the image, and of each node's container and volume. */
 export const STORE = 'store';

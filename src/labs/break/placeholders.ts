@@ -1,5 +1,5 @@
 /** The placeholders that name a replica and its peers in its variables and arguments. */
-import { nodeAddress, nodeName } from '../../sim/loop/scenario';
+import { nodeAddress, nodeName } from '../../sim/loop/scenario.ts';
 
 export const PLACEHOLDERS = ['node', 'number', 'index', 'address', 'port', 'peers', 'nodes'];
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { startCommands } from './commands';
-import { expanded } from './placeholders';
-import { readSettings, type TypedSettings } from './settings';
+import { startCommands } from './commands.ts';
+import { expanded } from './placeholders.ts';
+import { readSettings, type TypedSettings } from './settings.ts';
 
 it.each([
   ['{node} {number} {index} {address}:{port}', 'node2 2 1 192.168.0.12:80'],

@@ -1,10 +1,10 @@
 /** The settings for testing a folder's store. The command's options and the page's fields have the same names. */
-import { DEFAULT_STORE_API, SINGLE_METHODS, TRIAL_LIMITS } from '../../api';
-import type { RequestTemplate, StoreApi } from '../../api';
-import { formatList, t } from '../../i18n';
-import { SECOND_US } from '../../lib/base';
-import type { StorePromise } from '../search/goal';
-import { PLACEHOLDERS, unknownPlaceholder } from './placeholders';
+import { DEFAULT_STORE_API, SINGLE_METHODS, TRIAL_LIMITS } from '../../api/index.ts';
+import type { RequestTemplate, StoreApi } from '../../api/index.ts';
+import { formatList, t } from '../../i18n/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { StorePromise } from '../search/goal.ts';
+import { PLACEHOLDERS, unknownPlaceholder } from './placeholders.ts';
 
 export const PROMISE_NAMES = {
   durable: 'no-lost-write',

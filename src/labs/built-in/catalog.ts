@@ -3,7 +3,7 @@
  * build extracts it from each lab's front matter (scripts/build/lab-catalog.ts). Titles and summaries load later,
  * from catalog-index.ts.
  */
-import { isIncident, isPractice } from '../lab/lab';
+import { isIncident, isPractice } from '../lab/lab.ts';
 
 export interface LabEntry {
   readonly id: string;

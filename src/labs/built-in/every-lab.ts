@@ -1,8 +1,8 @@
 /** All built-in labs, loaded eagerly for tests. The page loads them one at a time. */
-import { LAB_FILE } from '../format/problems';
-import { parseLab } from '../format/read-lab';
-import type { Lab } from '../lab/lab';
-import { entriesOfLab, labAt } from './lab-id';
+import { LAB_FILE } from '../format/problems.ts';
+import { parseLab } from '../format/read-lab.ts';
+import type { Lab } from '../lab/lab.ts';
+import { entriesOfLab, labAt } from './lab-id.ts';
 
 const FILES = import.meta.glob<string>(['../content/*/**', '!**/*.po'], {
   query: '?raw',

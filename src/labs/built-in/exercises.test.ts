@@ -1,9 +1,9 @@
 /** Tests that the three paths let the learner find commands, and only those that a lab has taught. */
 import { expect, test } from 'vitest';
-import { printsCommand, untaught } from '../../testing/taught-commands';
-import { allLabs } from './every-lab';
-import { isChallenge, isExperimentOnly } from '../lab/lab';
-import { parseLab } from '../texts';
+import { printsCommand, untaught } from '../../testing/taught-commands.ts';
+import { allLabs } from './every-lab.ts';
+import { isChallenge, isExperimentOnly } from '../lab/lab.ts';
+import { parseLab } from '../texts.ts';
 
 /** Lower this when more steps become exercises. */
 const PRINTED_SHARE = 0.46;

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { versionNamed } from '../../api/versions';
-import { playExperiment } from '../../bin/labs/verify-experiment';
-import { sample } from '../../testing/sample';
-import { allLabs } from './every-lab';
-import { experimentStep } from '../lab/lab';
-import { parseLab, readLab } from '../format/read-lab';
-import { readWhatIf } from '../format/what-if';
-import { isThrough } from '../progress/progress';
+import { versionNamed } from '../../api/versions/index.ts';
+import { playExperiment } from '../../bin/labs/verify-experiment.ts';
+import { sample } from '../../testing/sample.ts';
+import { allLabs } from './every-lab.ts';
+import { experimentStep } from '../lab/lab.ts';
+import { parseLab, readLab } from '../format/read-lab.ts';
+import { readWhatIf } from '../format/what-if.ts';
+import { isThrough } from '../progress/progress.ts';
 
 const labs = allLabs().filter(({ experiment }) => experiment);
 

@@ -1,12 +1,12 @@
 /** In an incident, Why? offers only a fix that passes the incident. */
 import { expect, test } from 'vitest';
-import { explain, tryFixes } from '../../model/why';
-import { labCluster } from '../../testing/lab-cluster';
-import { ownPlays } from '../../testing/own-labs';
-import { Learner } from '../authoring/verify';
-import { incidentGoals, scriptCommand } from '../checks/script';
-import { isIncident } from '../lab/lab';
-import { allLabs } from './every-lab';
+import { explain, tryFixes } from '../../model/why/index.ts';
+import { labCluster } from '../../testing/lab-cluster.ts';
+import { ownPlays } from '../../testing/own-labs.ts';
+import { Learner } from '../authoring/verify.ts';
+import { incidentGoals, scriptCommand } from '../checks/script.ts';
+import { isIncident } from '../lab/lab.ts';
+import { allLabs } from './every-lab.ts';
 
 const INCIDENTS = allLabs().filter(isIncident);
 

@@ -3,17 +3,17 @@
  * Each is set up once, and its tests play on copies.
  */
 import { afterAll, describe, expect, test } from 'vitest';
-import { withTokens } from '../../host/run/play-script';
-import { explain, linkText } from '../../model/why';
-import { tokenCommand, type Token } from '../../sim/script';
-import { labCluster } from '../../testing/lab-cluster';
-import { ownPlays } from '../../testing/own-labs';
-import { IS_GATE, sample } from '../../testing/sample';
-import { enginesOf } from '../authoring/engines';
-import { Learner } from '../authoring/verify';
-import { scriptCommand } from '../checks/script';
-import { isIncident, type Lab } from '../lab/lab';
-import { allLabs } from './every-lab';
+import { withTokens } from '../../host/run/play-script.ts';
+import { explain, linkText } from '../../model/why/index.ts';
+import { tokenCommand, type Token } from '../../sim/script/index.ts';
+import { labCluster } from '../../testing/lab-cluster.ts';
+import { ownPlays } from '../../testing/own-labs.ts';
+import { IS_GATE, sample } from '../../testing/sample.ts';
+import { enginesOf } from '../authoring/engines.ts';
+import { Learner } from '../authoring/verify.ts';
+import { scriptCommand } from '../checks/script.ts';
+import { isIncident, type Lab } from '../lab/lab.ts';
+import { allLabs } from './every-lab.ts';
 
 /** For words from each debrief's cause: what the end of the explanation must say. */
 const CAUSES: readonly (readonly [debrief: string, said: RegExp])[] = [

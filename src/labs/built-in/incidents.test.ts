@@ -1,12 +1,12 @@
 /** Tests of the built-in incidents' text, and of on-call mode's random selection. */
 import { expect, test } from 'vitest';
-import { brokenRules } from '../../testing/lab-rules';
-import { ownPlays } from '../../testing/own-labs';
-import { allLabs } from './every-lab';
-import { goalOf } from '../translation/check-words';
-import { isIncident } from '../lab/lab';
-import { cardOf } from './lab-card';
-import { drawIncident, SEED_PREFIX } from './on-call';
+import { brokenRules } from '../../testing/lab-rules.ts';
+import { ownPlays } from '../../testing/own-labs.ts';
+import { allLabs } from './every-lab.ts';
+import { goalOf } from '../translation/check-words.ts';
+import { isIncident } from '../lab/lab.ts';
+import { cardOf } from './lab-card.ts';
+import { drawIncident, SEED_PREFIX } from './on-call.ts';
 
 const LABS = allLabs();
 const PLAYS = LABS.filter(isIncident).flatMap(({ id }) => ownPlays(id));

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { DEMOS } from '../../host';
-import { LAB_INDEX, LAB_PATHS, PRACTICE_TASKS } from './catalog-index';
-import { allLabs } from './every-lab';
-import { parseLab } from '../format/read-lab';
-import { cardOf, commandsIn } from './lab-card';
+import { DEMOS } from '../../host/index.ts';
+import { LAB_INDEX, LAB_PATHS, PRACTICE_TASKS } from './catalog-index.ts';
+import { allLabs } from './every-lab.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { cardOf, commandsIn } from './lab-card.ts';
 
 test('the catalog has the card of every lab', () => {
   expect(new Set([...LAB_INDEX, ...PRACTICE_TASKS])).toEqual(new Set(allLabs().map(cardOf)));

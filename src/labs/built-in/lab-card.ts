@@ -2,8 +2,8 @@
  * A lab's card: the text, search terms and thumbnail data that the build extracts for the catalog.
  * Untranslated: its strings are lab syntax.
  */
-import { joinLines } from '../../lib/base';
-import { chaosCallsIn, dockerCallsIn, lessonCommands } from '../commands/lesson-words';
+import { joinLines } from '../../lib/base/index.ts';
+import { chaosCallsIn, dockerCallsIn, lessonCommands } from '../commands/lesson-words.ts';
 import {
   isChallenge,
   isIncident,
@@ -11,7 +11,7 @@ import {
   solutionOf,
   type Lab,
   type PictureBox,
-} from '../lab/lab';
+} from '../lab/lab.ts';
 
 export interface LabCard {
   readonly id: string;

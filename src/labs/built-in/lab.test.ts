@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { goalOf, reasonText } from '../translation/check-words';
-import { ALL_CONDITIONS } from '../../sim/conditions';
-import { brokenRules, isQuiz } from '../../testing/lab-rules';
-import { LAB_CATALOG } from './catalog';
-import { LAB_INDEX } from './catalog-index';
-import { allLabs } from './every-lab';
-import { evaluateStep, isThrough, startLab } from '../progress/progress';
-import { inSequel, SEQUELS } from '../progress/sequels';
-import { LabError, parseCheck, parseLab } from '../texts';
-import { RELEASED_STEPS } from '../progress/released-steps';
+import { goalOf, reasonText } from '../translation/check-words.ts';
+import { ALL_CONDITIONS } from '../../sim/conditions/index.ts';
+import { brokenRules, isQuiz } from '../../testing/lab-rules.ts';
+import { LAB_CATALOG } from './catalog.ts';
+import { LAB_INDEX } from './catalog-index.ts';
+import { allLabs } from './every-lab.ts';
+import { evaluateStep, isThrough, startLab } from '../progress/progress.ts';
+import { inSequel, SEQUELS } from '../progress/sequels.ts';
+import { LabError, parseCheck, parseLab } from '../texts.ts';
+import { RELEASED_STEPS } from '../progress/released-steps.ts';
 
 test('every built-in lab follows the rules', () => {
   const labs = allLabs();

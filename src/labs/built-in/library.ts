@@ -1,8 +1,8 @@
 /** The built-in labs, each lazy-loaded when it is opened. */
-import { LAB_FILE } from '../format/problems';
-import { parseLab } from '../format/read-lab';
-import type { Lab } from '../lab/lab';
-import { entriesOfLab } from './lab-id';
+import { LAB_FILE } from '../format/problems.ts';
+import { parseLab } from '../format/read-lab.ts';
+import type { Lab } from '../lab/lab.ts';
+import { entriesOfLab } from './lab-id.ts';
 
 const FILES = import.meta.glob<string>(['../content/*/**', '!**/*.po'], {
   query: '?raw',

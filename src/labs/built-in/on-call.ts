@@ -1,7 +1,7 @@
 /** On-call mode, which uses a random seed to select an incident and one of its variations. */
-import { RandomStream } from '../../lib/base';
-import { LAB_CATALOG } from './catalog';
-import { isIncident } from '../lab/lab';
+import { RandomStream } from '../../lib/base/index.ts';
+import { LAB_CATALOG } from './catalog.ts';
+import { isIncident } from '../lab/lab.ts';
 
 /** Seeds with this prefix draw from all variations. Others keep giving the incident that they always gave. */
 export const SEED_PREFIX = 'v2.';

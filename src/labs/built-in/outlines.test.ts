@@ -1,13 +1,13 @@
 /** Tests that the picture shows what each exercise of the three paths is aiming for. */
 import { expect, test } from 'vitest';
-import { expectedOf } from '../guide/expected';
-import { objectOf } from '../effects/object-id';
-import { storedRehearsal } from '../effects/stored';
-import { ownLab } from '../../testing/own-labs';
-import { allLabs } from './every-lab';
-import { isChallenge, type Lab } from '../lab/lab';
-import { goToStep } from '../progress/progress';
-import { goalObjects } from '../progress/unmet-goals';
+import { expectedOf } from '../guide/expected.ts';
+import { objectOf } from '../effects/object-id.ts';
+import { storedRehearsal } from '../effects/stored.ts';
+import { ownLab } from '../../testing/own-labs.ts';
+import { allLabs } from './every-lab.ts';
+import { isChallenge, type Lab } from '../lab/lab.ts';
+import { goToStep } from '../progress/progress.ts';
+import { goalObjects } from '../progress/unmet-goals.ts';
 
 /** The exercises in the Overview that have no outline, by reason. Other views draw their own subject instead. */
 const WITHOUT_OUTLINE: Readonly<Record<string, readonly string[]>> = {

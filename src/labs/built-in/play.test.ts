@@ -1,11 +1,11 @@
 /** Tests that each lab can be solved on every Docker version. */
 import { it } from 'vitest';
-import { ownPlays } from '../../testing/own-labs';
-import { IS_GATE, sample } from '../../testing/sample';
-import { enginesOf } from '../authoring/engines';
-import type { Lab } from '../lab/lab';
-import { SEQUELS } from '../progress/sequels';
-import { LABS, MAIN_LABS, expectAsRehearsed, expectSolvable } from '../testdata/solvable';
+import { ownPlays } from '../../testing/own-labs.ts';
+import { IS_GATE, sample } from '../../testing/sample.ts';
+import { enginesOf } from '../authoring/engines.ts';
+import type { Lab } from '../lab/lab.ts';
+import { SEQUELS } from '../progress/sequels.ts';
+import { LABS, MAIN_LABS, expectAsRehearsed, expectSolvable } from '../testdata/solvable.ts';
 
 // main-labs.test.ts plays the main labs, and ui/guide/challenge/count.test.ts the challenges.
 const OTHERS = LABS.filter(({ id, path }) => !MAIN_LABS.includes(id) && path !== 'challenges');

@@ -1,16 +1,16 @@
 /** Tests of the practice tasks. Each variation is set up once, and every route plays on a copy of it. */
 import { expect, test } from 'vitest';
-import { versionNamed } from '../../api/versions';
-import { inlineMachines } from '../../bin/labs/inline-machines';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US, singleQuote } from '../../lib/base';
-import { brokenRules } from '../../testing/lab-rules';
-import { ownVariation } from '../../testing/own-labs';
-import { IS_GATE, sampleOffset } from '../../testing/sample';
-import { allLabs } from './every-lab';
-import { isPractice, textOf, type LabStep } from '../lab/lab';
-import { CarelessLearner } from '../slips/careless-learner';
-import { typed, type Move } from '../slips/slips';
+import { versionNamed } from '../../api/versions/index.ts';
+import { inlineMachines } from '../../bin/labs/inline-machines.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US, singleQuote } from '../../lib/base/index.ts';
+import { brokenRules } from '../../testing/lab-rules.ts';
+import { ownVariation } from '../../testing/own-labs.ts';
+import { IS_GATE, sampleOffset } from '../../testing/sample.ts';
+import { allLabs } from './every-lab.ts';
+import { isPractice, textOf, type LabStep } from '../lab/lab.ts';
+import { CarelessLearner } from '../slips/careless-learner.ts';
+import { typed, type Move } from '../slips/slips.ts';
 
 const LABS = allLabs();
 const VARIATIONS = LABS.filter(isPractice).flatMap(({ id, variation }) =>

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { play, puzzleNamed } from '../../sim/experiments/puzzles';
-import { parseLab } from '../format/read-lab';
-import { puzzleIn } from '../lab/lab';
+import { play, puzzleNamed } from '../../sim/experiments/puzzles/index.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { puzzleIn } from '../lab/lab.ts';
 
 const golden = (name: string) => readFileSync(`e2e/golden/samples/${name}`, 'utf8');
 const LAB = golden('puzzle-lab.md');

@@ -2,9 +2,9 @@
  * The puzzles and their series, each as a lab that a teacher can assign.
  * Untranslated: its strings are lab syntax.
  */
-import { inEnglish } from '../../i18n';
-import { puzzleWords, seriesWords } from '../../model/puzzles';
-import { PUZZLES, type Puzzle } from '../../sim/experiments/puzzles/catalog';
+import { inEnglish } from '../../i18n/index.ts';
+import { puzzleWords, seriesWords } from '../../model/puzzles/index.ts';
+import { PUZZLES, type Puzzle } from '../../sim/experiments/puzzles/catalog.ts';
 
 export const SERIES = [...new Set(PUZZLES.map(({ protocol }) => protocol))].map((protocol) => ({
   id: `${protocol}-puzzles`,

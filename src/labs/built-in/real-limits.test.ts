@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { ownLab, ownVariation, pathLabIds } from '../../testing/own-labs';
-import { REAL_LIMITS, realLimit, realVariation } from './real-limits';
+import { ownLab, ownVariation, pathLabIds } from '../../testing/own-labs.ts';
+import { REAL_LIMITS, realLimit, realVariation } from './real-limits.ts';
 
 it.each([...REAL_LIMITS])('names a step that exists in %s', (id, { step }) => {
   expect(ownLab(id).steps.map((each) => each.id)).toContain(step);

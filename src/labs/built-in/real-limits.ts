@@ -3,7 +3,7 @@
  * notice before the first step. `npm run real:labs` verifies that the listed step fails and that all earlier
  * steps pass.
  */
-import { english } from '../../i18n';
+import { english } from '../../i18n/index.ts';
 
 export interface RealLimit {
   /** The ID of the first lab step that can't be completed on real engines. */

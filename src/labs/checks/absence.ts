@@ -1,6 +1,6 @@
 /** Checks that something is gone from a node. From format 2 on, they don't pass just because the node is off. */
-import { unless } from '../../sim/conditions';
-import type { Check } from '../lab/lab';
+import { unless } from '../../sim/conditions/index.ts';
+import type { Check } from '../lab/lab.ts';
 
 /** The kinds of statement that read a node's own lists, which are empty while it's off. */
 const LOCAL = /^(container|image|network|project|node1 runs) /;

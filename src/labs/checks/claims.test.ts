@@ -1,9 +1,9 @@
 /** Tests that a built-in prediction is graded if its right answer happened, and only then. */
 import { describe, expect, test } from 'vitest';
-import { ownLab } from '../../testing/own-labs';
-import { sample } from '../../testing/sample';
-import { evaluateGoals, goToStep } from '../progress/progress';
-import { after, inNextStep, learnerAt, verdicts } from '../testdata/learner';
+import { ownLab } from '../../testing/own-labs.ts';
+import { sample } from '../../testing/sample.ts';
+import { evaluateGoals, goToStep } from '../progress/progress.ts';
+import { after, inNextStep, learnerAt, verdicts } from '../testdata/learner.ts';
 
 type Case = [step: number, lines: string[], isGraded: boolean];
 

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { ShellMarks } from '../../backend/server/shell-marks';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { CommandLog } from '../../sim/loop';
-import { sample } from '../../testing/sample';
-import { parseCheck } from '../format/check';
-import { parseLab } from '../format/read-lab';
+import { ShellMarks } from '../../backend/server/shell-marks.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { CommandLog } from '../../sim/loop/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { parseCheck } from '../format/check.ts';
+import { parseLab } from '../format/read-lab.ts';
 
 function clusterAfter(command: string): InlineCluster {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });

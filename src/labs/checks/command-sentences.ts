@@ -3,14 +3,14 @@
  * doesn't pass them. Only labs of format 2 have them.
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import { MAX_TRACED_OUTPUT, type CommandTrace } from '../../api';
-import { commandFacts } from '../../model/commands/facts';
-import { parseCondition, unless, yes } from '../../sim/conditions';
-import type { LabView, Reason, SENTENCES } from '../../sim/conditions';
-import { stripControls } from '../../sim/script/prompt';
-import { sinceLastUpdate } from './last-update';
-import { requestEnd } from './observation';
-import { requestOutcomes, runOutcomes, type Outcome } from './outcomes';
+import { MAX_TRACED_OUTPUT, type CommandTrace } from '../../api/index.ts';
+import { commandFacts } from '../../model/commands/facts.ts';
+import { parseCondition, unless, yes } from '../../sim/conditions/index.ts';
+import type { LabView, Reason, SENTENCES } from '../../sim/conditions/index.ts';
+import { stripControls } from '../../sim/script/prompt.ts';
+import { sinceLastUpdate } from './last-update.ts';
+import { requestEnd } from './observation.ts';
+import { requestOutcomes, runOutcomes, type Outcome } from './outcomes.ts';
 
 interface Deed {
   readonly node: string;

@@ -2,10 +2,10 @@
  * Tests that the exercises on containers accept other correct commands, and say what they saw after wrong ones.
  */
 import { describe, expect, test } from 'vitest';
-import { ownLab, pathLabIds } from '../../testing/own-labs';
-import { goalOf } from '../translation/check-words';
-import { learnerAt, moves } from '../testdata/learner';
-import { observationsIn } from './observation';
+import { ownLab, pathLabIds } from '../../testing/own-labs.ts';
+import { goalOf } from '../translation/check-words.ts';
+import { learnerAt, moves } from '../testdata/learner.ts';
+import { observationsIn } from './observation.ts';
 
 type Case = [step: number, lines: string[], unmet: string[]];
 

@@ -1,10 +1,10 @@
 import { afterEach, expect, test } from 'vitest';
-import { activate } from '../../i18n';
-import { VALUE } from '../../i18n/keys';
-import { ALL_CONDITIONS } from '../../sim/conditions';
-import { FORMAT_2_SENTENCES, parseCheck } from '../format/check';
-import { conditionOf, goalOf } from '../translation/check-words';
-import { failingText } from '../class/shortfall';
+import { activate } from '../../i18n/index.ts';
+import { VALUE } from '../../i18n/keys.ts';
+import { ALL_CONDITIONS } from '../../sim/conditions/index.ts';
+import { FORMAT_2_SENTENCES, parseCheck } from '../format/check.ts';
+import { conditionOf, goalOf } from '../translation/check-words.ts';
+import { failingText } from '../class/shortfall.ts';
 
 /** A language without a catalog shows the messages that translators get. */
 const showMessages = () => activate({ language: 'es', parts: () => undefined, stored: String });

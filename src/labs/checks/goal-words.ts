@@ -3,10 +3,10 @@
  * it.
  * The tables are keyed by the kind of a statement, and a test verifies that none is missing.
  */
-import { form, formatList, formatNumber, localized, plural, t } from '../../i18n';
-import { parseStatement } from '../../sim/conditions';
-import { REQUEST_GOALS, type Goals } from './request-words';
-import { failuresIn } from './survival-sentence';
+import { form, formatList, formatNumber, localized, plural, t } from '../../i18n/index.ts';
+import { parseStatement } from '../../sim/conditions/index.ts';
+import { REQUEST_GOALS, type Goals } from './request-words.ts';
+import { failuresIn } from './survival-sentence.ts';
 
 export type { Goals };
 

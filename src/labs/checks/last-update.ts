@@ -2,10 +2,15 @@
  * Request counts for the learner's latest attempt at updating a service.
  * Untranslated: the strings are Docker commands.
  */
-import type { RequestSecond } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { commandFacts } from '../../model/commands/facts';
-import { NOT_YET, serviceNamed, type CheckResult, type LabView } from '../../sim/conditions';
+import type { RequestSecond } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { commandFacts } from '../../model/commands/facts.ts';
+import {
+  NOT_YET,
+  serviceNamed,
+  type CheckResult,
+  type LabView,
+} from '../../sim/conditions/index.ts';
 
 const UPDATES = new Set(['service update', 'service rollback']);
 

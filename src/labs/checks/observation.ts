@@ -2,10 +2,14 @@
  * Observations: what a failed check script saw. The rest of a script's output is never shown, because it may hold
  * the answer.
  */
-import type { CommandTrace } from '../../api';
-import { commandFacts, type CommandFacts, type CommandRequest } from '../../model/commands/facts';
-import type { Reason } from '../../sim/conditions';
-import { stripControls } from '../../sim/script/prompt';
+import type { CommandTrace } from '../../api/index.ts';
+import {
+  commandFacts,
+  type CommandFacts,
+  type CommandRequest,
+} from '../../model/commands/facts.ts';
+import type { Reason } from '../../sim/conditions/index.ts';
+import { stripControls } from '../../sim/script/prompt.ts';
 
 export interface ScriptAnswer {
   /** Undefined on timeout. */

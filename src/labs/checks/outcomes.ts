@@ -2,17 +2,17 @@
  * The outcomes of the programs and requests in a command's trace that a check asks for.
  * Untranslated: the strings are Docker commands.
  */
-import { fullCommandName, type CommandTrace } from '../../api';
-import { isShell } from '../../lib/base';
-import { hasHereDocument, hasPipe, scriptsIn } from '../../linux/shell/syntax/script-commands';
+import { fullCommandName, type CommandTrace } from '../../api/index.ts';
+import { isShell } from '../../lib/base/index.ts';
+import { hasHereDocument, hasPipe, scriptsIn } from '../../linux/shell/syntax/script-commands.ts';
 import {
   commandFacts,
   failureOf,
   isFromRealShell,
   type CommandFacts,
   type DockerCall,
-} from '../../model/commands/facts';
-import type { LabView } from '../../sim/conditions/view';
+} from '../../model/commands/facts.ts';
+import type { LabView } from '../../sim/conditions/view.ts';
 import {
   asRestart,
   baseName,
@@ -21,7 +21,7 @@ import {
   isSwarmWide,
   mainName,
   portsIn,
-} from '../commands/synonyms';
+} from '../commands/synonyms.ts';
 
 export type Outcome = 'running' | 'succeeded' | 'failed';
 

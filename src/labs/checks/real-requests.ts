@@ -2,11 +2,11 @@
  * The requests on real nodes, inferred from the arguments and exit status of clients. Whatever the arguments
  * don't say is left undefined, and matches any goal.
  */
-import { SHELLS } from '../../lib/base';
-import { lessonCommands } from '../commands/lesson-words';
-import { baseName } from '../commands/synonyms';
-import { commandFacts, failureOf, isFromRealShell } from '../../model/commands/facts';
-import type { LabView } from '../../sim/conditions';
+import { SHELLS } from '../../lib/base/index.ts';
+import { lessonCommands } from '../commands/lesson-words.ts';
+import { baseName } from '../commands/synonyms.ts';
+import { commandFacts, failureOf, isFromRealShell } from '../../model/commands/facts.ts';
+import type { LabView } from '../../sim/conditions/index.ts';
 
 export interface RealRequest {
   /** The sender's node, or '' for a container. */

@@ -1,13 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
-import { ShellMarks } from '../../backend/server/shell-marks';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { CommandLog } from '../../sim/loop';
-import { parseCheck } from '../format/check';
-import { reasonText } from '../translation/check-words';
-import { parseLab } from '../format/read-lab';
-import { REQUEST_SENTENCES } from './request-sentences';
-import { SWARM_SENTENCES } from './swarm-sentences';
+import { ShellMarks } from '../../backend/server/shell-marks.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { CommandLog } from '../../sim/loop/index.ts';
+import { parseCheck } from '../format/check.ts';
+import { reasonText } from '../translation/check-words.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { REQUEST_SENTENCES } from './request-sentences.ts';
+import { SWARM_SENTENCES } from './swarm-sentences.ts';
 
 const NODES = ['node1', 'node2', 'node3'];
 const swarm = new InlineCluster({ seed: 1, nodes: 3, managers: 3, hub: 'real' });

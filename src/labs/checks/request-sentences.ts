@@ -3,15 +3,15 @@
  * read command traces, and never the terminal. Only labs of format 2 have them.
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import { isDockerQuery, type CommandTrace, type Service } from '../../api';
-import { isEqual } from '../../model/cluster/share';
+import { isDockerQuery, type CommandTrace, type Service } from '../../api/index.ts';
+import { isEqual } from '../../model/cluster/share.ts';
 import {
   commandFacts,
   flagValues,
   isFromRealShell,
   type CommandRequest,
   type DockerCall,
-} from '../../model/commands/facts';
+} from '../../model/commands/facts.ts';
 import {
   clusterOf,
   NOT_YET,
@@ -21,10 +21,10 @@ import {
   type LabView,
   type Reason,
   type SENTENCES,
-} from '../../sim/conditions';
-import { requestEnd } from './observation';
-import { runOutcomes } from './outcomes';
-import { realRequests, type RealRequest } from './real-requests';
+} from '../../sim/conditions/index.ts';
+import { requestEnd } from './observation.ts';
+import { runOutcomes } from './outcomes.ts';
+import { realRequests, type RealRequest } from './real-requests.ts';
 
 type Ending = Reason['kind'] | 'pending';
 

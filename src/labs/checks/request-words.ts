@@ -1,5 +1,5 @@
 /** The wording of the sentences in request-sentences.ts and swarm-sentences.ts: their goals and reasons. */
-import { form, plural, t } from '../../i18n';
+import { form, plural, t } from '../../i18n/index.ts';
 
 function requestGoal([port, host, how]: readonly (string | undefined)[]): string {
   if (how === 'answered')

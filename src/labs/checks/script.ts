@@ -2,12 +2,12 @@
  * Lab checks that are shell scripts. This module only builds their bash command lines, which start in /root as
  * terminals do. The caller runs each one on its node and stores the result in the `LabView`.
  */
-import { singleQuote } from '../../lib/base';
-import { isIncident, type Check, type Lab, type LabScript } from '../lab/lab';
-import type { Statement } from '../../sim/conditions';
-import type { CheckResult, LabView } from '../../sim/conditions/view';
+import { singleQuote } from '../../lib/base/index.ts';
+import { isIncident, type Check, type Lab, type LabScript } from '../lab/lab.ts';
+import type { Statement } from '../../sim/conditions/index.ts';
+import type { CheckResult, LabView } from '../../sim/conditions/view.ts';
 
-export { scriptResult, type ScriptAnswer } from './observation';
+export { scriptResult, type ScriptAnswer } from './observation.ts';
 
 export const scriptCommand = (text: string): string =>
   `cd /root && exec bash -c ${singleQuote(text)}`;

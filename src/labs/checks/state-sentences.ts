@@ -2,14 +2,14 @@
  * Check sentences about the cluster's state that only labs of format 2 have.
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import { sumOfCounts } from '../../api';
+import { sumOfCounts } from '../../api/index.ts';
 import {
   LOAD_SENTENCES,
   aboutContainer,
   serviceNamed,
   unless,
   type SENTENCES,
-} from '../../sim/conditions';
+} from '../../sim/conditions/index.ts';
 
 export const STATE_SENTENCES: typeof SENTENCES = [
   [

@@ -3,11 +3,16 @@
  * (survival-runs.ts).
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import { SECOND_US } from '../../lib/base';
-import { NOT_YET, type Reason, type SENTENCES, type Statement } from '../../sim/conditions';
-import type { CheckResult, LabView } from '../../sim/conditions/view';
-import type { Trial } from '../../api';
-import { replicasOf, type StoreGoal, type StorePromise } from '../search/goal';
+import { SECOND_US } from '../../lib/base/index.ts';
+import {
+  NOT_YET,
+  type Reason,
+  type SENTENCES,
+  type Statement,
+} from '../../sim/conditions/index.ts';
+import type { CheckResult, LabView } from '../../sim/conditions/view.ts';
+import type { Trial } from '../../api/index.ts';
+import { replicasOf, type StoreGoal, type StorePromise } from '../search/goal.ts';
 
 const STORE = String.raw`the store on port ([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-5])`;
 

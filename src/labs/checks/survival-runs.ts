@@ -2,15 +2,15 @@
  * The results of "survives" checks and of checks about a store. Each takes seconds, so it's played only once for
  * each state of the cluster.
  */
-import type { Sandbox } from '../../host';
-import type { Survival } from '../../model/try/survival';
-import type { Reason } from '../../sim/conditions';
-import type { LabView } from '../../sim/conditions/view';
-import type { Check } from '../lab/lab';
-import type { StoreGoal } from '../search/goal';
-import type { SearchOptions } from '../search/search';
-import { storeKey } from './store-sentence';
-import { survivalKey } from './survival-sentence';
+import type { Sandbox } from '../../host/index.ts';
+import type { Survival } from '../../model/try/survival.ts';
+import type { Reason } from '../../sim/conditions/index.ts';
+import type { LabView } from '../../sim/conditions/view.ts';
+import type { Check } from '../lab/lab.ts';
+import type { StoreGoal } from '../search/goal.ts';
+import type { SearchOptions } from '../search/search.ts';
+import { storeKey } from './store-sentence.ts';
+import { survivalKey } from './survival-sentence.ts';
 
 export { storeKey };
 
@@ -44,7 +44,7 @@ export async function playSurvivals(
 }
 
 async function playTrials(goal: StoreGoal, options: SearchOptions): Promise<Reason | 0> {
-  const { checkStore, trialText } = await import('../search');
+  const { checkStore, trialText } = await import('../search/index.ts');
   const result = await checkStore(goal, options);
   if (result.kind === 'not-ready') return { kind: 'store-untested', problem: result.problem };
   if (result.kind === 'failed') {
@@ -58,8 +58,8 @@ async function playTrials(goal: StoreGoal, options: SearchOptions): Promise<Reas
 }
 
 async function play(goal: Survival, open: OpenSandbox): Promise<Reason | undefined> {
-  const { firstFatal, Refused } = await import('../../model/try/survival');
-  const { storedFinding } = await import('../../model/try/words');
+  const { firstFatal, Refused } = await import('../../model/try/survival.ts');
+  const { storedFinding } = await import('../../model/try/words.ts');
   const sandbox = await open();
   if (!sandbox) return { kind: 'unplayable' };
   try {

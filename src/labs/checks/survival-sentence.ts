@@ -2,9 +2,9 @@
  * The check that a stack or service survives failures. Like a script, it's run by the caller (survival-runs.ts).
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import type { Survival } from '../../model/try/survival';
-import { NOT_YET, type Reason, type SENTENCES } from '../../sim/conditions';
-import { leaderOf, type LabView } from '../../sim/conditions/view';
+import type { Survival } from '../../model/try/survival.ts';
+import { NOT_YET, type Reason, type SENTENCES } from '../../sim/conditions/index.ts';
+import { leaderOf, type LabView } from '../../sim/conditions/view.ts';
 
 const FAILURES: Readonly<Record<string, Survival['failures']>> = {
   'a killed container': ['killed'],

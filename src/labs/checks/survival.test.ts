@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student';
-import { encodeUtf8 } from '../../lib/base';
-import { parseCheck } from '../format/check';
-import { grade, Intake } from '../class';
+import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student.ts';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { parseCheck } from '../format/check.ts';
+import { grade, Intake } from '../class/index.ts';
 
 it('reads a list of failures, in format 2 only', () => {
   const sentence = 'stack shop survives a drain, a lost node and an update without errors';

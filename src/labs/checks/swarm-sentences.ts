@@ -2,7 +2,7 @@
  * Check sentences about a service's settings and tasks, and a swarm's members. Only labs of format 2 have them.
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import { familiarImage, withoutDigest, type Service, type Task } from '../../api';
+import { familiarImage, withoutDigest, type Service, type Task } from '../../api/index.ts';
 import {
   aboutService,
   count,
@@ -15,7 +15,7 @@ import {
   type CheckResult,
   type LabView,
   type SENTENCES,
-} from '../../sim/conditions';
+} from '../../sim/conditions/index.ts';
 
 function forwards({ Endpoint: { Ports = [] } }: Service, [, port, target]: readonly string[]) {
   const own = Ports.filter(({ PublishedPort }) => PublishedPort === Number(port));

@@ -1,10 +1,10 @@
 /** Tests that the goals of the Swarm labs accept other correct commands, and refuse similar wrong ones. */
 import { describe, expect, test } from 'vitest';
-import { ownLab, pathLabIds } from '../../testing/own-labs';
-import { sample } from '../../testing/sample';
-import { isExperimentOnly } from '../lab/lab';
-import { goalOf } from '../translation/check-words';
-import { learnerAt, moves } from '../testdata/learner';
+import { ownLab, pathLabIds } from '../../testing/own-labs.ts';
+import { sample } from '../../testing/sample.ts';
+import { isExperimentOnly } from '../lab/lab.ts';
+import { goalOf } from '../translation/check-words.ts';
+import { learnerAt, moves } from '../testdata/learner.ts';
 
 type Case = [step: number, lines: string[], unmet: string[]];
 

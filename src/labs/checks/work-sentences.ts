@@ -3,11 +3,11 @@
  * report counts in the learner's favor. Only labs of format 2 have them.
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import type { CommandTrace } from '../../api';
-import { commandFacts } from '../../model/commands/facts';
-import { count, unless, yes, type LabView, type SENTENCES } from '../../sim/conditions';
-import { outputOf } from './command-sentences';
-import { runOutcomes } from './outcomes';
+import type { CommandTrace } from '../../api/index.ts';
+import { commandFacts } from '../../model/commands/facts.ts';
+import { count, unless, yes, type LabView, type SENTENCES } from '../../sim/conditions/index.ts';
+import { outputOf } from './command-sentences.ts';
+import { runOutcomes } from './outcomes.ts';
 
 const runsOf = (command: string, node: string, view: LabView) =>
   view.commands?.filter((trace) => runOutcomes(trace, node, command, view).includes('succeeded'));

@@ -1,8 +1,8 @@
 /** The columns of an assignment, which can rebuild their lab as each student got it. */
-import { memoized } from '../../lib/base';
-import { partsOf, variantOf, type Assignment } from './assignment';
-import { studentCopy } from './exam';
-import { columnsOf, type Column } from './sheet';
+import { memoized } from '../../lib/base/index.ts';
+import { partsOf, variantOf, type Assignment } from './assignment.ts';
+import { studentCopy } from './exam.ts';
+import { columnsOf, type Column } from './sheet.ts';
 
 const VARIANTS_KEPT = 32;
 

@@ -2,11 +2,11 @@
  * The making of a new assignment. The page and `drydock site` must make the same one, and `drydock labs` foretells
  * what they refuse. Each function throws an error for the teacher.
  */
-import { english } from '../../i18n';
-import type { Lab } from '../lab/lab';
-import { chooseVariation, type FileList } from '../variants/variation';
-import { isGradable, readAssignment, writeAssignment, type Assignment } from './assignment';
-import { examFlaws, studentCopy } from './exam';
+import { english } from '../../i18n/index.ts';
+import type { Lab } from '../lab/lab.ts';
+import { chooseVariation, type FileList } from '../variants/variation.ts';
+import { isGradable, readAssignment, writeAssignment, type Assignment } from './assignment.ts';
+import { examFlaws, studentCopy } from './exam.ts';
 
 interface Chosen {
   readonly files: FileList;

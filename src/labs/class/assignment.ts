@@ -3,15 +3,15 @@
  * students do and what is graded. It travels as a JSON file or in a link.
  */
 import * as z from 'zod/mini';
-import { english } from '../../i18n';
-import { distance, Fingerprint } from '../../lib/base';
-import { LINK_MAX_LENGTH, packText, unpackText } from '../files';
-import { LAB_FILE } from '../format/problems';
-import { parseLab } from '../format/read-lab';
-import type { Lab, LabStep } from '../lab/lab';
-import { examFiles } from './exam-paper';
-import { TERMS_FILE, withTerms, type Terms } from '../variants/terms';
-import { VARIATION, varyFiles, type FileList } from '../variants/variation';
+import { english } from '../../i18n/index.ts';
+import { distance, Fingerprint } from '../../lib/base/index.ts';
+import { LINK_MAX_LENGTH, packText, unpackText } from '../files/index.ts';
+import { LAB_FILE } from '../format/problems.ts';
+import { parseLab } from '../format/read-lab.ts';
+import type { Lab, LabStep } from '../lab/lab.ts';
+import { examFiles } from './exam-paper.ts';
+import { TERMS_FILE, withTerms, type Terms } from '../variants/terms.ts';
+import { VARIATION, varyFiles, type FileList } from '../variants/variation.ts';
 
 export const MAX_LABS = 20;
 export const MAX_STEPS = 200;

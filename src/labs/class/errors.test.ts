@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { commandFacts, failureOf } from '../../model';
-import { parseLab } from '../format/read-lab';
-import { errorMessage } from './errors';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { commandFacts, failureOf } from '../../model/index.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { errorMessage } from './errors.ts';
 
 const cluster = new InlineCluster({ seed: 1, nodes: 2 });
 cluster.exec('node1', 'docker swarm init; docker run -d --name web nginx:alpine');

@@ -1,8 +1,8 @@
 /** The errors of failed commands, and their grouping across students. */
-import type { ShellLine } from '../../model';
-import type { Check, LabStep } from '../lab/lab';
-import { stripControls } from '../../sim/script/prompt';
-import { shortened } from './work';
+import type { ShellLine } from '../../model/index.ts';
+import type { Check, LabStep } from '../lab/lab.ts';
+import { stripControls } from '../../sim/script/prompt.ts';
+import { shortened } from './work.ts';
 
 export type Failure = Pick<ShellLine, 'text' | 'status' | 'error'>;
 

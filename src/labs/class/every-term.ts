@@ -2,12 +2,12 @@
  * A course's assignments across terms. Each term has its own IDs. `drydock site` writes the teacher's copy of an
  * exam once for all terms, so that copy takes the ID of the work that it is given.
  */
-import { Fingerprint } from '../../lib/base';
-import { groupBy } from '../../model';
-import type { Course } from '../format/course';
-import { LAB_RELEASES } from '../released/releases';
-import type { Assignment } from './assignment';
-import type { Accepted } from './intake';
+import { Fingerprint } from '../../lib/base/index.ts';
+import { groupBy } from '../../model/index.ts';
+import type { Course } from '../format/course.ts';
+import { LAB_RELEASES } from '../released/releases.ts';
+import type { Assignment } from './assignment.ts';
+import type { Accepted } from './intake.ts';
 
 /**
  * The ID of a week's assignment, or of one of its own practice labs. It doesn't depend on the labs' text, so a

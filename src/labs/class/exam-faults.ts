@@ -1,10 +1,10 @@
 /** Faults in an exam. A crash can move tasks or stop a container, and so meet a goal without the work. */
-import type { CommandTrace } from '../../api';
-import { commandFacts } from '../../model';
-import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
-import { textOf, type Lab, type LabStep } from '../lab/lab';
-import { squeeze } from '../progress/progress';
-import { stepAt, type WorkByStep } from './work';
+import type { CommandTrace } from '../../api/index.ts';
+import { commandFacts } from '../../model/index.ts';
+import { commandsOfScript } from '../../linux/shell/syntax/script-commands.ts';
+import { textOf, type Lab, type LabStep } from '../lab/lab.ts';
+import { squeeze } from '../progress/progress.ts';
+import { stepAt, type WorkByStep } from './work.ts';
 
 /** The times of the `chaos` actions that weren't the lab's own, whether typed or not. Traffic isn't a fault. */
 export function addedFaults(lab: Lab, traces: readonly CommandTrace[]): number[] {

@@ -2,25 +2,25 @@
  * The text of a lab in an exam. It is written from a list of what students may have, so a block or setting that is
  * added to the lab format stays out until it is listed here.
  */
-import { writePo } from '../../i18n/po';
-import { Fingerprint } from '../../lib/base';
-import { isAboutRequests, isAboutTerminal } from '../format/check';
-import { readChecks } from '../format/blocks';
-import { readSettings } from '../format/front-matter';
-import { markdownNodes } from '../format/markdown-nodes';
-import { isOpenQuestion, readOpenQuestion } from '../format/open-question';
-import { withoutComments } from '../format/passage-text';
-import { piecesOf, type Block } from '../format/pieces';
-import { plainText } from '../format/plain-text';
-import { EXAM_FILE, LAB_FILE, Problems } from '../format/problems';
-import { readQuestion } from '../format/question';
-import { parseLab } from '../format/read-lab';
-import { applyVariation } from '../format/variations';
-import type { Check, Lab } from '../lab/lab';
-import { filledFor, overlayOf } from '../translation/overlay';
-import { labPassages } from '../translation/passages';
-import { languageOfFile } from '../format/po-files';
-import type { FileList } from '../variants/variation';
+import { writePo } from '../../i18n/po.ts';
+import { Fingerprint } from '../../lib/base/index.ts';
+import { isAboutRequests, isAboutTerminal } from '../format/check.ts';
+import { readChecks } from '../format/blocks.ts';
+import { readSettings } from '../format/front-matter.ts';
+import { markdownNodes } from '../format/markdown-nodes.ts';
+import { isOpenQuestion, readOpenQuestion } from '../format/open-question.ts';
+import { withoutComments } from '../format/passage-text.ts';
+import { piecesOf, type Block } from '../format/pieces.ts';
+import { plainText } from '../format/plain-text.ts';
+import { EXAM_FILE, LAB_FILE, Problems } from '../format/problems.ts';
+import { readQuestion } from '../format/question.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { applyVariation } from '../format/variations.ts';
+import type { Check, Lab } from '../lab/lab.ts';
+import { filledFor, overlayOf } from '../translation/overlay.ts';
+import { labPassages } from '../translation/passages.ts';
+import { languageOfFile } from '../format/po-files.ts';
+import type { FileList } from '../variants/variation.ts';
 
 interface Paper {
   /** Whether to keep the solutions and the right answers, for the grader. */

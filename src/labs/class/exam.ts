@@ -1,19 +1,19 @@
 /** The students' copy of an assignment, and the steps that can count in an exam (docs/courses.md). */
-import { english } from '../../i18n';
-import { oncePer } from '../../lib/base';
-import { isSameCommand } from '../progress/command-attempts';
-import { LAB_FILE } from '../format/problems';
-import { parseLab } from '../format/read-lab';
-import { usedFiles } from '../format/used-files';
-import { filesDigest } from '../released/digest';
-import { RELEASED_LABS } from '../released/releases';
-import { withoutSolutions } from './without-solutions';
-import type { LabStep } from '../lab/lab';
-import type { Assignment } from './assignment';
-import { faultStepsOf } from './exam-faults';
-import { examFiles, sealedFiles, variationFor, variationsIn } from './exam-paper';
-import type { Terms } from '../variants/terms';
-import type { FileList } from '../variants/variation';
+import { english } from '../../i18n/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import { LAB_FILE } from '../format/problems.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { usedFiles } from '../format/used-files.ts';
+import { filesDigest } from '../released/digest.ts';
+import { RELEASED_LABS } from '../released/releases.ts';
+import { withoutSolutions } from './without-solutions.ts';
+import type { LabStep } from '../lab/lab.ts';
+import type { Assignment } from './assignment.ts';
+import { faultStepsOf } from './exam-faults.ts';
+import { examFiles, sealedFiles, variationFor, variationsIn } from './exam-paper.ts';
+import type { Terms } from '../variants/terms.ts';
+import type { FileList } from '../variants/variation.ts';
 
 /** The settings of the teacher's copy. Why? is off too, because its fixes are solutions. */
 export const EXAM_SETTINGS = {

@@ -2,18 +2,18 @@
  * Verification of a student's submitted run. The submission says when each check passed. This module replays
  * the run, evaluates each check again around that time, and accepts only those that pass.
  */
-import { inEnglish } from '../../i18n';
-import { withTokens } from '../../host/run/play-script';
-import { tokenCommand } from '../../sim/script/values';
-import { printedError } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import { commandFacts, failureOf } from '../../model';
-import { stripControls } from '../../sim/script';
-import type { ScriptResults } from '../../sim/conditions';
-import type { SavedRun } from '../../sim/loop';
-import { goalOf } from '../translation/check-words';
-import { playSurvivals } from '../checks/survival-runs';
-import { isPlayed, type Check, type LabScript, type LabStep } from '../lab/lab';
+import { inEnglish } from '../../i18n/index.ts';
+import { withTokens } from '../../host/run/play-script.ts';
+import { tokenCommand } from '../../sim/script/values.ts';
+import { printedError } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { commandFacts, failureOf } from '../../model/index.ts';
+import { stripControls } from '../../sim/script/index.ts';
+import type { ScriptResults } from '../../sim/conditions/index.ts';
+import type { SavedRun } from '../../sim/loop/index.ts';
+import { goalOf } from '../translation/check-words.ts';
+import { playSurvivals } from '../checks/survival-runs.ts';
+import { isPlayed, type Check, type LabScript, type LabStep } from '../lab/lab.ts';
 import {
   isAttempt,
   isByLearner,
@@ -21,20 +21,20 @@ import {
   notePrinted,
   startLab,
   type LabProgress,
-} from '../progress/progress';
-import { scriptKey, scriptResult } from '../checks/script';
-import type { Part } from './assignment';
-import { errorMessage, type Failure } from './errors';
-import { addedFaults, faultStepsOf, unaskedFaults } from './exam-faults';
-import { questionsOf, type JudgedAnswer, type StudentAnswer } from './given-answers';
-import type { Replayer } from './replayer';
-import { returnsIn, setupTime, terminalNodes } from './run-checks';
-import { cellOf, NO_CELL, type Cell, type Verdict } from './sheet';
-import { AFTER_FAULT, failingText, isComplete, shortfallsOf, WRONG_ANSWER } from './shortfall';
-import { NO_SETUP, type Shortfall } from './shortfall';
-import type { SubmittedPart } from './submission';
-import { attemptsAt, isSameAnswer, shortened, stepAt, withLikelyReturns } from './work';
-import type { StepError, StepWork, WorkByStep } from './work';
+} from '../progress/progress.ts';
+import { scriptKey, scriptResult } from '../checks/script.ts';
+import type { Part } from './assignment.ts';
+import { errorMessage, type Failure } from './errors.ts';
+import { addedFaults, faultStepsOf, unaskedFaults } from './exam-faults.ts';
+import { questionsOf, type JudgedAnswer, type StudentAnswer } from './given-answers.ts';
+import type { Replayer } from './replayer.ts';
+import { returnsIn, setupTime, terminalNodes } from './run-checks.ts';
+import { cellOf, NO_CELL, type Cell, type Verdict } from './sheet.ts';
+import { AFTER_FAULT, failingText, isComplete, shortfallsOf, WRONG_ANSWER } from './shortfall.ts';
+import { NO_SETUP, type Shortfall } from './shortfall.ts';
+import type { SubmittedPart } from './submission.ts';
+import { attemptsAt, isSameAnswer, shortened, stepAt, withLikelyReturns } from './work.ts';
+import type { StepError, StepWork, WorkByStep } from './work.ts';
 
 /**
  * The times at which to evaluate a check, in seconds relative to when the student's page says it passed. Most
@@ -434,7 +434,7 @@ export class Examination {
 
 /** Replays a student's moves. The protocols' code loads only for assignments with puzzles. */
 async function wins(name: string, moves: string): Promise<boolean> {
-  const { play, puzzleNamed } = await import('../../sim/experiments/puzzles');
+  const { play, puzzleNamed } = await import('../../sim/experiments/puzzles/index.ts');
   const { isWon, error } = play(puzzleNamed(name)!, moves);
   return isWon && !error;
 }

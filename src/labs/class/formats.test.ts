@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { assignmentOf, handIn } from '../../testing/class/scripted-student';
-import { SMALL_LAB } from '../../testing/class/small-lab';
-import { parseLab } from '../format/read-lab';
-import * as grading from '.';
+import { assignmentOf, handIn } from '../../testing/class/scripted-student.ts';
+import { SMALL_LAB } from '../../testing/class/small-lab.ts';
+import { parseLab } from '../format/read-lab.ts';
+import * as grading from './index.ts';
 
 const ASSIGNMENT = assignmentOf([[['lab.md', SMALL_LAB]]]);
 const TEXT = grading.writeAssignment(ASSIGNMENT);

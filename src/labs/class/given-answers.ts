@@ -1,13 +1,13 @@
 /** Students' answers in a form that is the same for the whole class: without shuffled choices or varied names. */
 import * as z from 'zod/mini';
-import { plainAnswer } from '../lab/answers';
-import { LAB_FILE } from '../format/problems';
-import { parseLab } from '../format/read-lab';
-import type { LabQuestion, LabStep } from '../lab/lab';
-import type { GivenAnswer } from '../progress/progress';
-import type { Assignment, Part } from './assignment';
-import { choiceOrder, variationFor } from './exam-paper';
-import { substitutionsOf, type FileList, type Variation } from '../variants/substitutions';
+import { plainAnswer } from '../lab/answers.ts';
+import { LAB_FILE } from '../format/problems.ts';
+import { parseLab } from '../format/read-lab.ts';
+import type { LabQuestion, LabStep } from '../lab/lab.ts';
+import type { GivenAnswer } from '../progress/progress.ts';
+import type { Assignment, Part } from './assignment.ts';
+import { choiceOrder, variationFor } from './exam-paper.ts';
+import { substitutionsOf, type FileList, type Variation } from '../variants/substitutions.ts';
 
 const count = z.int().check(z.nonnegative());
 

@@ -2,26 +2,26 @@
  * Grading: replays submissions in parallel workers, and turns each into a row of the teacher's table of
  * students and steps.
  */
-import { english } from '../../i18n';
-import { buildOf, onCurrentBuild, parseRun } from '../../host';
-import type { SavedRun } from '../../sim/loop';
-import type { HostKind } from '../../host/create';
-import { openQuestionIn } from '../lab/lab';
-import { partsOf, variantOf, type Assignment, type Part } from './assignment';
-import { NEEDS_TEACHER_COPY } from './exam';
-import { variationFor } from './exam-paper';
-import { Examination } from './examination';
-import { restating } from './given-answers';
-import type { Accepted, RefusedFile } from './intake';
-import { OutOfTime, Replayer } from './replayer';
-import { beginningOf, setupTime, signatureOf } from './run-checks';
-import { cellOf, NO_CELL, UNGRADED, type Cell, type Row } from './sheet';
-import { isComplete } from './shortfall';
-import { partsIn, type SubmittedPart } from './submission';
-import { trailOf } from './trail';
-import { stampOf } from '../variants/terms';
-import { stepAt, writtenIn } from './work';
-import { bestCells, runsIn, withShared } from './work-runs';
+import { english } from '../../i18n/index.ts';
+import { buildOf, onCurrentBuild, parseRun } from '../../host/index.ts';
+import type { SavedRun } from '../../sim/loop/index.ts';
+import type { HostKind } from '../../host/create.ts';
+import { openQuestionIn } from '../lab/lab.ts';
+import { partsOf, variantOf, type Assignment, type Part } from './assignment.ts';
+import { NEEDS_TEACHER_COPY } from './exam.ts';
+import { variationFor } from './exam-paper.ts';
+import { Examination } from './examination.ts';
+import { restating } from './given-answers.ts';
+import type { Accepted, RefusedFile } from './intake.ts';
+import { OutOfTime, Replayer } from './replayer.ts';
+import { beginningOf, setupTime, signatureOf } from './run-checks.ts';
+import { cellOf, NO_CELL, UNGRADED, type Cell, type Row } from './sheet.ts';
+import { isComplete } from './shortfall.ts';
+import { partsIn, type SubmittedPart } from './submission.ts';
+import { trailOf } from './trail.ts';
+import { stampOf } from '../variants/terms.ts';
+import { stepAt, writtenIn } from './work.ts';
+import { bestCells, runsIn, withShared } from './work-runs.ts';
 
 /** The default wall-clock limit for the replay of one lab. Steps that it cuts off are ungraded, never failed. */
 export const REPLAY_LIMIT_SECONDS = 120;

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { activate } from '../../i18n';
-import { translatorOf } from '../../i18n/catalog';
-import { writePo } from '../../i18n/po';
-import { compileCatalog } from '../../scripts/translations/compile';
-import { extract } from '../../scripts/translations/extract';
-import { readSources } from '../../scripts/translations/syntax';
-import type { Reason } from '../../sim/conditions';
-import { examOf } from '../../testing/class/small-exam';
-import { goalOf, reasonText } from '../translation/check-words';
+import { activate } from '../../i18n/index.ts';
+import { translatorOf } from '../../i18n/catalog.ts';
+import { writePo } from '../../i18n/po.ts';
+import { compileCatalog } from '../../scripts/translations/compile.ts';
+import { extract } from '../../scripts/translations/extract.ts';
+import { readSources } from '../../scripts/translations/syntax.ts';
+import type { Reason } from '../../sim/conditions/index.ts';
+import { examOf } from '../../testing/class/small-exam.ts';
+import { goalOf, reasonText } from '../translation/check-words.ts';
 import {
   assignedColumns,
   failingText,
@@ -16,9 +16,9 @@ import {
   shortfallText,
   variantOf,
   type Assignment,
-} from './index';
-import { feedbackPages, type BookRow, type Student } from '../gradebook';
-import { gradeWords } from './graded';
+} from './index.ts';
+import { feedbackPages, type BookRow, type Student } from '../gradebook/index.ts';
+import { gradeWords } from './graded.ts';
 
 const LONG = 'A long goal '.repeat(15).trim();
 const LAB = `---\nformat: 2\ntitle: Shop\n---

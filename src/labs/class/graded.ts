@@ -1,13 +1,13 @@
 /**
  * The step titles and goals that grades quote. A saved goal is found among its step's checks, and worded again.
  */
-import { inEnglish, translated, translatedClauses } from '../../i18n';
-import { goalOf, goalWith, observationText } from '../translation/check-words';
-import type { Column, GradeWords } from './index';
-import { shortfallText } from './shortfall';
-import type { Check, Lab } from '../lab/lab';
-import { labOverlays } from '../translation/load';
-import type { Overlay } from '../translation/overlay';
+import { inEnglish, translated, translatedClauses } from '../../i18n/index.ts';
+import { goalOf, goalWith, observationText } from '../translation/check-words.ts';
+import type { Column, GradeWords } from './index.ts';
+import { shortfallText } from './shortfall.ts';
+import type { Check, Lab } from '../lab/lab.ts';
+import { labOverlays } from '../translation/load.ts';
+import type { Overlay } from '../translation/overlay.ts';
 
 /** The reason for a stack's failure is two messages: the failure and its cause. */
 function reasonIn(saved: string): string {

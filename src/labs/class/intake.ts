@@ -1,10 +1,10 @@
 /** Sorts the files that a teacher hands to the grader into submissions and refusals. Zip files are opened. */
 import { unzipSync } from 'fflate';
-import { english } from '../../i18n';
-import { decodeTextFile } from '../files';
-import type { Assignment } from './assignment';
-import { readSubmission, SUBMISSION_MAX_BYTES, TOO_LARGE, type Submission } from './submission';
-import { originOf } from './uploader';
+import { english } from '../../i18n/index.ts';
+import { decodeTextFile } from '../files/index.ts';
+import type { Assignment } from './assignment.ts';
+import { readSubmission, SUBMISSION_MAX_BYTES, TOO_LARGE, type Submission } from './submission.ts';
+import { originOf } from './uploader.ts';
 
 export const MAX_FILES = 2000;
 export const TOTAL_MAX_BYTES = 500_000_000;

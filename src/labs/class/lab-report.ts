@@ -1,6 +1,6 @@
 /** A real-mode student's progress in the open lab, as the page reports it to the backend. */
 import * as z from 'zod/mini';
-import { CELL } from './sheet';
+import { CELL } from './sheet.ts';
 
 /** Students post their reports here, and teachers get all of them. */
 export const PROGRESS_PATH = '/class/progress';

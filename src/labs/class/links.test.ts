@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { assignmentOf } from '../../testing/class/scripted-student';
-import { SMALL_LAB } from '../../testing/class/small-lab';
-import { LAB_INDEX } from '../built-in/catalog-index';
-import { builtInFiles } from '../built-in/library';
-import { assignmentHash, MAX_LABS, readAssignment } from './assignment';
-import { linkWarnings } from './reach';
-import { filesDigest } from '../released/digest';
-import { openAssignment, shortHash } from './short-link';
+import { assignmentOf } from '../../testing/class/scripted-student.ts';
+import { SMALL_LAB } from '../../testing/class/small-lab.ts';
+import { LAB_INDEX } from '../built-in/catalog-index.ts';
+import { builtInFiles } from '../built-in/library.ts';
+import { assignmentHash, MAX_LABS, readAssignment } from './assignment.ts';
+import { linkWarnings } from './reach.ts';
+import { filesDigest } from '../released/digest.ts';
+import { openAssignment, shortHash } from './short-link.ts';
 
 const SITE = 'https://example.edu/drydock/';
 const SMALL = assignmentOf([[['lab.md', SMALL_LAB]]]);

@@ -2,8 +2,8 @@
  * The messages of a live class, as JSON over WebSockets, and their limits. The server validates what it receives.
  */
 import * as z from 'zod/mini';
-import { ASSIGNMENT, MAX_STEPS, NAME, type Assignment } from './assignment';
-import { CELL } from './sheet';
+import { ASSIGNMENT, MAX_STEPS, NAME, type Assignment } from './assignment.ts';
+import { CELL } from './sheet.ts';
 
 export const STUDENT_PATH = '/class/student';
 export const TEACHER_PATH = '/class/teacher';

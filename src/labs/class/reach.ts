@@ -1,6 +1,6 @@
 /** Warnings about links and addresses that may not work for students. */
-import { localized, t } from '../../i18n';
-import type { ClassAddress } from './protocol';
+import { localized, t } from '../../i18n/index.ts';
+import type { ClassAddress } from './protocol.ts';
 
 /** Google Classroom's limit, which is the lowest that we know of. */
 const LINK_SAFE_LENGTH = 2024;

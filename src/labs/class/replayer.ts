@@ -1,11 +1,11 @@
 /** A simulated cluster in a worker that replays one saved run after another, and reports its state on the way. */
-import { english } from '../../i18n';
-import type { ClusterUpdate, Sandbox, SimulatedHost } from '../../host';
-import { createHost, type HostKind } from '../../host/create';
-import type { SavedFact } from '../../model/why';
-import type { LabView } from '../../sim/conditions/view';
-import type { LabScript } from '../lab/lab';
-import { scriptCommand } from '../checks/script';
+import { english } from '../../i18n/index.ts';
+import type { ClusterUpdate, Sandbox, SimulatedHost } from '../../host/index.ts';
+import { createHost, type HostKind } from '../../host/create.ts';
+import type { SavedFact } from '../../model/why/index.ts';
+import type { LabView } from '../../sim/conditions/view.ts';
+import type { LabScript } from '../lab/lab.ts';
+import { scriptCommand } from '../checks/script.ts';
 
 /** The wall clock ended a replay. That says nothing about the run. */
 export class OutOfTime extends Error {}
@@ -131,7 +131,7 @@ export class Replayer {
 
   /** The cause of a command's failure, if **Why?** can establish one. */
   async causeOf(input: number): Promise<SavedFact | undefined> {
-    const { explain, savedFact, sourceOn } = await import('../../model/why');
+    const { explain, savedFact, sourceOn } = await import('../../model/why/index.ts');
     const subject = { type: 'command', name: String(input) } as const;
     const { verdict, links } = await explain(await sourceOn(this.host), subject);
     const last = links.at(-1);

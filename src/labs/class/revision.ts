@@ -1,16 +1,16 @@
 /** Changes to an assignment that students already have: a correction, which keeps their work, and a new term. */
-import { english } from '../../i18n';
-import { Fingerprint, word, type Wording } from '../../lib/base';
-import { LAB_FILE } from '../format/problems';
-import { openQuestionIn, type Lab, type LabStep } from '../lab/lab';
+import { english } from '../../i18n/index.ts';
+import { Fingerprint, word, type Wording } from '../../lib/base/index.ts';
+import { LAB_FILE } from '../format/problems.ts';
+import { openQuestionIn, type Lab, type LabStep } from '../lab/lab.ts';
 import {
   isSameTerm,
   partsOf,
   readAssignment,
   writeAssignment,
   type Assignment,
-} from './assignment';
-import { scenarioOf } from './run-checks';
+} from './assignment.ts';
+import { scenarioOf } from './run-checks.ts';
 
 type Conflict = { readonly kind: 'labs' | 'cluster' | 'steps' | 'step'; readonly title: string };
 

@@ -1,9 +1,14 @@
 /** Checks of a submitted run that need no replay: that it has the lab's cluster, and the lab's setup. */
-import { versionNamed } from '../../api/versions';
-import { decodeUtf8, Fingerprint, toJson } from '../../lib/base';
-import { DEFAULT_SCENARIO, startingWith, type OutsideAction, type SavedRun } from '../../sim/loop';
-import type { Lab, LabAct } from '../lab/lab';
-import { scriptCommand } from '../checks/script';
+import { versionNamed } from '../../api/versions/index.ts';
+import { decodeUtf8, Fingerprint, toJson } from '../../lib/base/index.ts';
+import {
+  DEFAULT_SCENARIO,
+  startingWith,
+  type OutsideAction,
+  type SavedRun,
+} from '../../sim/loop/index.ts';
+import type { Lab, LabAct } from '../lab/lab.ts';
+import { scriptCommand } from '../checks/script.ts';
 
 /** The cluster that a student gets for a lab. */
 export const scenarioOf = ({

@@ -1,13 +1,20 @@
 /** No students' copy has the sample answer of an open question. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assignmentOf } from '../../testing/class/scripted-student';
-import { sample } from '../../testing/sample';
-import { builtInFiles } from '../built-in/library';
-import { readLab } from '../format/read-lab';
-import { openQuestionIn } from '../lab/lab';
-import { EXAM_SETTINGS, filesDigest, openAssignment, partsOf, shortHash, studentCopy } from '.';
-import { writeAssignment, type Assignment } from '.';
+import { assignmentOf } from '../../testing/class/scripted-student.ts';
+import { sample } from '../../testing/sample.ts';
+import { builtInFiles } from '../built-in/library.ts';
+import { readLab } from '../format/read-lab.ts';
+import { openQuestionIn } from '../lab/lab.ts';
+import {
+  EXAM_SETTINGS,
+  filesDigest,
+  openAssignment,
+  partsOf,
+  shortHash,
+  studentCopy,
+} from './index.ts';
+import { writeAssignment, type Assignment } from './index.ts';
 
 const SETTINGS = [{ allowsSolutions: true }, { allowsSolutions: false }, EXAM_SETTINGS];
 const questionsIn = (assignment: Assignment) =>

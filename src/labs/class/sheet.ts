@@ -3,14 +3,14 @@
  * and real mode all use this format.
  */
 import * as z from 'zod/mini';
-import { inContext, localized } from '../../i18n';
-import { writeCsv } from '../../lib/base';
-import { openQuestionIn, type LabStep } from '../lab/lab';
-import { isRightGiven } from '../progress/progress';
-import type { Part } from './assignment';
-import { errorKind } from './errors';
-import { STUDENT_ANSWER } from './given-answers';
-import { AFTER_FAULT, shortfallsOf, shortfallText } from './shortfall';
+import { inContext, localized } from '../../i18n/index.ts';
+import { writeCsv } from '../../lib/base/index.ts';
+import { openQuestionIn, type LabStep } from '../lab/lab.ts';
+import { isRightGiven } from '../progress/progress.ts';
+import type { Part } from './assignment.ts';
+import { errorKind } from './errors.ts';
+import { STUDENT_ANSWER } from './given-answers.ts';
+import { AFTER_FAULT, shortfallsOf, shortfallText } from './shortfall.ts';
 import {
   attemptsAt,
   isSameAnswer,
@@ -18,7 +18,7 @@ import {
   TEXT_MAX,
   type StepWork,
   type WorkByStep,
-} from './work';
+} from './work.ts';
 
 const count = z.int().check(z.nonnegative());
 

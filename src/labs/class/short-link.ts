@@ -3,9 +3,9 @@
  * that students get exactly the text that the teacher grades with.
  */
 import * as z from 'zod/mini';
-import { english } from '../../i18n';
-import { LINK_MAX_LENGTH, packText } from '../files';
-import { filesDigest } from '../released/digest';
+import { english } from '../../i18n/index.ts';
+import { LINK_MAX_LENGTH, packText } from '../files/index.ts';
+import { filesDigest } from '../released/digest.ts';
 import {
   ASSIGNMENT,
   ASSIGNMENT_HASH,
@@ -14,9 +14,9 @@ import {
   readAssignment,
   writeAssignment,
   type Assignment,
-} from './assignment';
-import { studentFiles } from './exam';
-import { hasSamples } from './without-solutions';
+} from './assignment.ts';
+import { studentFiles } from './exam.ts';
+import { hasSamples } from './without-solutions.ts';
 
 const SHORT = z.object({
   version: z.literal(2),

@@ -1,9 +1,9 @@
 /** The rules for a step to count, and the reasons why it doesn't. The student's page and the grader share them. */
-import { english, inEnglish, t, translatedClauses } from '../../i18n';
-import { NOT_YET, type CheckResult } from '../../sim/conditions/view';
-import { goalOf, reasonText } from '../translation/check-words';
-import type { Check, LabStep } from '../lab/lab';
-import { shortened, writtenIn, type StepWork } from './work';
+import { english, inEnglish, t, translatedClauses } from '../../i18n/index.ts';
+import { NOT_YET, type CheckResult } from '../../sim/conditions/view.ts';
+import { goalOf, reasonText } from '../translation/check-words.ts';
+import type { Check, LabStep } from '../lab/lab.ts';
+import { shortened, writtenIn, type StepWork } from './work.ts';
 
 export const WRONG_ANSWER = english`The answer to a question is wrong`;
 export const NO_ANSWER = english`A question is unanswered`;

@@ -1,5 +1,5 @@
 /** A WebSocket for JSON messages that reconnects until the server refuses it. */
-import { REFUSED } from './protocol';
+import { REFUSED } from './protocol.ts';
 
 export interface SocketHandlers<In> {
   opened(): void;

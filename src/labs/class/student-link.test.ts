@@ -1,8 +1,8 @@
 /** Tests that a student's progress reaches the server after a time offline. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Status } from './protocol';
-import type { OpenSocket } from './steady-socket';
-import { StudentLink } from './student-link';
+import type { Status } from './protocol.ts';
+import type { OpenSocket } from './steady-socket.ts';
+import { StudentLink } from './student-link.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

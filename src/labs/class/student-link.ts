@@ -2,8 +2,8 @@
  * A student's connection to a live class. It resends the student's latest progress (status) until the server
  * confirms that it has been saved.
  */
-import type { FaultOutcome, FromStudent, Status, ToStudent } from './protocol';
-import { SteadySocket, type OpenSocket, type SocketHandlers } from './steady-socket';
+import type { FaultOutcome, FromStudent, Status, ToStudent } from './protocol.ts';
+import { SteadySocket, type OpenSocket, type SocketHandlers } from './steady-socket.ts';
 
 /**
  * The message with which a student enters a live class. It has the join code the first time, and a token

@@ -4,11 +4,11 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import * as z from 'zod/mini';
-import { english } from '../../i18n';
-import { encodeUtf8, toHex } from '../../lib/base';
-import { packText, unpackText } from '../files';
-import { isSameTerm, MAX_LABS, MAX_STEPS, NAME, type Assignment } from './assignment';
-import { LAB_WORK } from './work';
+import { english } from '../../i18n/index.ts';
+import { encodeUtf8, toHex } from '../../lib/base/index.ts';
+import { packText, unpackText } from '../files/index.ts';
+import { isSameTerm, MAX_LABS, MAX_STEPS, NAME, type Assignment } from './assignment.ts';
+import { LAB_WORK } from './work.ts';
 
 export const SUBMISSION_MAX_BYTES = 20_000_000;
 const WORK_MAX_BYTES = 60_000_000;

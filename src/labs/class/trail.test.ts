@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { readGolden } from '../../testing/compatibility/golden';
-import { partsOf, readAssignment } from './assignment';
-import { trailOf } from './trail';
+import { readGolden } from '../../testing/compatibility/golden.ts';
+import { partsOf, readAssignment } from './assignment.ts';
+import { trailOf } from './trail.ts';
 
 const [PART] = partsOf(readAssignment(readGolden('written-1', 'student.json')), '');
 const WORK = { startedAt: 0, passedAt: [], answers: {}, hints: 0, isAssisted: false, seconds: 0 };

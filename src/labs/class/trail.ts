@@ -2,11 +2,11 @@
  * The trail of a student's work: a short mark for each command and answer. Further work only adds marks, so the
  * gradebook can tell that one submission continues another without having their files.
  */
-import { Fingerprint } from '../../lib/base';
-import type { SavedRun } from '../../sim/loop';
-import type { Part } from './assignment';
-import { returnsIn } from './run-checks';
-import type { WorkByStep } from './work';
+import { Fingerprint } from '../../lib/base/index.ts';
+import type { SavedRun } from '../../sim/loop/index.ts';
+import type { Part } from './assignment.ts';
+import { returnsIn } from './run-checks.ts';
+import type { WorkByStep } from './work.ts';
 
 const MAX_COMMANDS = 100;
 const MARK_LENGTH = 6;

@@ -1,14 +1,22 @@
 import { strToU8 } from 'fflate';
 import { expect, test } from 'vitest';
-import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student';
-import { SMALL_LAB } from '../../testing/class/small-lab';
-import { LAB } from '../../testing/leaks/marked';
-import { builtInFiles } from '../built-in/library';
-import { parseLab } from '../format/read-lab';
-import { Gradebook } from '../gradebook';
-import { overlayOf } from '../translation/overlay';
-import { corrected, grade, Intake, partsOf, readAssignment, studentCopy, writeAssignment } from '.';
-import type { Assignment, FileList } from '.';
+import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student.ts';
+import { SMALL_LAB } from '../../testing/class/small-lab.ts';
+import { LAB } from '../../testing/leaks/marked.ts';
+import { builtInFiles } from '../built-in/library.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { Gradebook } from '../gradebook/index.ts';
+import { overlayOf } from '../translation/overlay.ts';
+import {
+  corrected,
+  grade,
+  Intake,
+  partsOf,
+  readAssignment,
+  studentCopy,
+  writeAssignment,
+} from './index.ts';
+import type { Assignment, FileList } from './index.ts';
 
 const withheld = (files: FileList) => ({ ...assignmentOf([files]), allowsSolutions: false });
 const textFor = (text: string) => studentCopy(withheld([['lab.md', text]])).labs[0]!.files[0]![1];

@@ -2,20 +2,20 @@
  * An author's lab without its solutions and sample answers. Work is recorded by the positions of a step's parts,
  * so the text must still split into the same parts.
  */
-import { writePo } from '../../i18n/po';
-import { markdownNodes } from '../format/markdown-nodes';
-import { readSettings } from '../format/front-matter';
-import { isOpenQuestion, sampleStart } from '../format/open-question';
-import { passageText } from '../format/passage-text';
-import { piecesOf } from '../format/pieces';
-import { plainText } from '../format/plain-text';
-import { languageOfFile } from '../format/po-files';
-import { AS_CODE, LAB_FILE, Problems, SOLUTION_FILE } from '../format/problems';
-import { readLab, type LabFiles, type LabReading } from '../format/read-lab';
-import { applyVariation } from '../format/variations';
-import { openQuestionIn } from '../lab/lab';
-import { currentEntries, filledFor } from '../translation/overlay';
-import { labPassages } from '../translation/passages';
+import { writePo } from '../../i18n/po.ts';
+import { markdownNodes } from '../format/markdown-nodes.ts';
+import { readSettings } from '../format/front-matter.ts';
+import { isOpenQuestion, sampleStart } from '../format/open-question.ts';
+import { passageText } from '../format/passage-text.ts';
+import { piecesOf } from '../format/pieces.ts';
+import { plainText } from '../format/plain-text.ts';
+import { languageOfFile } from '../format/po-files.ts';
+import { AS_CODE, LAB_FILE, Problems, SOLUTION_FILE } from '../format/problems.ts';
+import { readLab, type LabFiles, type LabReading } from '../format/read-lab.ts';
+import { applyVariation } from '../format/variations.ts';
+import { openQuestionIn } from '../lab/lab.ts';
+import { currentEntries, filledFor } from '../translation/overlay.ts';
+import { labPassages } from '../translation/passages.ts';
 
 /** `accept` and `reject` blocks are other solutions, which only verification plays. */
 const SOLUTIONS = new Set(['solution', 'accept', 'reject']);

@@ -2,9 +2,9 @@
  * A student's work on one lab in several runs, one for each tab. A goal is confirmed in the run that reached it.
  * Answers and hints belong to the student, and so count in every run.
  */
-import type { Part } from './assignment';
-import { reportedCells, type Cell, type Verdict } from './sheet';
-import { withRejected, type StepWork, type WorkByStep } from './work';
+import type { Part } from './assignment.ts';
+import { reportedCells, type Cell, type Verdict } from './sheet.ts';
+import { withRejected, type StepWork, type WorkByStep } from './work.ts';
 
 interface Run {
   readonly steps: WorkByStep;

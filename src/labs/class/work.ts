@@ -1,7 +1,7 @@
 /** A student's work on each step. The page records it, and the grader confirms it by replaying the run. */
 import * as z from 'zod/mini';
-import { ANSWER_MAX, plainAnswer } from '../lab/answers';
-import type { GivenAnswer, LabProgress } from '../progress/progress';
+import { ANSWER_MAX, plainAnswer } from '../lab/answers.ts';
+import type { GivenAnswer, LabProgress } from '../progress/progress.ts';
 
 const count = z.int().check(z.nonnegative());
 const text = (max: number) => z.string().check(z.maxLength(max));

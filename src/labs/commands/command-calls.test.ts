@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { callsIn, rewritten } from './command-calls';
+import { callsIn, rewritten } from './command-calls.ts';
 
 test.each([
   [

@@ -3,10 +3,10 @@
  * command use this. What a command does is never guessed from its text: a rehearsal shows it.
  * Untranslated: the strings are commands.
  */
-import type { DockerLine } from '../../api';
-import { readDockerLine } from '../../docker/cli';
-import { singleQuote } from '../../lib/base';
-import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
+import type { DockerLine } from '../../api/index.ts';
+import { readDockerLine } from '../../docker/cli/index.ts';
+import { singleQuote } from '../../lib/base/index.ts';
+import { commandsOfScript } from '../../linux/shell/syntax/script-commands.ts';
 
 export interface Call extends Pick<DockerLine, 'flags' | 'args'> {
   /** The program. For `docker`, the object and the verb: "container run". For `chaos`, "chaos crash". */

@@ -1,7 +1,7 @@
 /** Tests that a command is endless in every spelling, and not because of a look-alike word. */
 import { expect, test } from 'vitest';
-import { readDockerLine } from '../../docker/cli';
-import { endlessProgram, isEndless, isViewer, mayHoldTerminal } from './endless';
+import { readDockerLine } from '../../docker/cli/index.ts';
+import { endlessProgram, isEndless, isViewer, mayHoldTerminal } from './endless.ts';
 
 test.each([
   'watch docker ps',

@@ -2,10 +2,10 @@
  * Commands that run until they are interrupted: for certain (`isEndless`), or possibly.
  * Untranslated: the strings are commands.
  */
-import type { DockerLine } from '../../api';
-import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
-import { flagValues, type CommandFacts, type DockerCall } from '../../model/commands/facts';
-import { lessonCommands } from './lesson-words';
+import type { DockerLine } from '../../api/index.ts';
+import { commandsOfScript } from '../../linux/shell/syntax/script-commands.ts';
+import { flagValues, type CommandFacts, type DockerCall } from '../../model/commands/facts.ts';
+import { lessonCommands } from './lesson-words.ts';
 
 /** `docker` verbs that only print what happens. */
 const STREAMS = ['logs', 'events', 'stats'];

@@ -2,8 +2,11 @@
  * The words of a lesson's commands, as the shell parses them.
  * Untranslated: the strings are commands.
  */
-import { fullCommandName } from '../../api';
-import { commandsOfScript, hereDocumentsOfScript } from '../../linux/shell/syntax/script-commands';
+import { fullCommandName } from '../../api/index.ts';
+import {
+  commandsOfScript,
+  hereDocumentsOfScript,
+} from '../../linux/shell/syntax/script-commands.ts';
 
 /** The shell would read a blank such as `<container id>` as two redirections. */
 export const withoutBlanks = (text: string): string =>

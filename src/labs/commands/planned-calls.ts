@@ -2,11 +2,11 @@
  * The calls that a lesson's script would make, for when it hasn't run and so has left no trace.
  * Untranslated: the strings are commands.
  */
-import type { DockerLine } from '../../api';
-import { readDockerLine } from '../../docker/cli';
-import { scriptsIn } from '../../linux/shell/syntax/script-commands';
-import { flagValues } from '../../model/commands/facts';
-import { lessonCommands, withoutBlanks } from './lesson-words';
+import type { DockerLine } from '../../api/index.ts';
+import { readDockerLine } from '../../docker/cli/index.ts';
+import { scriptsIn } from '../../linux/shell/syntax/script-commands.ts';
+import { flagValues } from '../../model/commands/facts.ts';
+import { lessonCommands, withoutBlanks } from './lesson-words.ts';
 
 export interface PlannedCall {
   readonly words: readonly string[];

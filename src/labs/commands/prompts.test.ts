@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leavesPrompt, promptAfter } from './prompts';
+import { leavesPrompt, promptAfter } from './prompts.ts';
 
 test.each([
   ['docker run -it ubuntu', 'shell'],

@@ -1,8 +1,8 @@
 /** Detection of tutorial commands that enter or exit a container's shell or an interpreter prompt. */
-import { isShell } from '../../lib/base';
-import { hasPipeOrInput } from '../../linux/shell/syntax/script-commands';
-import { isDockerLine, lessonCommands, withoutBlanks } from './lesson-words';
-import { afterFlags } from './started-image';
+import { isShell } from '../../lib/base/index.ts';
+import { hasPipeOrInput } from '../../linux/shell/syntax/script-commands.ts';
+import { isDockerLine, lessonCommands, withoutBlanks } from './lesson-words.ts';
+import { afterFlags } from './started-image.ts';
 
 const INTERPRETERS = /^(python[\d.]*|node|irb|mongo(sh)?)$/;
 /** Clients that open a prompt unless their arguments include a command. */

@@ -2,9 +2,9 @@
  * Programs and `docker` commands that do the same job.
  * Untranslated: the strings are commands.
  */
-import type { DockerLine } from '../../api';
-import { SHELLS } from '../../lib/base';
-import type { CommandFacts, DockerCall } from '../../model/commands/facts';
+import type { DockerLine } from '../../api/index.ts';
+import { SHELLS } from '../../lib/base/index.ts';
+import type { CommandFacts, DockerCall } from '../../model/commands/facts.ts';
 
 export const baseName = (path: string): string => path.replace(/\/+$/, '').replace(/.*\//, '');
 

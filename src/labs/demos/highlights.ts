@@ -1,6 +1,6 @@
 /** Validation of the object that a beat (one step of a failure demo) highlights. */
-import { isLarge, RACK_SIZE } from '../../api';
-import type { Beat } from '../../sim/loop/demos/demo';
+import { isLarge, RACK_SIZE } from '../../api/index.ts';
+import type { Beat } from '../../sim/loop/demos/demo.ts';
 
 /** Patterns for the objects that a demo can highlight in each view. */
 const DRAWN = {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { leaderOf } from '../../sim/conditions';
-import { sample } from '../../testing/sample';
-import { playControl, type FigureCluster } from './play-figure';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { leaderOf } from '../../sim/conditions/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { playControl, type FigureCluster } from './play-figure.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 

@@ -2,13 +2,13 @@
  * Plays the scripts of a figure, for the page and for `drydock labs` alike. A figure has no terminal, so each
  * command runs in a shell of its own. Untranslated: the errors of a script are for its author.
  */
-import { english } from '../../i18n';
-import { SECOND_US } from '../../lib/base';
-import { failureText, playAction, type ScriptDriver } from '../../host/run/play-script';
-import { leaderOf, type LabView } from '../../sim/conditions';
-import { parseScript, problemText, tokenCommand } from '../../sim/script';
-import { scriptCommand, type ScriptAnswer } from '../checks/script';
-import { parseCheck } from '../format/check';
+import { english } from '../../i18n/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { failureText, playAction, type ScriptDriver } from '../../host/run/play-script.ts';
+import { leaderOf, type LabView } from '../../sim/conditions/index.ts';
+import { parseScript, problemText, tokenCommand } from '../../sim/script/index.ts';
+import { scriptCommand, type ScriptAnswer } from '../checks/script.ts';
+import { parseCheck } from '../format/check.ts';
 
 type Soon<T> = T | Promise<T>;
 

@@ -1,10 +1,10 @@
 /** The two sides of a what-if: its actions, played on an unchanged and on a changed copy of a cluster. */
-import type { ForkAction, ForkRecording, ForkRequest, SimulatedHost } from '../../host';
-import { t } from '../../i18n';
-import type { Fork } from '../../model';
-import { forkReader } from '../../model/scene/fork';
-import { DISK_LOOK } from '../../model/scene/layers';
-import { timelineOf, type WhatIf } from '../format/what-if';
+import type { ForkAction, ForkRecording, ForkRequest, SimulatedHost } from '../../host/index.ts';
+import { t } from '../../i18n/index.ts';
+import type { Fork } from '../../model/index.ts';
+import { forkReader } from '../../model/scene/fork.ts';
+import { DISK_LOOK } from '../../model/scene/layers.ts';
+import { timelineOf, type WhatIf } from '../format/what-if.ts';
 
 /** Both sides of a what-if that is still being simulated. */
 export interface Sides {

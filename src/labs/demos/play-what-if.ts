@@ -1,13 +1,13 @@
 /** The clusters that what-ifs start from, and the number that summarizes each side. */
-import { english } from '../../i18n';
-import { SECOND_US } from '../../lib/base';
-import { FRAME_US, parseRun, serializeRun, setupCommand } from '../../host';
-import type { Demo, ForkAction, SimulatedHost } from '../../host';
-import { modelOf, type Fork, type Scene } from '../../model';
-import { hasContainers } from '../../model/scene/outage-cause';
-import type { Scenario } from '../../sim/loop';
-import type { Lab } from '../lab/lab';
-import { choicesFor } from './what-if-choices';
+import { english } from '../../i18n/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { FRAME_US, parseRun, serializeRun, setupCommand } from '../../host/index.ts';
+import type { Demo, ForkAction, SimulatedHost } from '../../host/index.ts';
+import { modelOf, type Fork, type Scene } from '../../model/index.ts';
+import { hasContainers } from '../../model/scene/outage-cause.ts';
+import type { Scenario } from '../../sim/loop/index.ts';
+import type { Lab } from '../lab/lab.ts';
+import { choicesFor } from './what-if-choices.ts';
 
 /** The time in which seven nodes form a swarm, and their gossip settles. */
 const FORMATION_US = 15 * SECOND_US;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { scriptOf } from '../../sim/loop/demos/demo';
-import { parseDemoScript } from '../../sim/loop/demos/script';
-import { readDemo } from './read-demo';
+import { RandomStream } from '../../lib/base/index.ts';
+import { scriptOf } from '../../sim/loop/demos/demo.ts';
+import { parseDemoScript } from '../../sim/loop/demos/script.ts';
+import { readDemo } from './read-demo.ts';
 
 const TEXT = `---
 type: demo

@@ -3,22 +3,22 @@
  * to the script language that the simulator plays.
  * Untranslated: syntax errors are for authors.
  */
-import { isLarge } from '../../api';
-import type { Beat, Demo, ScriptLine } from '../../sim/loop/demos/demo';
-import { DEMO_SIZES, demoDirective, isDemoSize, isPlayable } from '../../sim/loop/demos/script';
-import { parseScript, problemText } from '../../sim/script';
-import { plainSentence, similarSentence } from '../format/check';
-import { hasDemoType, readFormat, readSettings } from '../format/front-matter';
-import { fenceLike } from '../format/fences';
-import { markdownNodes } from '../format/markdown-nodes';
-import { piecesOf, type Block } from '../format/pieces';
-import { PLACEHOLDER, TOKENS, withPlaceholders } from '../format/placeholders';
-import { plainText } from '../format/plain-text';
-import { LAB_FILE, Problems, type LabProblem } from '../format/problems';
-import { readLab } from '../format/read-lab';
-import { readShow } from '../format/show';
-import { isDrawn } from './highlights';
-import { readWhatIf } from '../format/what-if';
+import { isLarge } from '../../api/index.ts';
+import type { Beat, Demo, ScriptLine } from '../../sim/loop/demos/demo.ts';
+import { DEMO_SIZES, demoDirective, isDemoSize, isPlayable } from '../../sim/loop/demos/script.ts';
+import { parseScript, problemText } from '../../sim/script/index.ts';
+import { plainSentence, similarSentence } from '../format/check.ts';
+import { hasDemoType, readFormat, readSettings } from '../format/front-matter.ts';
+import { fenceLike } from '../format/fences.ts';
+import { markdownNodes } from '../format/markdown-nodes.ts';
+import { piecesOf, type Block } from '../format/pieces.ts';
+import { PLACEHOLDER, TOKENS, withPlaceholders } from '../format/placeholders.ts';
+import { plainText } from '../format/plain-text.ts';
+import { LAB_FILE, Problems, type LabProblem } from '../format/problems.ts';
+import { readLab } from '../format/read-lab.ts';
+import { readShow } from '../format/show.ts';
+import { isDrawn } from './highlights.ts';
+import { readWhatIf } from '../format/what-if.ts';
 
 export interface DemoReading {
   /** Undefined if there are errors. */

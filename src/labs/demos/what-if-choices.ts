@@ -2,7 +2,7 @@
  * The changes and faults that make sense in a cluster, and the what-if that a pair of them makes.
  * Untranslated: the strings are lines of a script.
  */
-import type { ClusterModel, NodeFacts, ServiceFacts } from '../../model';
+import type { ClusterModel, NodeFacts, ServiceFacts } from '../../model/index.ts';
 
 interface Choice<Kind> {
   readonly kind: Kind;

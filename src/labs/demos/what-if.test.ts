@@ -1,15 +1,15 @@
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { NEWEST_VERSION } from '../../api/versions';
-import { DEMOS, demoNamed } from '../../host';
-import { createHost } from '../../host/create';
-import type { Fork } from '../../model';
-import { readGolden } from '../../testing/compatibility/golden';
-import { IS_GATE } from '../../testing/sample';
-import { Problems } from '../format/problems';
-import { playBoth, playSide } from './play-sides';
-import { damageOf, prepareDemo } from './play-what-if';
-import { readDemo } from './read-demo';
-import { readWhatIf, withoutWords } from '../format/what-if';
+import { NEWEST_VERSION } from '../../api/versions/index.ts';
+import { DEMOS, demoNamed } from '../../host/index.ts';
+import { createHost } from '../../host/create.ts';
+import type { Fork } from '../../model/index.ts';
+import { readGolden } from '../../testing/compatibility/golden.ts';
+import { IS_GATE } from '../../testing/sample.ts';
+import { Problems } from '../format/problems.ts';
+import { playBoth, playSide } from './play-sides.ts';
+import { damageOf, prepareDemo } from './play-what-if.ts';
+import { readDemo } from './read-demo.ts';
+import { readWhatIf, withoutWords } from '../format/what-if.ts';
 
 const host = createHost('inline', {
   seed: 1,

@@ -3,14 +3,14 @@
  * and its faults. They are the same for every spelling of the command.
  * Untranslated: the strings are commands.
  */
-import { isDockerQuery, plainImage } from '../../api';
-import { failureOf, flagValues, isFromRealShell } from '../../model/commands/facts';
-import type { CommandFacts, CommandFault, DockerCall } from '../../model/commands/facts';
-import { clusterOf, type LabView } from '../../sim/conditions/view';
-import { pathFrom } from './files';
-import { directoryIn } from './line-syntax';
-import { asRestart, baseName, familyOf, inCommonForm, isSwarmWide } from '../commands/synonyms';
-import { onlyLooks, portsIn, verbOf } from '../commands/synonyms';
+import { isDockerQuery, plainImage } from '../../api/index.ts';
+import { failureOf, flagValues, isFromRealShell } from '../../model/commands/facts.ts';
+import type { CommandFacts, CommandFault, DockerCall } from '../../model/commands/facts.ts';
+import { clusterOf, type LabView } from '../../sim/conditions/view.ts';
+import { pathFrom } from './files.ts';
+import { directoryIn } from './line-syntax.ts';
+import { asRestart, baseName, familyOf, inCommonForm, isSwarmWide } from '../commands/synonyms.ts';
+import { onlyLooks, portsIn, verbOf } from '../commands/synonyms.ts';
 
 export interface Action {
   /** A `docker` or `chaos` command, a family of programs, or "request". */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { meaningOf } from './file-meaning';
-import { textFacts } from './files';
+import { meaningOf } from './file-meaning.ts';
+import { textFacts } from './files.ts';
 
 const service = (keys: string) => meaningOf(`services:\r\n  web: {${keys}}\r\n`);
 

@@ -3,7 +3,7 @@
  * Untranslated: the strings are keys.
  */
 import { parse } from 'yaml';
-import { plainImage } from '../../api';
+import { plainImage } from '../../api/index.ts';
 
 /** The lists of a Compose service whose order doesn't matter. The first few can also be written as maps. */
 const PAIRS = /^services\..*\.(environment|labels|args|sysctls|networks|depends_on)$/;

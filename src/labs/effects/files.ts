@@ -2,11 +2,11 @@
  * Files as facts, on a host or in a container, and the files that a command may have written.
  * Untranslated: the strings are paths.
  */
-import { jsonRequest, plainImage, type ApiRequest, type LookAnswer } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { cleanPath } from '../../lib/go-compat';
-import { UNKNOWN, type Facts } from './specs';
-import { baseName } from '../commands/synonyms';
+import { jsonRequest, plainImage, type ApiRequest, type LookAnswer } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { cleanPath } from '../../lib/go-compat/index.ts';
+import { UNKNOWN, type Facts } from './specs.ts';
+import { baseName } from '../commands/synonyms.ts';
 
 /** A read-only request to a node. */
 export type Look = (node: string, request: ApiRequest) => Promise<LookAnswer>;
@@ -49,7 +49,7 @@ export function textFacts(path: string, text: string): Facts {
 /** The parser is large, so it loads only in a lab that has such a file. */
 async function parsedFacts(path: string, text: string): Promise<Facts> {
   const isParsed = /\.(ya?ml|json)$/.test(path) && text.length <= MAX_BYTES;
-  const parser = isParsed ? await import('./file-meaning').catch(() => undefined) : undefined;
+  const parser = isParsed ? await import('./file-meaning.ts').catch(() => undefined) : undefined;
   const meaning = parser?.meaningOf(text);
   return { ...textFacts(path, text), ...(meaning && { meaning }) };
 }

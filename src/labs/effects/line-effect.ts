@@ -3,15 +3,15 @@
  * way, such as pulling an image or looking up an ID, isn't its own.
  * Untranslated: the strings are commands.
  */
-import { isGeneratedName } from '../../api';
-import type { ApiWrite, CommandFacts } from '../../model/commands/facts';
-import type { LabView } from '../../sim/conditions/view';
-import { actionsOf, nameOf, refusalsIn, type Action, type TracedAction } from './actions';
-import type { LineSyntax } from './line-syntax';
-import type { Effect } from './rehearsal';
-import { UNKNOWN, type Facts } from './specs';
-import { entriesIn, idOf, idsIn, isKind, objectOf, type ObjectId } from './object-id';
-import type { State } from './state';
+import { isGeneratedName } from '../../api/index.ts';
+import type { ApiWrite, CommandFacts } from '../../model/commands/facts.ts';
+import type { LabView } from '../../sim/conditions/view.ts';
+import { actionsOf, nameOf, refusalsIn, type Action, type TracedAction } from './actions.ts';
+import type { LineSyntax } from './line-syntax.ts';
+import type { Effect } from './rehearsal.ts';
+import { UNKNOWN, type Facts } from './specs.ts';
+import { entriesIn, idOf, idsIn, isKind, objectOf, type ObjectId } from './object-id.ts';
+import type { State } from './state.ts';
 
 function mainActions({ commands, words }: LineSyntax, all: readonly TracedAction[]): Action[] {
   const hasLookups = commands.some(({ isInSubshell }) => isInSubshell);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { syntaxOf } from './line-syntax';
+import { syntaxOf } from './line-syntax.ts';
 
 test.each([
   ['docker run -e "HOST=$(hostname -i)" app', true],

@@ -4,8 +4,8 @@ import {
   outputsOfScript,
   scriptsIn,
   substitutionsOfScript,
-} from '../../linux/shell/syntax/script-commands';
-import { pathFrom } from './files';
+} from '../../linux/shell/syntax/script-commands.ts';
+import { pathFrom } from './files.ts';
 
 export function syntaxOf(text: string) {
   const scripts = scriptsIn(text);

@@ -1,13 +1,13 @@
 /** A rehearsal's record of the cluster's objects, which finds what each line has changed. */
-import { isGeneratedName, isLarge, type ContainerDetails } from '../../api';
-import { isEqual } from '../../model';
-import { textOf, type Lab } from '../lab/lab';
-import type { Look } from './files';
-import { playedLines } from './rehearsal';
-import { UNKNOWN, type Facts } from './specs';
-import { entriesIn, idsIn, isByPort, isKind, objectOf, type ObjectId } from './object-id';
-import { containerOf, listed, read, survey, volumesOf } from './state';
-import type { Scene, State } from './state';
+import { isGeneratedName, isLarge, type ContainerDetails } from '../../api/index.ts';
+import { isEqual } from '../../model/index.ts';
+import { textOf, type Lab } from '../lab/lab.ts';
+import type { Look } from './files.ts';
+import { playedLines } from './rehearsal.ts';
+import { UNKNOWN, type Facts } from './specs.ts';
+import { entriesIn, idsIn, isByPort, isKind, objectOf, type ObjectId } from './object-id.ts';
+import { containerOf, listed, read, survey, volumesOf } from './state.ts';
+import type { Scene, State } from './state.ts';
 
 const wordsIn = (text: string) => text.match(/\w+/g) ?? [];
 

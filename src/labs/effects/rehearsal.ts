@@ -1,11 +1,11 @@
 /** A rehearsal: the record of what each line of a lab's solution did when it was played. */
-import { Fingerprint } from '../../lib/base';
-import { isSameCommand } from '../progress/command-attempts';
-import { isChallenge, shownSolution, textOf } from '../lab/lab';
-import type { Lab, LabStep, SolutionLine } from '../lab/lab';
-import type { Action } from './actions';
-import type { ObjectId } from './object-id';
-import type { State } from './state';
+import { Fingerprint } from '../../lib/base/index.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import { isChallenge, shownSolution, textOf } from '../lab/lab.ts';
+import type { Lab, LabStep, SolutionLine } from '../lab/lab.ts';
+import type { Action } from './actions.ts';
+import type { ObjectId } from './object-id.ts';
+import type { State } from './state.ts';
 
 /** Empty fields are left out. */
 export interface Effect {

@@ -1,8 +1,8 @@
 /** The player that rehearses a lab on a cluster of its own. */
-import { isLarge, plainImage, sumOfCounts } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { commandFacts } from '../../model';
-import { isAboutTerminal } from '../format/check';
+import { isLarge, plainImage, sumOfCounts } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { commandFacts } from '../../model/index.ts';
+import { isAboutTerminal } from '../format/check.ts';
 import {
   isPlayed,
   fileOf,
@@ -11,16 +11,16 @@ import {
   type Lab,
   type LabStep,
   type SolutionLine,
-} from '../lab/lab';
-import { areMet, isByLearner } from '../progress/progress';
-import { Learner, type LabCluster } from '../authoring/verify';
-import { pathsIn, type Look } from './files';
-import { effectOf, splitChanges } from './line-effect';
-import { directoryIn, syntaxOf, type LineSyntax } from './line-syntax';
-import { Records } from './records';
-import { playedLines } from './rehearsal';
-import type { Effect, Rehearsal, StepRehearsal } from './rehearsal';
-import { idOf, isKind, objectOf, type ObjectId } from './object-id';
+} from '../lab/lab.ts';
+import { areMet, isByLearner } from '../progress/progress.ts';
+import { Learner, type LabCluster } from '../authoring/verify.ts';
+import { pathsIn, type Look } from './files.ts';
+import { effectOf, splitChanges } from './line-effect.ts';
+import { directoryIn, syntaxOf, type LineSyntax } from './line-syntax.ts';
+import { Records } from './records.ts';
+import { playedLines } from './rehearsal.ts';
+import type { Effect, Rehearsal, StepRehearsal } from './rehearsal.ts';
+import { idOf, isKind, objectOf, type ObjectId } from './object-id.ts';
 
 export interface StageCluster extends LabCluster {
   look: Look;

@@ -3,10 +3,16 @@
  * thought of is still compared. `FLAGS` only gives fields the names that a learner types.
  * Untranslated: the strings are fields and flags.
  */
-import { plainImage } from '../../api';
-import type { ContainerDetails, FileReference, MountPoint, PortConfig, Service } from '../../api';
-import { formatDuration } from '../../lib/go-compat';
-import { FLAGS } from './field-flags';
+import { plainImage } from '../../api/index.ts';
+import type {
+  ContainerDetails,
+  FileReference,
+  MountPoint,
+  PortConfig,
+  Service,
+} from '../../api/index.ts';
+import { formatDuration } from '../../lib/go-compat/index.ts';
+import { FLAGS } from './field-flags.ts';
 
 /** Values by flag, or else by field. Defaults are left out. The items of a set are sorted, one on each line. */
 export type Facts = Readonly<Record<string, string>>;

@@ -3,15 +3,15 @@
  * reports list the objects, and `survey` reads the rest of their specs. Neither changes the cluster.
  * Untranslated: the strings are keys.
  */
-import { isGeneratedName, jsonRequest, plainImage } from '../../api';
-import type { ContainerDetails, ContainerSummary, NodeScreen } from '../../api';
-import type { ClusterReport } from '../../host';
-import { decodeUtf8 } from '../../lib/base';
-import { leaderOf, type LabView } from '../../sim/conditions/view';
-import { entriesIn, idOf, isKind, objectOf, type LabObject, type ObjectId } from './object-id';
-import { fileFacts, type Look } from './files';
-import { containerFacts, flatten, imageFacts, isAnonymous, portText } from './specs';
-import { serviceFacts, UNKNOWN, type Facts, type ImageConfig } from './specs';
+import { isGeneratedName, jsonRequest, plainImage } from '../../api/index.ts';
+import type { ContainerDetails, ContainerSummary, NodeScreen } from '../../api/index.ts';
+import type { ClusterReport } from '../../host/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { leaderOf, type LabView } from '../../sim/conditions/view.ts';
+import { entriesIn, idOf, isKind, objectOf, type LabObject, type ObjectId } from './object-id.ts';
+import { fileFacts, type Look } from './files.ts';
+import { containerFacts, flatten, imageFacts, isAnonymous, portText } from './specs.ts';
+import { serviceFacts, UNKNOWN, type Facts, type ImageConfig } from './specs.ts';
 
 /** Null means that an object doesn't exist. An unknown one has no entry. */
 export type State = Readonly<Record<ObjectId, Facts | null>>;

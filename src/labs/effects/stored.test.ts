@@ -1,8 +1,8 @@
 /** Tests of the stored rehearsals. built-in/play.test.ts checks that they are up to date. */
 import { expect, test } from 'vitest';
-import { allLabs } from '../built-in/every-lab';
-import { needsRehearsal, partsOfLines } from './rehearsal';
-import { storedRehearsal } from './stored';
+import { allLabs } from '../built-in/every-lab.ts';
+import { needsRehearsal, partsOfLines } from './rehearsal.ts';
+import { storedRehearsal } from './stored.ts';
 
 // A prediction excuses a failure only once it is settled, which takes the card's last command.
 test('a command that fails before the end of its card is marked `fails`', async () => {

@@ -1,6 +1,6 @@
 /** The rehearsals of the built-in labs, which `npm run gen:rehearsals` writes. */
-import type { Lab } from '../lab/lab';
-import { playDigest, type Rehearsal } from './rehearsal';
+import type { Lab } from '../lab/lab.ts';
+import { playDigest, type Rehearsal } from './rehearsal.ts';
 
 const FILES = import.meta.glob<{ digest: string; steps: Rehearsal }>('./rehearsals/*.json', {
   import: 'default',

@@ -1,7 +1,7 @@
 /** Text compression to URL-safe base64. */
 import { FlateErrorCode, Inflate, deflateSync, strFromU8, strToU8, type FlateError } from 'fflate';
-import { TooLarge, concatBytes, fromBase64, toBase64 } from '../../lib/base';
-import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
+import { TooLarge, concatBytes, fromBase64, toBase64 } from '../../lib/base/index.ts';
+import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits.ts';
 
 const PIECE = 4096;
 /**

@@ -1,5 +1,5 @@
 /** Size limits of saved runs and links. Writers and readers share them, so whatever is written can be opened. */
-import { english } from '../../lib/base';
+import { english } from '../../lib/base/index.ts';
 
 /**
  * The size limit for a run or a lab as JSON. It is about half of JavaScript's maximum string length, to leave

@@ -1,6 +1,6 @@
 /** The small files in a zip or tar archive, which is where its secrets would be. */
 import { gunzipSync, unzipSync, type UnzipFileInfo } from 'fflate';
-import { isTar, joinPath, readTar } from '../../lib/go-compat';
+import { isTar, joinPath, readTar } from '../../lib/go-compat/index.ts';
 
 const FILE_MAX = 100_000;
 const UNPACKED_MAX = 128 << 20;

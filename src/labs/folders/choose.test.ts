@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../lib/base';
-import { chooseFiles, folderOfFiles, readSync, type ChoiceOptions } from '.';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { chooseFiles, folderOfFiles, readSync, type ChoiceOptions } from './index.ts';
 
 function choose(files: Record<string, string>, options: Partial<ChoiceOptions> = {}) {
   const read = (path: string) => (path in files ? encodeUtf8(files[path]!) : undefined);

@@ -1,11 +1,18 @@
 /** The choice of a folder's files: what git would track, the project's env files, and what the user includes. */
-import { ignoreRules, readIgnoreFile } from '../../api';
-import { baseOf, joinPath, matchPath } from '../../lib/go-compat';
-import { decodeTextFile } from '../files';
-import { isClassFolder, isTeacherCopy } from './class-files';
-import { isEnvFile } from './env-file';
-import { ask, parentOf, pathIn, type FolderEntry, type FolderFile, type Reading } from './folder';
-import { IgnoreRules } from './ignored';
+import { ignoreRules, readIgnoreFile } from '../../api/index.ts';
+import { baseOf, joinPath, matchPath } from '../../lib/go-compat/index.ts';
+import { decodeTextFile } from '../files/index.ts';
+import { isClassFolder, isTeacherCopy } from './class-files.ts';
+import { isEnvFile } from './env-file.ts';
+import {
+  ask,
+  parentOf,
+  pathIn,
+  type FolderEntry,
+  type FolderFile,
+  type Reading,
+} from './folder.ts';
+import { IgnoreRules } from './ignored.ts';
 import {
   isDockerfile,
   isYaml,
@@ -13,7 +20,7 @@ import {
   namedByCompose,
   namedByDockerfile,
   type Named,
-} from './named';
+} from './named.ts';
 
 /** Tools make these again, and their contents belong to the user's computer. */
 const GENERATED = new Set(['.git', 'node_modules', '.venv', 'venv', '__pycache__', '.DS_Store']);

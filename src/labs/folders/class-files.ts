@@ -2,8 +2,8 @@
  * A teacher's own files, which are never taken: they have the class's secret, the students' work or the
  * answers.
  */
-import { decodeTextFile } from '../files';
-import { ask, pathIn, type FolderEntry, type Reading } from './folder';
+import { decodeTextFile } from '../files/index.ts';
+import { ask, pathIn, type FolderEntry, type Reading } from './folder.ts';
 
 const STATE = 'class.json';
 

@@ -2,9 +2,9 @@
  * The secrets in env files. Docker, Compose, shells and dotenv libraries each have their own syntax, so this reads
  * whatever any of them takes for a variable, and lines that are commented out.
  */
-import { baseOf } from '../../lib/go-compat';
-import { isSecretName, looksRandom } from '../../model/secrets';
-import { protectProse, protectValue, type Replacer } from './values';
+import { baseOf } from '../../lib/go-compat/index.ts';
+import { isSecretName, looksRandom } from '../../model/secrets/index.ts';
+import { protectProse, protectValue, type Replacer } from './values.ts';
 
 const ENV_NAME = /^\.env([._-]|$)|\.env(\.|$)|^env\.list$|^\.(envrc|flaskenv|npmrc)$/i;
 /** Templates are meant to be public, and programs only have a similar name. */

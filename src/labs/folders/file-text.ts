@@ -1,5 +1,5 @@
 /** A file's text for editing. Encoding it again restores every byte that the edit didn't change. */
-import { encodeUtf8 } from '../../lib/base';
+import { encodeUtf8 } from '../../lib/base/index.ts';
 
 export interface FileText {
   readonly text: string;

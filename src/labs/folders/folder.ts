@@ -1,5 +1,5 @@
 /** Access to a folder. Its readers are generators, so one reader serves both a disk and a browser's drop. */
-import { baseOf } from '../../lib/go-compat';
+import { baseOf } from '../../lib/go-compat/index.ts';
 
 export interface FolderEntry {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** The forms of values that are plainly harmless. Whether a part of them looks random is a separate question. */
-import { isKnownWord } from '../../model/secrets';
+import { isKnownWord } from '../../model/secrets/index.ts';
 
 const WORD = /^[\p{L}\p{N}_][\p{L}\p{N}_.+-]{0,63}$/u;
 /** A usual form of passwords, as in `Summer2024`. */

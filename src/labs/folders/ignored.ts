@@ -1,6 +1,6 @@
 /** The rules of `.gitignore` files. Letter case doesn't count, as on macOS and Windows. */
 import ignore, { type Ignore } from 'ignore';
-import { pathIn } from './folder';
+import { pathIn } from './folder.ts';
 
 const literal = (path: string) => path.replace(/[\\*?[\]]/g, '\\$&');
 

@@ -16,8 +16,8 @@ export {
   TooManyFiles,
   type Choice,
   type ChoiceOptions,
-} from './choose';
-export { isClassFolder, isTeacherCopy } from './class-files';
-export { folderOfFiles, readAsync, readSync, type Folder, type FolderFile } from './folder';
-export { removeSecrets, withoutSecrets } from './secrets';
-export { containsStandIn, StandIns } from './stand-ins';
+} from './choose.ts';
+export { isClassFolder, isTeacherCopy } from './class-files.ts';
+export { folderOfFiles, readAsync, readSync, type Folder, type FolderFile } from './folder.ts';
+export { removeSecrets, withoutSecrets } from './secrets.ts';
+export { containsStandIn, StandIns } from './stand-ins.ts';

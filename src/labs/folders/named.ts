@@ -1,10 +1,10 @@
 /** The paths that Dockerfiles and Compose files name. A file with a mistake names as much as can be read. */
 import { parseDocument } from 'yaml';
-import { parseDockerfile } from '../../docker/engine/build/dockerfile/dockerfile';
-import { recordOf } from '../../lib/base';
-import { baseOf, joinPath } from '../../lib/go-compat';
-import { variablesIn } from './env-file';
-import { parentOf } from './folder';
+import { parseDockerfile } from '../../docker/engine/build/dockerfile/dockerfile.ts';
+import { recordOf } from '../../lib/base/index.ts';
+import { baseOf, joinPath } from '../../lib/go-compat/index.ts';
+import { variablesIn } from './env-file.ts';
+import { parentOf } from './folder.ts';
 
 export interface Named {
   /** From the top of the folder. It may have wildcards. */

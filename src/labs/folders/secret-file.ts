@@ -1,6 +1,6 @@
 /** The secrets in a file that Compose mounts as a secret. */
-import { looksRandom } from '../../model/secrets';
-import { protectValue, type Replacer } from './values';
+import { looksRandom } from '../../model/secrets/index.ts';
+import { protectValue, type Replacer } from './values.ts';
 
 /** All of it is secret. A URL and JSON keep their form, so that programs can still read them. */
 export function protectSecretFile(text: string, file: string, replacer: Replacer): string {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { gzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { containsStandIn, StandIns, withoutSecrets } from '.';
+import { containsStandIn, StandIns, withoutSecrets } from './index.ts';
 
 type Files = Record<string, string | Uint8Array>;
 

@@ -1,15 +1,15 @@
 /** Removal of the secrets from a project's files, in a way that lets the project still start. */
-import { baseOf, matchPath } from '../../lib/go-compat';
-import { isKeyFile, replaceKeys, unusualWords } from '../../model/secrets';
-import { filesInArchive } from './archives';
-import { chooseFiles } from './choose';
-import { changedVariables, isEnvFile, protectEnvFile, variablesIn } from './env-file';
-import { textIn } from './file-text';
-import { folderOfFiles, parentOf, pathIn, readSync, type FolderFile } from './folder';
-import { isYaml, looksLikeCompose, namedByCompose } from './named';
-import { protectSecretFile } from './secret-file';
-import { STAND_IN, StandIns } from './stand-ins';
-import { secretsOf, secretSources, type Replacer } from './values';
+import { baseOf, matchPath } from '../../lib/go-compat/index.ts';
+import { isKeyFile, replaceKeys, unusualWords } from '../../model/secrets/index.ts';
+import { filesInArchive } from './archives.ts';
+import { chooseFiles } from './choose.ts';
+import { changedVariables, isEnvFile, protectEnvFile, variablesIn } from './env-file.ts';
+import { textIn } from './file-text.ts';
+import { folderOfFiles, parentOf, pathIn, readSync, type FolderFile } from './folder.ts';
+import { isYaml, looksLikeCompose, namedByCompose } from './named.ts';
+import { protectSecretFile } from './secret-file.ts';
+import { STAND_IN, StandIns } from './stand-ins.ts';
+import { secretsOf, secretSources, type Replacer } from './values.ts';
 
 export interface SecretOptions {
   /** Share them between folders that may share secrets. */

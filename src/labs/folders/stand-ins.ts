@@ -1,5 +1,5 @@
 /** Stand-ins: the values that replace secrets. Each is named after its variable or file, not its secret. */
-import { textIn } from './file-text';
+import { textIn } from './file-text.ts';
 
 const PREFIX = 'drydock-stand-in-';
 export const STAND_IN = new RegExp(`${PREFIX}[a-z\\d.-]+`);

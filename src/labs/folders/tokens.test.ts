@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { chooseFiles, readSync, withoutSecrets, type Folder } from '.';
-import { envLine } from '../../testing/leaks/tokens';
+import { chooseFiles, readSync, withoutSecrets, type Folder } from './index.ts';
+import { envLine } from '../../testing/leaks/tokens.ts';
 
 test('no random token stays in an env file, wherever it is', async () => {
   const property = fc.property(fc.array(envLine, { minLength: 1, maxLength: 5 }), (lines) => {

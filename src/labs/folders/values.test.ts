@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutSecrets } from '.';
+import { withoutSecrets } from './index.ts';
 
 function protect(env: string, others: Record<string, string> = {}) {
   const files = Object.entries({ '.env': env, ...others });

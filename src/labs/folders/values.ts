@@ -2,9 +2,9 @@
  * The rule for one value: it stays only if it is plainly harmless. Otherwise a stand-in of the same form
  * replaces it, or only its password if the rest is harmless.
  */
-import { isSecretName, isSetting, looksRandom, replaceSecrets } from '../../model/secrets';
-import { EMAIL, isLocalAddress, isPlain, isRemoteHost, isTimeZone, URL_PARTS } from './harmless';
-import { STAND_IN } from './stand-ins';
+import { isSecretName, isSetting, looksRandom, replaceSecrets } from '../../model/secrets/index.ts';
+import { EMAIL, isLocalAddress, isPlain, isRemoteHost, isTimeZone, URL_PARTS } from './harmless.ts';
+import { STAND_IN } from './stand-ins.ts';
 
 export interface Replacer {
   /** Whether a value or a word is public anyway. */

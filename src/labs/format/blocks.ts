@@ -2,16 +2,16 @@
  * Parsers for a lab's fenced blocks, such as commands, files and checks, and for the node that each targets.
  * Untranslated: its messages are for lab authors.
  */
-import { isLarge } from '../../api';
-import { parseCheck, plainSentence, similarSentence } from './check';
-import type { Check, LabAct, LabCommand, LabFile } from '../lab/lab';
-import { commandCheck } from '../checks/script';
-import { storeRuleFor } from '../checks/store-sentence';
-import { absolute, fileNamed } from './paths';
-import type { Block } from './pieces';
-import { adviseOnCharacters } from './plain-text';
-import type { Problems } from './problems';
-import { parseSeconds, shellOf } from '../../sim/script';
+import { isLarge } from '../../api/index.ts';
+import { parseCheck, plainSentence, similarSentence } from './check.ts';
+import type { Check, LabAct, LabCommand, LabFile } from '../lab/lab.ts';
+import { commandCheck } from '../checks/script.ts';
+import { storeRuleFor } from '../checks/store-sentence.ts';
+import { absolute, fileNamed } from './paths.ts';
+import type { Block } from './pieces.ts';
+import { adviseOnCharacters } from './plain-text.ts';
+import type { Problems } from './problems.ts';
+import { parseSeconds, shellOf } from '../../sim/script/index.ts';
 
 /** Kinds of checks that don't work in a large cluster, where the page doesn't receive every node's state. */
 const NEEDS_ALL_NODES = new Set([

@@ -5,21 +5,21 @@ import {
   LOAD_SENTENCES,
   parseStatement,
   SENTENCES,
-} from '../../sim/conditions';
-import { commandCondition } from '../../sim/script';
-import { withNodeOn } from '../checks/absence';
-import { COMMAND_SENTENCES } from '../checks/command-sentences';
-import { REQUEST_SENTENCES } from '../checks/request-sentences';
-import { STATE_SENTENCES } from '../checks/state-sentences';
-import { STORE_SENTENCES, storeCheck, storeGoalOf } from '../checks/store-sentence';
-import { SURVIVAL_SENTENCE, survivalOf } from '../checks/survival-sentence';
-import { SWARM_SENTENCES } from '../checks/swarm-sentences';
-import { WORK_SENTENCES } from '../checks/work-sentences';
-import { LATEST_FORMAT } from './vocabulary';
-import type { Check } from '../lab/lab';
-import { commandCheck } from '../checks/script';
+} from '../../sim/conditions/index.ts';
+import { commandCondition } from '../../sim/script/index.ts';
+import { withNodeOn } from '../checks/absence.ts';
+import { COMMAND_SENTENCES } from '../checks/command-sentences.ts';
+import { REQUEST_SENTENCES } from '../checks/request-sentences.ts';
+import { STATE_SENTENCES } from '../checks/state-sentences.ts';
+import { STORE_SENTENCES, storeCheck, storeGoalOf } from '../checks/store-sentence.ts';
+import { SURVIVAL_SENTENCE, survivalOf } from '../checks/survival-sentence.ts';
+import { SWARM_SENTENCES } from '../checks/swarm-sentences.ts';
+import { WORK_SENTENCES } from '../checks/work-sentences.ts';
+import { LATEST_FORMAT } from './vocabulary.ts';
+import type { Check } from '../lab/lab.ts';
+import { commandCheck } from '../checks/script.ts';
 
-export { plainSentence } from '../../sim/script';
+export { plainSentence } from '../../sim/script/index.ts';
 
 export const FORMAT_2_SENTENCES = [
   ...COMMAND_SENTENCES,

@@ -1,11 +1,11 @@
 /**
  * A lab catalog as plain text: a Markdown list of links under headings. It reads well in any Markdown viewer.
  */
-import { english } from '../../lib/base';
-import { markdownNodes } from './markdown-nodes';
-import { isBlock } from './pieces';
-import { plainText } from './plain-text';
-import { Problems } from './problems';
+import { english } from '../../lib/base/index.ts';
+import { markdownNodes } from './markdown-nodes.ts';
+import { isBlock } from './pieces.ts';
+import { plainText } from './plain-text.ts';
+import { Problems } from './problems.ts';
 
 export interface LabLink {
   readonly title: string;

@@ -2,11 +2,11 @@
  * Parser for the `experiment` block: a question, a new cluster, and a what-if with a parameter.
  * Untranslated: its messages are for lab authors.
  */
-import { readWhatIf } from './what-if';
-import type { Experiment } from '../lab/lab';
-import type { Block } from './pieces';
-import type { Problems } from './problems';
-import { unknownWord } from './show';
+import { readWhatIf } from './what-if.ts';
+import type { Experiment } from '../lab/lab.ts';
+import type { Block } from './pieces.ts';
+import type { Problems } from './problems.ts';
+import { unknownWord } from './show.ts';
 
 const SETTING = /^(\w+): +(\S.*)$/;
 const SETTINGS = ['ask', 'nodes', 'managers', 'view'];

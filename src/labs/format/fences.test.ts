@@ -1,7 +1,7 @@
 import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { fenceAfter, fencesIn, openingFence, replaceOutsideCode, withoutFences } from './fences';
+import { RandomStream } from '../../lib/base/index.ts';
+import { fenceAfter, fencesIn, openingFence, replaceOutsideCode, withoutFences } from './fences.ts';
 
 const codeIn = (text: string) => fencesIn(text).map(({ lines }) => lines.join('|'));
 

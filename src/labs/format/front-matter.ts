@@ -2,15 +2,15 @@
  * A lab's front matter: the settings between two `---` lines at the top. All are optional.
  * Untranslated: its messages are for lab authors.
  */
-import { nearest } from '../../lib/base';
-import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../api';
-import { versionNamed } from '../../api/versions';
-import type { LabSettings } from '../lab/lab';
-import { CONTROL_NAMES, VIEW_NAMES } from '../lab/screen-names';
-import { Problems } from './problems';
-import { settingValue, type ValueKind } from './setting-value';
-import { listOf, unknownWord, viewNamed } from './show';
-import { formatNamed, formatOf, isKnown, namesOf, newerName, type Name } from './vocabulary';
+import { nearest } from '../../lib/base/index.ts';
+import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../api/index.ts';
+import { versionNamed } from '../../api/versions/index.ts';
+import type { LabSettings } from '../lab/lab.ts';
+import { CONTROL_NAMES, VIEW_NAMES } from '../lab/screen-names.ts';
+import { Problems } from './problems.ts';
+import { settingValue, type ValueKind } from './setting-value.ts';
+import { listOf, unknownWord, viewNamed } from './show.ts';
+import { formatNamed, formatOf, isKnown, namesOf, newerName, type Name } from './vocabulary.ts';
 
 type Field = Name<'setting'>;
 

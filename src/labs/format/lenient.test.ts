@@ -1,9 +1,9 @@
 /** Format 1 labs that are older than some of the rules, and the letter case of `vary` blocks and placeholders. */
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { readDemo } from '../demos/read-demo';
-import { fillParameter, readWhatIf } from './what-if';
-import { parseLab, readLab } from './read-lab';
+import { RandomStream } from '../../lib/base/index.ts';
+import { readDemo } from '../demos/read-demo.ts';
+import { fillParameter, readWhatIf } from './what-if.ts';
+import { parseLab, readLab } from './read-lab.ts';
 
 const block = (kind: string, ...lines: string[]) => ['```' + kind, ...lines, '```'].join('\n');
 const labOf = (format: number, body: string, settings = 'nodes: 1') =>

@@ -2,10 +2,10 @@
  * The blocks that keep an imported lesson's pages, headings and pictures.
  * Untranslated: its messages are for lab authors.
  */
-import { IMAGE_DATA } from '../lab/document';
-import type { LessonHeading, LessonPage } from '../lab/lab';
-import type { Block } from './pieces';
-import type { Problems } from './problems';
+import { IMAGE_DATA } from '../lab/document.ts';
+import type { LessonHeading, LessonPage } from '../lab/lab.ts';
+import type { Block } from './pieces.ts';
+import type { Problems } from './problems.ts';
 
 export function readPage({ line, rest, lines }: Block, problems: Problems): LessonPage {
   const titles = lines.map((text) => text.trim()).filter(Boolean);

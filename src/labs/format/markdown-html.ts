@@ -1,5 +1,5 @@
 /** Markdown to HTML rendering. Comments are hidden, and all other raw HTML stays text. */
-import { isComment, MarkdownLimit, parser } from './markdown-parser';
+import { isComment, MarkdownLimit, parser } from './markdown-parser.ts';
 
 export const { escapeHtml } = parser.utils;
 const { rules } = parser.renderer;

@@ -4,9 +4,9 @@
  * Untranslated: its messages are for lab authors.
  */
 import type { Token } from 'markdown-it';
-import { fenceLike, openingFence } from './fences';
-import { blockTokens, isComment, MarkdownLimit, parser } from './markdown-parser';
-import type { Problems } from './problems';
+import { fenceLike, openingFence } from './fences.ts';
+import { blockTokens, isComment, MarkdownLimit, parser } from './markdown-parser.ts';
+import type { Problems } from './problems.ts';
 
 interface Located {
   /** Indexes of the block's first line and of the line after its last. */

@@ -4,7 +4,7 @@
  * Untranslated: its messages are for lab authors.
  */
 import MarkdownIt, { type Env, type StateBlock, type Token } from 'markdown-it';
-import { fenceLike, openingFence } from './fences';
+import { fenceLike, openingFence } from './fences.ts';
 
 const NESTING_MAX = 20;
 /**

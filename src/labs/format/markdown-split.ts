@@ -2,7 +2,7 @@
  * Splitting of a Markdown text at selected blocks. Each piece of prose between them is self-contained
  * Markdown.
  */
-import type { Container, MarkdownNode } from './markdown-nodes';
+import type { Container, MarkdownNode } from './markdown-nodes.ts';
 
 export interface Prose {
   readonly kind: 'prose';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { readCollection } from './collection';
-import { markdownHtml } from './markdown-html';
-import { parseLab, readLab } from './read-lab';
+import { RandomStream } from '../../lib/base/index.ts';
+import { readCollection } from './collection.ts';
+import { markdownHtml } from './markdown-html.ts';
+import { parseLab, readLab } from './read-lab.ts';
 
 const F = '```';
 const ONE = '---\nmachines: 1\n---\n';

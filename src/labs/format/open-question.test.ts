@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { openQuestionIn } from '../lab/lab';
-import { passagesIn } from '../translation/passages';
-import { readLab } from './read-lab';
+import { openQuestionIn } from '../lab/lab.ts';
+import { passagesIn } from '../translation/passages.ts';
+import { readLab } from './read-lab.ts';
 
 const labOf = (body: string, format = 2) => `---\nformat: ${format}\n---\n## Explain\n\n${body}\n`;
 const OPEN = '~~~question open\nWhy?\n> Because.\n>\n> Really.\n~~~';

@@ -2,10 +2,10 @@
  * Open questions, which learners answer in their own words and a teacher grades.
  * Untranslated: its messages are for lab authors.
  */
-import { openQuestionIn, type LabStep, type OpenQuestion } from '../lab/lab';
-import type { Block } from './pieces';
-import type { Problems } from './problems';
-import { hasAnswerLines, isMarkedOpen, NO_TEXT } from './question';
+import { openQuestionIn, type LabStep, type OpenQuestion } from '../lab/lab.ts';
+import type { Block } from './pieces.ts';
+import type { Problems } from './problems.ts';
+import { hasAnswerLines, isMarkedOpen, NO_TEXT } from './question.ts';
 
 const QUOTED = /^\s*> ?/;
 

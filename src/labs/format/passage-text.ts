@@ -2,7 +2,7 @@
  * The text by which a translation names a paragraph. Rewrapping the paragraph or adding a
  * comment doesn't change it.
  */
-import { replaceOutsideCode } from './fences';
+import { replaceOutsideCode } from './fences.ts';
 
 export const withoutComments = (markdown: string): string =>
   replaceOutsideCode(markdown, /<!--[^]*?-->/, () => '');

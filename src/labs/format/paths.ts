@@ -1,5 +1,5 @@
 /** Paths in labs. A path without a leading slash is relative to the home directory, where terminals start. */
-import { cleanPath } from '../../lib/go-compat';
+import { cleanPath } from '../../lib/go-compat/index.ts';
 
 const HOME = '/root';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readLab } from './read-lab';
+import { readLab } from './read-lab.ts';
 
 const read = (text: string) => readLab('x', `## One\n\`\`\`picture\n${text}\n\`\`\`\n`);
 

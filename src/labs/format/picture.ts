@@ -3,9 +3,9 @@
  * Boxes are separated by ` | `, by an arrow (` -> `), or by a labeled arrow (` -label-> `).
  * Untranslated: its messages are for lab authors.
  */
-import type { PictureBox } from '../lab/lab';
-import type { Block } from './pieces';
-import type { Problems } from './problems';
+import type { PictureBox } from '../lab/lab.ts';
+import type { Block } from './pieces.ts';
+import type { Problems } from './problems.ts';
 
 const BETWEEN = / (\||->|-[^ >-][^>|]{0,40}?->) /;
 const BOX = /^([^(]*?)(?: \(([^()]*)\))?(?:: (.*))?$/;

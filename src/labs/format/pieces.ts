@@ -3,11 +3,11 @@
  * Blocks in any other language are prose.
  * Untranslated: its messages are for lab authors.
  */
-import { distance, nearest } from '../../lib/base';
-import { checkFences, type Heading, type MarkdownNode } from './markdown-nodes';
-import { splitMarkdown, type Prose } from './markdown-split';
-import { AS_CODE, Problems } from './problems';
-import { formatOf, isKnown, LATEST_FORMAT, namesOf, newerName, type Name } from './vocabulary';
+import { distance, nearest } from '../../lib/base/index.ts';
+import { checkFences, type Heading, type MarkdownNode } from './markdown-nodes.ts';
+import { splitMarkdown, type Prose } from './markdown-split.ts';
+import { AS_CODE, Problems } from './problems.ts';
+import { formatOf, isKnown, LATEST_FORMAT, namesOf, newerName, type Name } from './vocabulary.ts';
 
 /**
  * A fence whose type is spelled almost like one of these is reported as a typo. The later types resemble the names

@@ -3,7 +3,7 @@
 /** Matches `{name}`, but not the shell's `${name}`, curl's `%{name}` or a template's `{{name}}`. */
 export const PLACEHOLDER = /(?<![$%{])\{([a-z][\w-]*)\}/gi;
 
-export { TOKENS } from '../../sim/script/values';
+export { TOKENS } from '../../sim/script/values.ts';
 
 /** Spells each placeholder as in `names`, so that whatever fills it in later needs only that spelling. */
 export const withPlaceholders = (lines: readonly string[], names: readonly string[]): string[] =>

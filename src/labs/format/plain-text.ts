@@ -3,7 +3,7 @@
  * characters that a shell expects.
  * Untranslated: its messages are for lab authors.
  */
-import type { Problems } from './problems';
+import type { Problems } from './problems.ts';
 
 const REPLACED = '\ufffd';
 /** Maximum length of a lab's text: large enough for an imported lesson of maximum size. */

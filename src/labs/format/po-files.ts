@@ -1,5 +1,5 @@
 /** The names of a lab's translations, such as `es.po`, which are next to its `lab.md`. */
-import { LANGUAGES, matchLanguage } from '../../i18n';
+import { LANGUAGES, matchLanguage } from '../../i18n/index.ts';
 
 export const poFile = (language: string): string => `${language}.po`;
 

@@ -3,13 +3,13 @@
  * is a question asked before the command below it and answered by that command's output.
  * Untranslated: its messages are for lab authors.
  */
-import { PUZZLES } from '../../sim/experiments/puzzles/catalog';
-import { plainAnswer } from '../lab/answers';
-import { parseCheck, plainSentence } from './check';
-import type { ClickTarget } from '../lab/click-answers';
-import type { LabChoice, LabQuestion } from '../lab/lab';
-import type { Block } from './pieces';
-import type { Problems } from './problems';
+import { PUZZLES } from '../../sim/experiments/puzzles/catalog.ts';
+import { plainAnswer } from '../lab/answers.ts';
+import { parseCheck, plainSentence } from './check.ts';
+import type { ClickTarget } from '../lab/click-answers.ts';
+import type { LabChoice, LabQuestion } from '../lab/lab.ts';
+import type { Block } from './pieces.ts';
+import type { Problems } from './problems.ts';
 
 const CHOICE = /^\s*(?:[-*+]\s*)?[[(]\s*(?:([xX])\s*)?[\])]\s+(\S.*)$/;
 const TYPED = /^\s*=\s*(\S.*)$/;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { goalOf } from '../translation/check-words';
-import { fileOf } from '../lab/lab';
-import { isRightAnswer, areRightChoices } from '../lab/answers';
-import { parseLab, readLab } from './read-lab';
+import { goalOf } from '../translation/check-words.ts';
+import { fileOf } from '../lab/lab.ts';
+import { isRightAnswer, areRightChoices } from '../lab/answers.ts';
+import { parseLab, readLab } from './read-lab.ts';
 
 const FENCE = '```';
 const block = (kind: string, ...lines: string[]) => [FENCE + kind, ...lines, FENCE, ''].join('\n');

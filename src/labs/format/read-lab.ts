@@ -4,9 +4,9 @@
  * show what exists.
  * Untranslated: its messages are for lab authors.
  */
-import { MAX_COPIED_NODES } from '../../api';
-import { isAboutTerminal } from './check';
-import { readWhatIf } from './what-if';
+import { MAX_COPIED_NODES } from '../../api/index.ts';
+import { isAboutTerminal } from './check.ts';
+import { readWhatIf } from './what-if.ts';
 import type {
   Check,
   Experiment,
@@ -20,20 +20,27 @@ import type {
   LessonHeading,
   LessonPage,
   SolutionLine,
-} from '../lab/lab';
-import { isPlayed, puzzleIn, shellName, shownSolution } from '../lab/lab';
-import { stepIdOf } from '../lab/step-id';
-import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
-import { readExperiment } from './experiment';
-import { readFormat, readSettings } from './front-matter';
-import { readHeadings, readImage, readPage } from './lesson-blocks';
-import { markdownNodes, type MarkdownNode } from './markdown-nodes';
-import { checkOpenStep, isOpenQuestion, readOpenQuestion } from './open-question';
-import { fileNamed } from './paths';
-import { readPicture } from './picture';
-import { piecesOf, type Block } from './pieces';
-import { TOKENS, withPlaceholders } from './placeholders';
-import { plainText } from './plain-text';
+} from '../lab/lab.ts';
+import { isPlayed, puzzleIn, shellName, shownSolution } from '../lab/lab.ts';
+import { stepIdOf } from '../lab/step-id.ts';
+import {
+  adviseOnNodes,
+  readAct,
+  readChecks,
+  readCommand,
+  readFile,
+  type Reading,
+} from './blocks.ts';
+import { readExperiment } from './experiment.ts';
+import { readFormat, readSettings } from './front-matter.ts';
+import { readHeadings, readImage, readPage } from './lesson-blocks.ts';
+import { markdownNodes, type MarkdownNode } from './markdown-nodes.ts';
+import { checkOpenStep, isOpenQuestion, readOpenQuestion } from './open-question.ts';
+import { fileNamed } from './paths.ts';
+import { readPicture } from './picture.ts';
+import { piecesOf, type Block } from './pieces.ts';
+import { TOKENS, withPlaceholders } from './placeholders.ts';
+import { plainText } from './plain-text.ts';
 import {
   AS_CODE,
   EXAM_FILE,
@@ -43,12 +50,12 @@ import {
   problemText,
   SOLUTION_FILE,
   type LabProblem,
-} from './problems';
-import { readQuestion } from './question';
-import { readShow } from './show';
-import { readSolution, type Placed } from './solution';
-import { readTrial, withStoreClaims, withTrials, type StoredTrial } from './trial';
-import { applyVariation, MISPLACED_VARY } from './variations';
+} from './problems.ts';
+import { readQuestion } from './question.ts';
+import { readShow } from './show.ts';
+import { readSolution, type Placed } from './solution.ts';
+import { readTrial, withStoreClaims, withTrials, type StoredTrial } from './trial.ts';
+import { applyVariation, MISPLACED_VARY } from './variations.ts';
 
 /** The contents of a lab's files, keyed by their path within the lab's folder. */
 export type LabFiles = ReadonlyMap<string, string>;

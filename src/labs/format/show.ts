@@ -2,16 +2,16 @@
  * Parser for the `show` block, which sets a step's view, pane sizes and highlighted objects.
  * Untranslated: its messages are for lab authors.
  */
-import { taggedImage } from '../../api';
-import { nearest } from '../../lib/base';
-import { TOPICS, type Topic } from '../../model/host/topics';
-import { parseCheck, plainSentence } from './check';
-import { objectsOf } from '../lab/goal-objects';
-import type { LabShow } from '../lab/lab';
-import { FORMER_VIEW_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../lab/screen-names';
-import type { Block } from './pieces';
-import type { Problems } from './problems';
-import { namesOf, newerName } from './vocabulary';
+import { taggedImage } from '../../api/index.ts';
+import { nearest } from '../../lib/base/index.ts';
+import { TOPICS, type Topic } from '../../model/host/topics.ts';
+import { parseCheck, plainSentence } from './check.ts';
+import { objectsOf } from '../lab/goal-objects.ts';
+import type { LabShow } from '../lab/lab.ts';
+import { FORMER_VIEW_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../lab/screen-names.ts';
+import type { Block } from './pieces.ts';
+import type { Problems } from './problems.ts';
+import { namesOf, newerName } from './vocabulary.ts';
 
 const MAX_SPEED = 10;
 

@@ -1,9 +1,9 @@
 /** Lab solutions: scripts that can also have step headings and `write` lines. */
-import { parseScript, problemText, type Action } from '../../sim/script';
-import { parseCheck } from './check';
-import type { SolutionLine } from '../lab/lab';
-import type { Reading } from './blocks';
-import { absolute } from './paths';
+import { parseScript, problemText, type Action } from '../../sim/script/index.ts';
+import { parseCheck } from './check.ts';
+import type { SolutionLine } from '../lab/lab.ts';
+import type { Reading } from './blocks.ts';
+import { absolute } from './paths.ts';
 
 export interface Placed {
   readonly line: number;

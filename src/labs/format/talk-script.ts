@@ -2,10 +2,10 @@
  * The checks of a talk's script that need no cluster, and the line that its caption waits for.
  * Untranslated: syntax errors are for authors.
  */
-import { distance } from '../../lib/base';
-import { helpOn } from '../../sim/loop/chaos/help';
-import { parseScript, problemText, type Action } from '../../sim/script';
-import { parseCheck } from './check';
+import { distance } from '../../lib/base/index.ts';
+import { helpOn } from '../../sim/loop/chaos/help.ts';
+import { parseScript, problemText, type Action } from '../../sim/script/index.ts';
+import { parseCheck } from './check.ts';
 
 export interface ScriptMistake {
   /** The index of the line. */

@@ -2,12 +2,12 @@
  * The `trial` block: a stored trial for the step's checks about a store.
  * Untranslated: its messages are for lab authors.
  */
-import type { Trial, TrialEvent } from '../../api';
-import { storeCheck } from '../checks/store-sentence';
-import type { Check, LabPart } from '../lab/lab';
-import { nodesOf, parseEvent } from '../search/trial-text';
-import type { Block } from './pieces';
-import type { Problems } from './problems';
+import type { Trial, TrialEvent } from '../../api/index.ts';
+import { storeCheck } from '../checks/store-sentence.ts';
+import type { Check, LabPart } from '../lab/lab.ts';
+import { nodesOf, parseEvent } from '../search/trial-text.ts';
+import type { Block } from './pieces.ts';
+import type { Problems } from './problems.ts';
 
 export interface StoredTrial extends Trial {
   readonly line: number;

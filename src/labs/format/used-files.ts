@@ -1,9 +1,9 @@
 /** The files that a lab uses. Only these travel with it, so a teacher's notes in its folder stay private. */
-import { fileNamed, plainPath } from './paths';
-import { languageOfFile } from './po-files';
-import { EXAM_FILE, LAB_FILE } from './problems';
-import { readLab, type LabFiles } from './read-lab';
-import { Wanted } from './wanted';
+import { fileNamed, plainPath } from './paths.ts';
+import { languageOfFile } from './po-files.ts';
+import { EXAM_FILE, LAB_FILE } from './problems.ts';
+import { readLab, type LabFiles } from './read-lab.ts';
+import { Wanted } from './wanted.ts';
 
 /** The files that a file manager or git adds, which nobody would miss. */
 const CLUTTER = /(^|\/)(\.git\/|__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/i;

@@ -3,11 +3,11 @@
  * choice from each line. The text is filled in before it is parsed, and every line keeps its number.
  * Untranslated: its messages are for lab authors.
  */
-import type { LabVariation } from '../lab/lab';
-import { fenceLike } from './fences';
-import { markdownNodes, type MarkdownNode } from './markdown-nodes';
-import { PLACEHOLDER } from './placeholders';
-import { Problems } from './problems';
+import type { LabVariation } from '../lab/lab.ts';
+import { fenceLike } from './fences.ts';
+import { markdownNodes, type MarkdownNode } from './markdown-nodes.ts';
+import { PLACEHOLDER } from './placeholders.ts';
+import { Problems } from './problems.ts';
 
 /** The limit on a lab's variations, which keeps verifying all of them practical. */
 const MAX_VARIATIONS = 100;

@@ -5,7 +5,7 @@
  * of files that use it as plain text. Give every new name 2. In format 1 it then stays unknown, with a warning.
  * Untranslated: its messages are for lab authors.
  */
-import type { Problems } from './problems';
+import type { Problems } from './problems.ts';
 
 export const LATEST_FORMAT = 2;
 

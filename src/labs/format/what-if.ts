@@ -2,14 +2,14 @@
  * What-ifs: the same timed actions on two copies of a cluster, one of which is changed first.
  * Untranslated: syntax errors are for authors.
  */
-import { SECOND_US } from '../../lib/base';
-import type { ForkAction, ForkRequest } from '../../host';
-import { isPlayable } from '../../sim/loop/demos/script';
-import { parseScript, problemText, type Action } from '../../sim/script';
-import { withPlaceholders } from './placeholders';
-import { Problems } from './problems';
-import { isKnown, LATEST_FORMAT, type Name } from './vocabulary';
-import type { Experiment } from '../lab/lab';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ForkAction, ForkRequest } from '../../host/index.ts';
+import { isPlayable } from '../../sim/loop/demos/script.ts';
+import { parseScript, problemText, type Action } from '../../sim/script/index.ts';
+import { withPlaceholders } from './placeholders.ts';
+import { Problems } from './problems.ts';
+import { isKnown, LATEST_FORMAT, type Name } from './vocabulary.ts';
+import type { Experiment } from '../lab/lab.ts';
 
 interface Timeline extends ForkRequest {
   readonly actions: readonly (ForkAction & { readonly isChange: boolean })[];

@@ -1,9 +1,9 @@
 /** Questions, answers and keys as plain text. `passage` translates what the lab's author wrote. */
-import { t } from '../../i18n';
-import type { Assignment, Cell, StudentAnswer } from '../class';
-import { passageText } from '../format/passage-text';
-import type { LabQuestion } from '../lab/lab';
-import { counts, questionFor } from './rulings';
+import { t } from '../../i18n/index.ts';
+import type { Assignment, Cell, StudentAnswer } from '../class/index.ts';
+import { passageText } from '../format/passage-text.ts';
+import type { LabQuestion } from '../lab/lab.ts';
+import { counts, questionFor } from './rulings.ts';
 
 type Passage = (text: string) => string;
 const asWritten: Passage = (text) => text;

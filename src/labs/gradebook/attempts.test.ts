@@ -1,12 +1,12 @@
 /** Tests of retried answers, from the guide's record to the grade. */
 import { expect, it } from 'vitest';
-import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student';
-import { examOf } from '../../testing/class/small-exam';
-import { attemptsAt, corrected, LAB_WORK, readSubmission, recordWork } from '../class';
-import type { Assignment, WorkByStep } from '../class';
-import { parseLab } from '../format/read-lab';
-import { noteAnswer, startLab } from '../progress/progress';
-import * as gradebook from '.';
+import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student.ts';
+import { examOf } from '../../testing/class/small-exam.ts';
+import { attemptsAt, corrected, LAB_WORK, readSubmission, recordWork } from '../class/index.ts';
+import type { Assignment, WorkByStep } from '../class/index.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { noteAnswer, startLab } from '../progress/progress.ts';
+import * as gradebook from './index.ts';
 
 const TEXT = '---\nformat: 2\nnodes: 1\n---\n## Port\n~~~question\nWhich port?\n= 80\n~~~\n';
 const HOMEWORK = assignmentOf([[['lab.md', TEXT]]]);

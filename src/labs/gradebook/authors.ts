@@ -1,9 +1,9 @@
 /** Work that was started under a very different name. Only the teacher knows whether that was the same student. */
-import { isSimilarName } from '../class';
-import type { Gradebook } from './book';
-import type { HandIns } from './hand-ins';
-import { isNameOf, nameKey } from './names';
-import type { RecordOf } from './records';
+import { isSimilarName } from '../class/index.ts';
+import type { Gradebook } from './book.ts';
+import type { HandIns } from './hand-ins.ts';
+import { isNameOf, nameKey } from './names.ts';
+import type { RecordOf } from './records.ts';
 
 /** The earlier name, unless the change only corrected it, or the LMS knows the student by it. */
 export function otherAuthorOf({ upload: { submission }, uploader }: HandIns): string | undefined {

@@ -1,8 +1,8 @@
 /** Gradebook files: a header, and then one record per line (JSON Lines), so that a grade can be appended. */
 import * as z from 'zod/mini';
-import { english } from '../../i18n';
-import { readAssignment, writeAssignment } from '../class';
-import { RECORD, type BookRecord } from './records';
+import { english } from '../../i18n/index.ts';
+import { readAssignment, writeAssignment } from '../class/index.ts';
+import { RECORD, type BookRecord } from './records.ts';
 
 export const BOOK_MAX_BYTES = 100_000_000;
 export const BOOK_TOO_LARGE = english`A gradebook file can be up to ${BOOK_MAX_BYTES / 1e6} MB.`;

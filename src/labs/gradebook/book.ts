@@ -1,9 +1,9 @@
 /** A gradebook in memory. Its owner saves the changes: the page in IndexedDB, and the command in a file. */
-import { isSameTerm, NEEDS_TEACHER_COPY, rulesDigest, scoreOf } from '../class';
-import { studentCopy, succeeding, writeAssignment } from '../class';
-import type { Assignment, Graded } from '../class';
-import { losesNothing, replaces, revisionOf, rulingId, timeAfter } from './records';
-import type { BookRecord, RecordOf, Ruling } from './records';
+import { isSameTerm, NEEDS_TEACHER_COPY, rulesDigest, scoreOf } from '../class/index.ts';
+import { studentCopy, succeeding, writeAssignment } from '../class/index.ts';
+import type { Assignment, Graded } from '../class/index.ts';
+import { losesNothing, replaces, revisionOf, rulingId, timeAfter } from './records.ts';
+import type { BookRecord, RecordOf, Ruling } from './records.ts';
 
 type Kind = BookRecord['kind'];
 type Undated<R> = R extends unknown ? Omit<R, 'at'> : never;

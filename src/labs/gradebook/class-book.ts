@@ -3,11 +3,11 @@
  * exchange changes. A removal is recorded under a hash of the record's key, which names no student.
  */
 import * as z from 'zod/mini';
-import { Fingerprint } from '../../lib/base';
-import { rowIdOf } from './entries';
-import { nameKey } from './names';
-import { replaces, type BookRecord, type RecordOf } from './records';
-import { seatRowOf } from './waiting';
+import { Fingerprint } from '../../lib/base/index.ts';
+import { rowIdOf } from './entries.ts';
+import { nameKey } from './names.ts';
+import { replaces, type BookRecord, type RecordOf } from './records.ts';
+import { seatRowOf } from './waiting.ts';
 
 /** The time at which a browser wrote or removed a record, by `hashOf` the record. */
 export const EDITS = z.record(z.string(), z.tuple([z.number(), z.boolean()]));

@@ -3,13 +3,13 @@
  * result. If that result changes, the row has no total until the teacher keeps or drops the correction. A
  * corrected total was also made for the points that its steps had.
  */
-import { Fingerprint } from '../../lib/base';
-import { groupBy } from '../../model';
-import type { Assignment, Cell } from '../class';
-import type { Gradebook } from './book';
-import { rowIdOf, type Entry } from './entries';
-import { rounded, sumOf } from './points';
-import { timeAfter, type RecordOf } from './records';
+import { Fingerprint } from '../../lib/base/index.ts';
+import { groupBy } from '../../model/index.ts';
+import type { Assignment, Cell } from '../class/index.ts';
+import type { Gradebook } from './book.ts';
+import { rowIdOf, type Entry } from './entries.ts';
+import { rounded, sumOf } from './points.ts';
+import { timeAfter, type RecordOf } from './records.ts';
 
 /** A row's corrections, scaled to the steps' current points. */
 interface Correction {

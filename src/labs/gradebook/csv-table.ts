@@ -1,7 +1,7 @@
 /** CSV files as people save them: with any common separator and encoding, and with rows above the header. */
 import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-browser.js';
 import Papa from 'papaparse';
-import { english } from '../../i18n';
+import { english } from '../../i18n/index.ts';
 
 export const SHEET_MAX_BYTES = 10_000_000;
 const MAX_ROWS = 10_000;

@@ -1,12 +1,12 @@
 /** The entries of one assignment: each student's uploads, and the name under which they are graded. */
-import { groupBy } from '../../model';
-import { isAnonymous, isSimilarName, type Assignment } from '../class';
-import { isSameAuthor, otherAuthorOf } from './authors';
-import { byName, type Gradebook } from './book';
-import { joinConfirmed, joinContinued, mayBeSame, type HandIns } from './hand-ins';
-import { isNameOf, nameKey } from './names';
-import type { RecordOf } from './records';
-import { awaitsReplay, beforeNewerCopies, withWaitingFiles } from './waiting';
+import { groupBy } from '../../model/index.ts';
+import { isAnonymous, isSimilarName, type Assignment } from '../class/index.ts';
+import { isSameAuthor, otherAuthorOf } from './authors.ts';
+import { byName, type Gradebook } from './book.ts';
+import { joinConfirmed, joinContinued, mayBeSame, type HandIns } from './hand-ins.ts';
+import { isNameOf, nameKey } from './names.ts';
+import type { RecordOf } from './records.ts';
+import { awaitsReplay, beforeNewerCopies, withWaitingFiles } from './waiting.ts';
 
 type Upload = RecordOf<'upload'>;
 

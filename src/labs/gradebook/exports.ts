@@ -2,14 +2,14 @@
  * The gradebook's own CSV files. An empty field is no grade.
  * Untranslated: scripts read these columns.
  */
-import { writeCsv } from '../../lib/base';
-import { columnsOf, partsOf, tableOf } from '../class';
-import { answersIn } from './answer-words';
-import { sumOf } from './points';
-import type { BookPage } from './rows';
-import { counts } from './rulings';
-import type { Student } from './students';
-import { openStepsOf } from './written';
+import { writeCsv } from '../../lib/base/index.ts';
+import { columnsOf, partsOf, tableOf } from '../class/index.ts';
+import { answersIn } from './answer-words.ts';
+import { sumOf } from './points.ts';
+import type { BookPage } from './rows.ts';
+import { counts } from './rulings.ts';
+import type { Student } from './students.ts';
+import { openStepsOf } from './written.ts';
 
 /** New columns go last, because scripts may read the others by position. */
 export function assignmentCsv({ assignment, rows, possible }: BookPage): string {

@@ -1,6 +1,6 @@
 /** Feedback pages: one self-contained HTML file for each student. A page never names another student. */
-import { language, t, translated } from '../../i18n';
-import { savedText } from '../../model/why/saved';
+import { language, t, translated } from '../../i18n/index.ts';
+import { savedText } from '../../model/why/saved.ts';
 import {
   assignedColumns,
   fileName,
@@ -10,14 +10,14 @@ import {
   type Assignment,
   type Column,
   type GradeWords,
-} from '../class';
-import { escapeHtml } from '../format/markdown-html';
-import { answersIn, verdictText } from './answer-words';
-import { sumOf } from './points';
-import type { BookPage, BookRow } from './rows';
-import type { Student } from './students';
-import { flagText, pointsText } from './words';
-import { openStepsOf, paragraphsIn } from './written';
+} from '../class/index.ts';
+import { escapeHtml } from '../format/markdown-html.ts';
+import { answersIn, verdictText } from './answer-words.ts';
+import { sumOf } from './points.ts';
+import type { BookPage, BookRow } from './rows.ts';
+import type { Student } from './students.ts';
+import { flagText, pointsText } from './words.ts';
+import { openStepsOf, paragraphsIn } from './written.ts';
 
 // untranslated: CSS
 const STYLE = `

@@ -1,10 +1,17 @@
 /** The way from handed-in files to a gradebook's records: each is filed under an assignment, and then replayed. */
-import { groupBy } from '../../model';
-import { copyForWork, foreignCause, grade, originOf, scoreOf, UNGRADED } from '../class';
-import type { Accepted, Assignment, GradeOptions, Intake, RefusedFile, Submission } from '../class';
-import type { Gradebook } from './book';
-import { rowIdOf } from './entries';
-import type { RecordOf } from './records';
+import { groupBy } from '../../model/index.ts';
+import { copyForWork, foreignCause, grade, originOf, scoreOf, UNGRADED } from '../class/index.ts';
+import type {
+  Accepted,
+  Assignment,
+  GradeOptions,
+  Intake,
+  RefusedFile,
+  Submission,
+} from '../class/index.ts';
+import type { Gradebook } from './book.ts';
+import { rowIdOf } from './entries.ts';
+import type { RecordOf } from './records.ts';
 
 interface Received {
   readonly file: string;

@@ -1,16 +1,16 @@
 /** Filling in an LMS's grade sheet. A grade is written only where exactly one row and one submission match. */
-import { inertText } from '../../lib/base';
-import { groupBy } from '../../model';
-import { plainName } from '../class';
-import { escapeHtml } from '../format/markdown-html';
-import type { Gradebook } from './book';
-import { writeTable } from './csv-table';
-import type { LmsSheet } from './lms-sheet';
-import { caveatOf, claiming, matchesIn } from './matching';
-import { rounded } from './points';
-import type { BookPage, BookRow } from './rows';
-import type { Finding } from './words';
-import { allComments } from './written';
+import { inertText } from '../../lib/base/index.ts';
+import { groupBy } from '../../model/index.ts';
+import { plainName } from '../class/index.ts';
+import { escapeHtml } from '../format/markdown-html.ts';
+import type { Gradebook } from './book.ts';
+import { writeTable } from './csv-table.ts';
+import type { LmsSheet } from './lms-sheet.ts';
+import { caveatOf, claiming, matchesIn } from './matching.ts';
+import { rounded } from './points.ts';
+import type { BookPage, BookRow } from './rows.ts';
+import type { Finding } from './words.ts';
+import { allComments } from './written.ts';
 
 /** The column that gets each assignment's grades, by assignment ID. */
 export type Placement = ReadonlyMap<string, number | 'new'>;

@@ -7,7 +7,7 @@ import {
   moodleWorksheet,
   moodleZip,
   zipOf,
-} from '../../testing/class/lms-files';
+} from '../../testing/class/lms-files.ts';
 import {
   bookOf,
   filled,
@@ -16,12 +16,12 @@ import {
   rowsOf,
   studentsOf,
   tableOf,
-} from '../../testing/class/invented-book';
-import { WEEK1, WEEK2, work } from '../../testing/class/invented-book';
-import { SMALL_LAB } from '../../testing/class/small-lab';
-import { corrected, forNewTerm, NO_CELL, originOf } from '../class';
-import * as gradebook from '.';
-import { Gradebook } from '.';
+} from '../../testing/class/invented-book.ts';
+import { WEEK1, WEEK2, work } from '../../testing/class/invented-book.ts';
+import { SMALL_LAB } from '../../testing/class/small-lab.ts';
+import { corrected, forNewTerm, NO_CELL, originOf } from '../class/index.ts';
+import * as gradebook from './index.ts';
+import { Gradebook } from './index.ts';
 
 it.each([
   ['a.zip/Zoë Müller_4711_assignsubmission_file/x.json', 'moodle 4711'],

@@ -1,11 +1,17 @@
 /** Second hand-ins, namesakes, and corrections that outlast a change. */
 import { describe, expect, it } from 'vitest';
-import { filled, pagesOf, tableOf, WEEK1 } from '../../testing/class/invented-book';
-import { moodleWorksheet } from '../../testing/class/lms-files';
-import { examOf, SMALL_EXAM } from '../../testing/class/small-exam';
-import { NO_CELL, readSubmission, writeSubmission, type Assignment, type Cell } from '../class';
-import * as gradebook from '.';
-import { answerNamesakes, comment, correct, Gradebook } from '.';
+import { filled, pagesOf, tableOf, WEEK1 } from '../../testing/class/invented-book.ts';
+import { moodleWorksheet } from '../../testing/class/lms-files.ts';
+import { examOf, SMALL_EXAM } from '../../testing/class/small-exam.ts';
+import {
+  NO_CELL,
+  readSubmission,
+  writeSubmission,
+  type Assignment,
+  type Cell,
+} from '../class/index.ts';
+import * as gradebook from './index.ts';
+import { answerNamesakes, comment, correct, Gradebook } from './index.ts';
 
 interface Options {
   readonly name?: string;

@@ -2,10 +2,10 @@
  * A student's several submissions for one assignment. One that continues another replaces it. Otherwise only the
  * teacher knows whether two submissions with one name are one student's.
  */
-import { isSimilarName, type Assignment, type Uploader } from '../class';
-import type { Gradebook } from './book';
-import { nameKey } from './names';
-import { losesNothing, type RecordOf } from './records';
+import { isSimilarName, type Assignment, type Uploader } from '../class/index.ts';
+import type { Gradebook } from './book.ts';
+import { nameKey } from './names.ts';
+import { losesNothing, type RecordOf } from './records.ts';
 
 type Upload = RecordOf<'upload'>;
 type Answer = RecordOf<'namesakes'>;

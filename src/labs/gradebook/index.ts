@@ -1,24 +1,24 @@
 /**
  * Entry point for the gradebook, which the teacher's page and the `drydock` command share. See docs/gradebook.md.
  */
-export * from './answer-words';
-export { answerAuthor } from './authors';
-export * from './book';
-export * from './book-file';
-export * from './class-book';
-export * from './corrections';
-export { rename } from './entries';
-export * from './exports';
-export { answerNamesakes, askAgain } from './hand-ins';
-export * from './feedback';
-export * from './fill';
-export * from './filing';
-export * from './lms-sheet';
-export * from './records';
-export * from './points';
-export * from './rows';
-export * from './rulings';
-export * from './students';
-export * from './stuck';
-export * from './words';
-export * from './written';
+export * from './answer-words.ts';
+export { answerAuthor } from './authors.ts';
+export * from './book.ts';
+export * from './book-file.ts';
+export * from './class-book.ts';
+export * from './corrections.ts';
+export { rename } from './entries.ts';
+export * from './exports.ts';
+export { answerNamesakes, askAgain } from './hand-ins.ts';
+export * from './feedback.ts';
+export * from './fill.ts';
+export * from './filing.ts';
+export * from './lms-sheet.ts';
+export * from './records.ts';
+export * from './points.ts';
+export * from './rows.ts';
+export * from './rulings.ts';
+export * from './students.ts';
+export * from './stuck.ts';
+export * from './words.ts';
+export * from './written.ts';

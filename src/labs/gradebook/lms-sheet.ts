@@ -3,12 +3,12 @@
  * mod/assign/feedback/offline/importgradeslib.php and grade/import/csv/classes/load_data.php, and Canvas's
  * lib/gradebook_importer.rb.
  */
-import { english } from '../../i18n';
-import { plainName } from '../class';
-import { readTable, type Table } from './csv-table';
-import { MOODLE, MOODLE_ACTIVITY, MOODLE_FEEDBACK, MOODLE_POINTS } from './moodle-headings';
+import { english } from '../../i18n/index.ts';
+import { plainName } from '../class/index.ts';
+import { readTable, type Table } from './csv-table.ts';
+import { MOODLE, MOODLE_ACTIVITY, MOODLE_FEEDBACK, MOODLE_POINTS } from './moodle-headings.ts';
 
-export { SHEET_MAX_BYTES } from './csv-table';
+export { SHEET_MAX_BYTES } from './csv-table.ts';
 
 export interface SheetStudent {
   readonly name: string;

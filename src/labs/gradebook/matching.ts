@@ -2,13 +2,13 @@
  * The pairing of a sheet's lines with a gradebook's rows. Anything that is in doubt stays
  * unpaired, and is reported.
  */
-import { groupBy } from '../../model';
-import { isAnonymous, type Uploader } from '../class';
-import type { LmsSheet, SheetStudent } from './lms-sheet';
-import { isNameOf, isSameName, nameKey, ordersOf } from './names';
-import type { BookPage, BookRow } from './rows';
-import { withWork } from './students';
-import type { Finding } from './words';
+import { groupBy } from '../../model/index.ts';
+import { isAnonymous, type Uploader } from '../class/index.ts';
+import type { LmsSheet, SheetStudent } from './lms-sheet.ts';
+import { isNameOf, isSameName, nameKey, ordersOf } from './names.ts';
+import type { BookPage, BookRow } from './rows.ts';
+import { withWork } from './students.ts';
+import type { Finding } from './words.ts';
 
 type Listed = SheetStudent & { readonly line: number };
 

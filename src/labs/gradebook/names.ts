@@ -1,5 +1,5 @@
 /** Comparison of names. Only case, spacing and punctuation are ignored: similar names are different students. */
-import { plainName, type Uploader } from '../class';
+import { plainName, type Uploader } from '../class/index.ts';
 
 /** Moodle removes apostrophes from the names of folders. */
 const wordsOf = (name: string): string[] =>

@@ -14,7 +14,7 @@ import {
   type Assignment,
   type Cell,
   type ClassAnswer,
-} from '../class';
+} from '../class/index.ts';
 
 export const MAX_POINTS = 1000;
 const POINTS = z.number().check(z.gte(0), z.lte(MAX_POINTS));

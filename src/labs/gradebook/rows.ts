@@ -1,15 +1,15 @@
 /** The rows of one assignment, each with its points and notes. */
-import { groupBy } from '../../model';
-import { isAnonymous, UNGRADED, type Assignment, type Cell, type Row } from '../class';
-import { answersIn } from './answer-words';
-import type { Gradebook } from './book';
-import { grading, type Grade } from './corrections';
-import { entriesOf, isOwn, sharedNames, type Entry } from './entries';
-import { nameKey } from './names';
-import { sumOf } from './points';
-import { counts, lacksAttempts, ruled } from './rulings';
-import { flagText, type Flag } from './words';
-import { withVerdicts } from './written';
+import { groupBy } from '../../model/index.ts';
+import { isAnonymous, UNGRADED, type Assignment, type Cell, type Row } from '../class/index.ts';
+import { answersIn } from './answer-words.ts';
+import type { Gradebook } from './book.ts';
+import { grading, type Grade } from './corrections.ts';
+import { entriesOf, isOwn, sharedNames, type Entry } from './entries.ts';
+import { nameKey } from './names.ts';
+import { sumOf } from './points.ts';
+import { counts, lacksAttempts, ruled } from './rulings.ts';
+import { flagText, type Flag } from './words.ts';
+import { withVerdicts } from './written.ts';
 
 export interface BookRow extends Row, Entry, Grade {
   readonly flags: readonly Flag[];

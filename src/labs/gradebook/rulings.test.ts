@@ -1,10 +1,10 @@
 /** Tests of the answers that the teacher sees, and of rulings on them. The submissions are replayed. */
 import { expect, it } from 'vitest';
-import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student';
-import { examOf } from '../../testing/class/small-exam';
-import { corrected, partsOf, readSubmission, reportedCells, variantOf } from '../class';
-import type { Assignment, SubmittedPart } from '../class';
-import * as gradebook from '.';
+import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student.ts';
+import { examOf } from '../../testing/class/small-exam.ts';
+import { corrected, partsOf, readSubmission, reportedCells, variantOf } from '../class/index.ts';
+import type { Assignment, SubmittedPart } from '../class/index.ts';
+import * as gradebook from './index.ts';
 
 const QUIZ = `---\nformat: 2\nnodes: 1\n---
 ## Quorum

@@ -1,12 +1,12 @@
 /**
  * The class's answers to each question, and the teacher's rulings on them. A ruling applies to the whole class.
  */
-import { groupBy } from '../../model';
-import { NO_ANSWER, writtenQuestions, WRONG_ANSWER } from '../class';
-import type { Assignment, Cell, ClassAnswer, Row, StudentAnswer, Verdict } from '../class';
-import type { LabQuestion } from '../lab/lab';
-import type { Gradebook } from './book';
-import { answerKey, rulingId, type Ruling } from './records';
+import { groupBy } from '../../model/index.ts';
+import { NO_ANSWER, writtenQuestions, WRONG_ANSWER } from '../class/index.ts';
+import type { Assignment, Cell, ClassAnswer, Row, StudentAnswer, Verdict } from '../class/index.ts';
+import type { LabQuestion } from '../lab/lab.ts';
+import type { Gradebook } from './book.ts';
+import { answerKey, rulingId, type Ruling } from './records.ts';
 
 /** Whether an answer counts as right, after the teacher's ruling. */
 export const counts = ({ isRight, isOverruled = false }: StudentAnswer): boolean =>

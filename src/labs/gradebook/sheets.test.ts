@@ -1,6 +1,6 @@
 /** Tests that a grade reaches the right line of a sheet, in every language and encoding. */
 import { describe, expect, it } from 'vitest';
-import { inertText } from '../../lib/base';
+import { inertText } from '../../lib/base/index.ts';
 import {
   bookOf,
   filled,
@@ -8,10 +8,10 @@ import {
   ROSTER,
   rowsOf,
   tableOf,
-} from '../../testing/class/invented-book';
-import { WEEK1, WEEK2, work } from '../../testing/class/invented-book';
-import { canvasSheet, moodleWorksheet, moodleZip, zipOf } from '../../testing/class/lms-files';
-import * as gradebook from '.';
+} from '../../testing/class/invented-book.ts';
+import { WEEK1, WEEK2, work } from '../../testing/class/invented-book.ts';
+import { canvasSheet, moodleWorksheet, moodleZip, zipOf } from '../../testing/class/lms-files.ts';
+import * as gradebook from './index.ts';
 
 const HEADINGS = 'Identifier,Full name,Grade,Maximum grade,Last modified (grade)';
 const worksheet = (names: readonly string[], groups?: readonly string[]) =>

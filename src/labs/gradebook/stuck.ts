@@ -1,6 +1,6 @@
 /** The steps on which students were stuck: how many, for how long, and why. */
-import { groupBy } from '../../model';
-import { errorKind, tookLong, type Cell, type Row } from '../class';
+import { groupBy } from '../../model/index.ts';
+import { errorKind, tookLong, type Cell, type Row } from '../class/index.ts';
 
 export interface Obstacle {
   /** An established cause, or else an error message, or else a check that didn't pass. */

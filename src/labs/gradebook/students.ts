@@ -1,12 +1,12 @@
 /** The students of a term, each with their rows in all assignments. */
-import { groupBy } from '../../model';
-import { isAnonymous } from '../class';
-import { byName, type Gradebook } from './book';
-import { nameKey } from './names';
-import { sumOf } from './points';
-import type { BookPage, BookRow } from './rows';
-import type { Lack } from './words';
-import { awaitsPoints } from './written';
+import { groupBy } from '../../model/index.ts';
+import { isAnonymous } from '../class/index.ts';
+import { byName, type Gradebook } from './book.ts';
+import { nameKey } from './names.ts';
+import { sumOf } from './points.ts';
+import type { BookPage, BookRow } from './rows.ts';
+import type { Lack } from './words.ts';
+import { awaitsPoints } from './written.ts';
 
 export interface Student {
   readonly id: string;

@@ -2,11 +2,11 @@
  * Newer work that has no result yet. Until it has one, the student keeps one row with the earlier result, so the
  * teacher can go on grading. That row has no total.
  */
-import { groupBy } from '../../model';
-import type { Gradebook } from './book';
-import type { HandIns } from './hand-ins';
-import { nameKey } from './names';
-import type { RecordOf } from './records';
+import { groupBy } from '../../model/index.ts';
+import type { Gradebook } from './book.ts';
+import type { HandIns } from './hand-ins.ts';
+import { nameKey } from './names.ts';
+import type { RecordOf } from './records.ts';
 
 type Upload = RecordOf<'upload'>;
 

@@ -1,9 +1,9 @@
 /** The gradebook's messages, and their English text. A flag states a fact, and never says who copied. */
-import { english, form, formatNumber, plural, t } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
-import { savedText } from '../../model/why/saved';
-import type { Assignment } from '../class';
-import type { Obstacle, StuckStep } from './stuck';
+import { english, form, formatNumber, plural, t } from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
+import { savedText } from '../../model/why/saved.ts';
+import type { Assignment } from '../class/index.ts';
+import type { Obstacle, StuckStep } from './stuck.ts';
 
 export type Flag =
   | {

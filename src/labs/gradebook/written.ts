@@ -1,11 +1,11 @@
 /** An assignment's open questions, and the students' written answers. */
-import { memoized, oncePer } from '../../lib/base';
-import type { Assignment, Cell } from '../class';
-import { passageText } from '../format/passage-text';
-import { LAB_FILE } from '../format/problems';
-import { parseLab } from '../format/read-lab';
-import { openQuestionIn, type OpenQuestion } from '../lab/lab';
-import type { Grade } from './corrections';
+import { memoized, oncePer } from '../../lib/base/index.ts';
+import type { Assignment, Cell } from '../class/index.ts';
+import { passageText } from '../format/passage-text.ts';
+import { LAB_FILE } from '../format/problems.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { openQuestionIn, type OpenQuestion } from '../lab/lab.ts';
+import type { Grade } from './corrections.ts';
 
 export interface OpenStep {
   /** The index among the graded steps. */

@@ -1,8 +1,8 @@
 /** The watch over a step's `assume` checks, which state what its objects can't show. */
-import { isOver } from '../progress/cards';
-import type { Check } from '../lab/lab';
-import { scriptKey } from '../checks/script';
-import type { GuideState, Seen } from './observation';
+import { isOver } from '../progress/cards.ts';
+import type { Check } from '../lab/lab.ts';
+import { scriptKey } from '../checks/script.ts';
+import type { GuideState, Seen } from './observation.ts';
 
 /** The checks that must hold now. One that the step itself may break has to hold only at the start. */
 export function watched({ held, broken }: GuideState, seen: Seen): Check[] {

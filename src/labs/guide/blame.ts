@@ -1,14 +1,14 @@
 /** The command behind each difference that arises in a step, which is the one that Undo takes back. */
-import { joinLines } from '../../lib/base';
-import { failureOf, flagValues, type CommandFacts } from '../../model/commands/facts';
-import type { LabView } from '../../sim/conditions';
-import { actionsOf, covers, nameOf, type Action } from '../effects/actions';
-import { isKind, objectOf } from '../effects/object-id';
-import { textOf, type LabStep } from '../lab/lab';
-import { isSameCommand } from '../progress/command-attempts';
-import { isLook } from './deeds';
-import { isBlocking, keyOf, type Difference, type Trouble } from './difference';
-import type { Blame, GuideState, Results, Seen } from './observation';
+import { joinLines } from '../../lib/base/index.ts';
+import { failureOf, flagValues, type CommandFacts } from '../../model/commands/facts.ts';
+import type { LabView } from '../../sim/conditions/index.ts';
+import { actionsOf, covers, nameOf, type Action } from '../effects/actions.ts';
+import { isKind, objectOf } from '../effects/object-id.ts';
+import { textOf, type LabStep } from '../lab/lab.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import { isLook } from './deeds.ts';
+import { isBlocking, keyOf, type Difference, type Trouble } from './difference.ts';
+import type { Blame, GuideState, Results, Seen } from './observation.ts';
 
 /** A command as it was typed. A fault from the mouse gets the words of its `chaos` command. */
 export const commandText = ({ lines, faults }: CommandFacts): string =>

@@ -2,19 +2,19 @@
  * The learner's choice of another node with the same role. The lab and its rehearsal then trade the two nodes'
  * names, so that the step's text, goals and prediction are about the learner's node.
  */
-import { SECOND_US } from '../../lib/base';
-import { isEqual } from '../../model';
-import type { CommandFacts } from '../../model/commands/facts';
-import { clusterOf } from '../../sim/conditions';
-import { commandCheck } from '../checks/script';
-import { actionsOf, covers, type Action } from '../effects/actions';
-import { idOf, isKind, objectOf } from '../effects/object-id';
-import type { Rehearsal } from '../effects/rehearsal';
-import { parseCheck } from '../format/check';
-import { isChallenge, type Check, type Lab } from '../lab/lab';
-import type { LabProgress, NodeChoice } from '../progress/progress';
-import { tradeNames } from '../lab/trade-names';
-import type { Seen } from './observation';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { isEqual } from '../../model/index.ts';
+import type { CommandFacts } from '../../model/commands/facts.ts';
+import { clusterOf } from '../../sim/conditions/index.ts';
+import { commandCheck } from '../checks/script.ts';
+import { actionsOf, covers, type Action } from '../effects/actions.ts';
+import { idOf, isKind, objectOf } from '../effects/object-id.ts';
+import type { Rehearsal } from '../effects/rehearsal.ts';
+import { parseCheck } from '../format/check.ts';
+import { isChallenge, type Check, type Lab } from '../lab/lab.ts';
+import type { LabProgress, NodeChoice } from '../progress/progress.ts';
+import { tradeNames } from '../lab/trade-names.ts';
+import type { Seen } from './observation.ts';
 
 /** A copy with the names traded in all strings and keys. What names neither node keeps its identity. */
 function traded<T>(value: T, choice: NodeChoice, format?: number): T {

@@ -1,10 +1,10 @@
 /** The learner's commands and the lab's that led to a difference, for playing them side by side. */
-import { joinLines } from '../../lib/base';
-import { commandFacts, type CommandFacts } from '../../model/commands/facts';
-import { objectOf } from '../effects/object-id';
-import type { Difference } from './difference';
-import { expectedOf } from './expected';
-import type { GuideState, Situation } from './observation';
+import { joinLines } from '../../lib/base/index.ts';
+import { commandFacts, type CommandFacts } from '../../model/commands/facts.ts';
+import { objectOf } from '../effects/object-id.ts';
+import type { Difference } from './difference.ts';
+import { expectedOf } from './expected.ts';
+import type { GuideState, Situation } from './observation.ts';
 
 /** Leaves out the commands that were refused, and the work on a new object that the learner then made again. */
 function lastAttempt(commands: readonly CommandFacts[], kind: string, existedBefore: boolean) {

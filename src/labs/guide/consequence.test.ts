@@ -1,7 +1,7 @@
 /** Tests that another setting counts only by what follows from it. */
 import { describe, expect, test } from 'vitest';
-import { ownLab } from '../../testing/own-labs';
-import { after, block, inNextStep, labOf, moves, told, verdicts } from '../testdata/learner';
+import { ownLab } from '../../testing/own-labs.ts';
+import { after, block, inNextStep, labOf, moves, told, verdicts } from '../testdata/learner.ts';
 
 const RUN = 'docker run -d --name web';
 

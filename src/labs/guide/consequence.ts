@@ -2,10 +2,10 @@
  * What followed from a setting that differs from the lab's. Without a consequence, a difference costs no
  * verdict. The step's outcome is compared with the rehearsal's: its commands, requests, claims and goals.
  */
-import { sumOfCounts } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { isKind } from '../effects/object-id';
-import { textOf } from '../lab/lab';
+import { sumOfCounts } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { isKind } from '../effects/object-id.ts';
+import { textOf } from '../lab/lab.ts';
 import {
   areMet,
   commandsAfter,
@@ -14,11 +14,11 @@ import {
   openPredictions,
   questionAt,
   SETTLE_US,
-} from '../progress/progress';
-import { hasOtherSetting } from './difference';
-import { isMentioned, wordsIn } from './expected';
-import type { Judgment } from './judge';
-import type { Consequence, GuideState, Seen } from './observation';
+} from '../progress/progress.ts';
+import { hasOtherSetting } from './difference.ts';
+import { isMentioned, wordsIn } from './expected.ts';
+import type { Judgment } from './judge.ts';
+import type { Consequence, GuideState, Seen } from './observation.ts';
 
 /** A command's trace arrives after its output. */
 const TRACE_LAG_US = SECOND_US;

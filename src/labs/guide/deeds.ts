@@ -1,12 +1,12 @@
 /** The learner's actions in a step, each of which matches at most one of the lab's. */
-import { isDockerQuery } from '../../api';
-import type { CommandFacts } from '../../model/commands/facts';
-import { clusterOf, type LabView } from '../../sim/conditions/view';
-import { isSameCommand } from '../progress/command-attempts';
-import { actionsOf, covers, type Action, type TracedAction } from '../effects/actions';
-import { idOf } from '../effects/object-id';
-import { onlyLooks } from '../commands/synonyms';
-import type { Difference } from './difference';
+import { isDockerQuery } from '../../api/index.ts';
+import type { CommandFacts } from '../../model/commands/facts.ts';
+import { clusterOf, type LabView } from '../../sim/conditions/view.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import { actionsOf, covers, type Action, type TracedAction } from '../effects/actions.ts';
+import { idOf } from '../effects/object-id.ts';
+import { onlyLooks } from '../commands/synonyms.ts';
+import type { Difference } from './difference.ts';
 
 const namesIn = ({ terms }: Action) => terms.filter((term) => !/^(--|(on|from|in) )/.test(term));
 const placesIn = ({ terms }: Action) => terms.filter((term) => /^(on|from|in) /.test(term));

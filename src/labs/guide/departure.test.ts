@@ -1,11 +1,11 @@
 /** Tests that the guide states a step's conclusion, a trouble or a failure only while it is true. */
 import { expect, test } from 'vitest';
-import { commandFacts } from '../../model';
-import { ownLab } from '../../testing/own-labs';
-import { cardNote, nextCard } from '../progress/cards';
-import type { CarelessLearner } from '../slips/careless-learner';
-import { after, block, labOf, learnerAt, moves } from '../testdata/learner';
-import { goneText, settingText } from './words';
+import { commandFacts } from '../../model/index.ts';
+import { ownLab } from '../../testing/own-labs.ts';
+import { cardNote, nextCard } from '../progress/cards.ts';
+import type { CarelessLearner } from '../slips/careless-learner.ts';
+import { after, block, labOf, learnerAt, moves } from '../testdata/learner.ts';
+import { goneText, settingText } from './words.ts';
 
 const settings = ({ differences }: CarelessLearner) =>
   differences.map((each) => settingText(each, 'own'));

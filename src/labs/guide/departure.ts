@@ -2,13 +2,20 @@
  * The cards whose text describes something that the learner's commands didn't do. The guide introduces that text
  * as what the lab's command does, and puts the difference before it.
  */
-import { entriesIn, idsIn, isByPort, isKind, objectOf, type ObjectId } from '../effects/object-id';
-import { agreesWith, listed } from '../effects/state';
-import { cardsOf, lastShownCard } from '../progress/cards';
-import { keyOf } from './difference';
-import type { Line } from './expected';
-import type { Departure, GuideState, Result, Results, Seen } from './observation';
-import { isChanging } from './rules';
+import {
+  entriesIn,
+  idsIn,
+  isByPort,
+  isKind,
+  objectOf,
+  type ObjectId,
+} from '../effects/object-id.ts';
+import { agreesWith, listed } from '../effects/state.ts';
+import { cardsOf, lastShownCard } from '../progress/cards.ts';
+import { keyOf } from './difference.ts';
+import type { Line } from './expected.ts';
+import type { Departure, GuideState, Result, Results, Seen } from './observation.ts';
+import { isChanging } from './rules.ts';
 
 /** The objects that the lab's run keeps, if the learner's own way to a removal took them too. */
 function alsoRemoved(seen: Seen, { effect }: Line, result: Result | undefined): ObjectId[] {

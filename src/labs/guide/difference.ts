@@ -1,7 +1,7 @@
 /** A difference between the learner's run and the lab's. */
-import type { ObjectId } from '../effects/object-id';
-import type { Check } from '../lab/lab';
-import { isVital, type Version } from './expected';
+import type { ObjectId } from '../effects/object-id.ts';
+import type { Check } from '../lab/lab.ts';
+import { isVital, type Version } from './expected.ts';
 
 export interface Difference {
   readonly id: ObjectId;

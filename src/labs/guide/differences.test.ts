@@ -1,9 +1,9 @@
 /** Tests that the guide names what differs in the learner's run, and asserts nothing that the run disproves. */
 import { describe, expect, test } from 'vitest';
-import { commandsOf, type Command, type Group } from '../../docker/cli';
-import { RELEASES } from '../../api/versions';
-import { ownLab } from '../../testing/own-labs';
-import { FLAG_NAMES } from '../effects/specs';
+import { commandsOf, type Command, type Group } from '../../docker/cli/index.ts';
+import { RELEASES } from '../../api/versions/index.ts';
+import { ownLab } from '../../testing/own-labs.ts';
+import { FLAG_NAMES } from '../effects/specs.ts';
 import {
   after,
   block,
@@ -13,7 +13,7 @@ import {
   moves,
   told,
   verdicts,
-} from '../testdata/learner';
+} from '../testdata/learner.ts';
 
 const SETUP = 'docker swarm init; docker service create -q --name api nginx:alpine';
 const RUN = 'docker run -d --name web';

@@ -2,14 +2,14 @@
  * What the lab's own run says about each step: the objects that it concerns, and every version that they go
  * through. Only what a lab shows is prescribed. An exercise leaves the details of its objects to the learner.
  */
-import { isContents, textFacts } from '../effects/files';
-import { partsOfLines, playedLines } from '../effects/rehearsal';
-import type { Effect, Rehearsal, StepRehearsal } from '../effects/rehearsal';
-import { UNKNOWN, type Facts } from '../effects/specs';
-import { entriesIn, idOf, idsIn, isKind, objectOf, type ObjectId } from '../effects/object-id';
-import { innerPortsOf, mismatches, portsOf, type State } from '../effects/state';
-import { fileOf, isChallenge, textOf } from '../lab/lab';
-import type { Lab, LabStep, SolutionLine } from '../lab/lab';
+import { isContents, textFacts } from '../effects/files.ts';
+import { partsOfLines, playedLines } from '../effects/rehearsal.ts';
+import type { Effect, Rehearsal, StepRehearsal } from '../effects/rehearsal.ts';
+import { UNKNOWN, type Facts } from '../effects/specs.ts';
+import { entriesIn, idOf, idsIn, isKind, objectOf, type ObjectId } from '../effects/object-id.ts';
+import { innerPortsOf, mismatches, portsOf, type State } from '../effects/state.ts';
+import { fileOf, isChallenge, textOf } from '../lab/lab.ts';
+import type { Lab, LabStep, SolutionLine } from '../lab/lab.ts';
 
 export interface Version {
   /** The index of the line that leads to it, or -1 at the start of the step. */

@@ -12,35 +12,35 @@
  *    no prediction is graded, and the command behind it can be undone (blame.ts).
  *    What Drydock can't read, it neither blocks nor asserts.
  */
-import { SECOND_US } from '../../lib/base';
-import { isEqual } from '../../model';
-import { commandFacts } from '../../model/commands/facts';
-import { followCards, isOver } from '../progress/cards';
-import { isSameCommand } from '../progress/command-attempts';
-import { isAboutTerminal } from '../format/check';
-import { isKind, type ObjectId } from '../effects/object-id';
-import { listed } from '../effects/state';
-import { isPlayed, textOf, type Check } from '../lab/lab';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { isEqual } from '../../model/index.ts';
+import { commandFacts } from '../../model/commands/facts.ts';
+import { followCards, isOver } from '../progress/cards.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import { isAboutTerminal } from '../format/check.ts';
+import { isKind, type ObjectId } from '../effects/object-id.ts';
+import { listed } from '../effects/state.ts';
+import { isPlayed, textOf, type Check } from '../lab/lab.ts';
 import {
   areMet,
   commandsAfter,
   evaluateGoals,
   openPredictions,
   withVerdicts,
-} from '../progress/progress';
-import type { LabProgress } from '../progress/progress';
-import { scriptKey } from '../checks/script';
-import { watched, withAssumptions } from './assumed';
-import { withBlame } from './blame';
-import { choiceIn } from './choice';
-import { consequenceOf, failedRequests, restsOnOutcome } from './consequence';
-import { departureOf } from './departure';
-import { hasOtherSetting, isBlocking, keyOf, type Difference, type Trouble } from './difference';
-import { expectedOf } from './expected';
-import { judge, type Judgment } from './judge';
-import type { GuideState, Observation, Results, Seen } from './observation';
-import { latestChange } from './rules';
-import { withGrounds, withRuns } from './runs';
+} from '../progress/progress.ts';
+import type { LabProgress } from '../progress/progress.ts';
+import { scriptKey } from '../checks/script.ts';
+import { watched, withAssumptions } from './assumed.ts';
+import { withBlame } from './blame.ts';
+import { choiceIn } from './choice.ts';
+import { consequenceOf, failedRequests, restsOnOutcome } from './consequence.ts';
+import { departureOf } from './departure.ts';
+import { hasOtherSetting, isBlocking, keyOf, type Difference, type Trouble } from './difference.ts';
+import { expectedOf } from './expected.ts';
+import { judge, type Judgment } from './judge.ts';
+import type { GuideState, Observation, Results, Seen } from './observation.ts';
+import { latestChange } from './rules.ts';
+import { withGrounds, withRuns } from './runs.ts';
 
 export interface Guidance {
   readonly state: GuideState;

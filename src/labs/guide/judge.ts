@@ -2,17 +2,17 @@
  * The judgment of the learner's run against the lab's: its differences, and the result of each of the step's
  * lines.
  */
-import { playedLines } from '../effects/rehearsal';
-import { fileOf, textOf } from '../lab/lab';
-import { cardsOf, openCard } from '../progress/cards';
-import { commandsAfter, openPredictions } from '../progress/progress';
-import { Deeds, type Match } from './deeds';
-import { hasOtherSetting, type Difference } from './difference';
-import { changedBy, type Line } from './expected';
-import { Objects } from './objects';
-import type { GuideState, Result, Results, Seen } from './observation';
-import { printedCommand, RULES, type Evidence } from './rules';
-import { spelled } from './spelling';
+import { playedLines } from '../effects/rehearsal.ts';
+import { fileOf, textOf } from '../lab/lab.ts';
+import { cardsOf, openCard } from '../progress/cards.ts';
+import { commandsAfter, openPredictions } from '../progress/progress.ts';
+import { Deeds, type Match } from './deeds.ts';
+import { hasOtherSetting, type Difference } from './difference.ts';
+import { changedBy, type Line } from './expected.ts';
+import { Objects } from './objects.ts';
+import type { GuideState, Result, Results, Seen } from './observation.ts';
+import { printedCommand, RULES, type Evidence } from './rules.ts';
+import { spelled } from './spelling.ts';
 
 export interface Judgment {
   readonly results: Results;

@@ -1,7 +1,7 @@
 /** The wording of the note that says what a step's open card is waiting for. */
-import { t } from '../../i18n';
-import type { Wording } from '../../lib/base';
-import type { CardNote } from '../progress/cards';
+import { t } from '../../i18n/index.ts';
+import type { Wording } from '../../lib/base/index.ts';
+import type { CardNote } from '../progress/cards.ts';
 
 /** A question and a running command speak for themselves. */
 export type Note = { readonly kind: Exclude<CardNote, 'unanswered' | 'running'> };

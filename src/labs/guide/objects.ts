@@ -1,5 +1,5 @@
 /** The learner's objects beside the lab's: the version that each has reached, and the differences that count. */
-import { UNKNOWN, type Facts } from '../effects/specs';
+import { UNKNOWN, type Facts } from '../effects/specs.ts';
 import {
   entriesIn,
   idOf,
@@ -9,14 +9,14 @@ import {
   objectOf,
   ownerOf,
   type ObjectId,
-} from '../effects/object-id';
-import { listed, mismatches, portsOf } from '../effects/state';
-import { textOf } from '../lab/lab';
-import { commandsAfter, openPredictions } from '../progress/progress';
-import { isBlocking, keyOf, type Difference } from './difference';
-import { flagDifferences, type Deeds } from './deeds';
-import { changedBy, isMentioned, isVital, wordsIn, type Line, type Version } from './expected';
-import type { Results, Seen } from './observation';
+} from '../effects/object-id.ts';
+import { listed, mismatches, portsOf } from '../effects/state.ts';
+import { textOf } from '../lab/lab.ts';
+import { commandsAfter, openPredictions } from '../progress/progress.ts';
+import { isBlocking, keyOf, type Difference } from './difference.ts';
+import { flagDifferences, type Deeds } from './deeds.ts';
+import { changedBy, isMentioned, isVital, wordsIn, type Line, type Version } from './expected.ts';
+import type { Results, Seen } from './observation.ts';
 
 const HOST = idOf('host', '', 'node1');
 

@@ -1,13 +1,13 @@
 /** The guide's inputs: an observation of the learner's run, and what it remembers of earlier ones. */
-import type { CommandFacts } from '../../model/commands/facts';
-import type { LabView } from '../../sim/conditions/view';
-import type { ObjectId } from '../effects/object-id';
-import type { Rehearsal, StepRehearsal } from '../effects/rehearsal';
-import type { Scene, State } from '../effects/state';
-import type { Check, Lab, LabStep } from '../lab/lab';
-import type { LabProgress } from '../progress/progress';
-import type { Difference } from './difference';
-import type { Expected } from './expected';
+import type { CommandFacts } from '../../model/commands/facts.ts';
+import type { LabView } from '../../sim/conditions/view.ts';
+import type { ObjectId } from '../effects/object-id.ts';
+import type { Rehearsal, StepRehearsal } from '../effects/rehearsal.ts';
+import type { Scene, State } from '../effects/state.ts';
+import type { Check, Lab, LabStep } from '../lab/lab.ts';
+import type { LabProgress } from '../progress/progress.ts';
+import type { Difference } from './difference.ts';
+import type { Expected } from './expected.ts';
 
 /** `assumed`: Drydock can't tell what the learner did, but nothing waits for it any more. */
 export interface Result {

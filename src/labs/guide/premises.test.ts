@@ -1,13 +1,13 @@
 /** Tests of what a step needs from earlier ones, and of the choice of repairs. */
 import { expect, test } from 'vitest';
-import { ownLab } from '../../testing/own-labs';
-import { sample } from '../../testing/sample';
-import { parseLab, readLab } from '../format/read-lab';
-import { textOf } from '../lab/lab';
-import { inNextStep, learnerAt, moves, rehearsalOf, told, verdicts } from '../testdata/learner';
-import { expectedOf } from './expected';
-import { NEW_GUIDE } from './guide';
-import { repairsFor } from './repair';
+import { ownLab } from '../../testing/own-labs.ts';
+import { sample } from '../../testing/sample.ts';
+import { parseLab, readLab } from '../format/read-lab.ts';
+import { textOf } from '../lab/lab.ts';
+import { inNextStep, learnerAt, moves, rehearsalOf, told, verdicts } from '../testdata/learner.ts';
+import { expectedOf } from './expected.ts';
+import { NEW_GUIDE } from './guide.ts';
+import { repairsFor } from './repair.ts';
 
 const block = (kind: string, text: string) => `~~~${kind}\n${text}\n~~~\n`;
 const RUN = 'docker run -d --name web nginx';

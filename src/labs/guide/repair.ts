@@ -3,14 +3,14 @@
  * solutions. The page and `drydock labs --slips` each supply the means.
  * Untranslated: the strings are commands.
  */
-import { SECOND_US } from '../../lib/base';
-import { leaderOf, type LabView } from '../../sim/conditions';
-import { idOf, objectOf, type LabObject } from '../effects/object-id';
-import { containerOf } from '../effects/state';
-import type { Check, SolutionLine } from '../lab/lab';
-import { isBlocking, keyOf, type Difference, type Trouble } from './difference';
-import { troubleOf } from './guide';
-import type { GuideState } from './observation';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { leaderOf, type LabView } from '../../sim/conditions/index.ts';
+import { idOf, objectOf, type LabObject } from '../effects/object-id.ts';
+import { containerOf } from '../effects/state.ts';
+import type { Check, SolutionLine } from '../lab/lab.ts';
+import { isBlocking, keyOf, type Difference, type Trouble } from './difference.ts';
+import { troubleOf } from './guide.ts';
+import type { GuideState } from './observation.ts';
 
 export type Repair =
   | { readonly kind: 'commands'; readonly lines: readonly SolutionLine[] }

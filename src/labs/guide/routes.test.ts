@@ -1,9 +1,9 @@
 /** Tests that the guide follows other correct commands, and no wrong ones. */
 import { describe, expect, test } from 'vitest';
-import { ownLab } from '../../testing/own-labs';
-import { parseLab } from '../format/read-lab';
-import { learnerAt, moves } from '../testdata/learner';
-import { findingsOf } from '../ways/search';
+import { ownLab } from '../../testing/own-labs.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { learnerAt, moves } from '../testdata/learner.ts';
+import { findingsOf } from '../ways/search.ts';
 
 const PAGE = '/usr/share/nginx/html';
 

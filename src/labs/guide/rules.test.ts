@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { sample } from '../../testing/sample';
-import { after, block, labOf } from '../testdata/learner';
-import { RULES } from './rules';
+import { sample } from '../../testing/sample.ts';
+import { after, block, labOf } from '../testdata/learner.ts';
+import { RULES } from './rules.ts';
 
 test.each(RULES)('the rule $name decides its example', async ({ name, example }) => {
   const blocks = example.step.map(([kind, text]) => block(kind, text)).join('');

@@ -3,17 +3,17 @@
  * and the result names it. rules.test.ts plays each rule's example.
  * Untranslated: the strings are names and commands.
  */
-import type { CommandFacts } from '../../model/commands/facts';
-import type { Action } from '../effects/actions';
-import { entriesIn, isKind } from '../effects/object-id';
-import { UNKNOWN } from '../effects/specs';
-import { isAboutTerminal } from '../format/check';
-import { attemptAt } from '../progress/command-attempts';
-import { areMet, commandsAfter, questionAt } from '../progress/progress';
-import { isLook, type Deeds, type Match } from './deeds';
-import { changedBy, isVital, type Line } from './expected';
-import type { Comparison, Objects } from './objects';
-import type { Result, Results, Seen } from './observation';
+import type { CommandFacts } from '../../model/commands/facts.ts';
+import type { Action } from '../effects/actions.ts';
+import { entriesIn, isKind } from '../effects/object-id.ts';
+import { UNKNOWN } from '../effects/specs.ts';
+import { isAboutTerminal } from '../format/check.ts';
+import { attemptAt } from '../progress/command-attempts.ts';
+import { areMet, commandsAfter, questionAt } from '../progress/progress.ts';
+import { isLook, type Deeds, type Match } from './deeds.ts';
+import { changedBy, isVital, type Line } from './expected.ts';
+import type { Comparison, Objects } from './objects.ts';
+import type { Result, Results, Seen } from './observation.ts';
 
 /** What a rule knows about a line. */
 export interface Evidence {

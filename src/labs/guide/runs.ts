@@ -1,7 +1,7 @@
 /** The results of a step's lines, in the form that its cards and predictions read. */
-import { areMet, commandsAfter, hasFinished, openPredictions } from '../progress/progress';
-import type { CommandRun, LabProgress } from '../progress/progress';
-import type { GuideState, Results, Seen } from './observation';
+import { areMet, commandsAfter, hasFinished, openPredictions } from '../progress/progress.ts';
+import type { CommandRun, LabProgress } from '../progress/progress.ts';
+import type { GuideState, Results, Seen } from './observation.ts';
 
 /** Tells the cards which commands the learner has run in their own way. */
 export function withRuns(state: GuideState, { progress, lines }: Seen, results: Results) {

@@ -1,11 +1,11 @@
 /** Tests of when a goal appears, and of the observations that a learner gets to see. */
 import { expect, test } from 'vitest';
-import type { Reason } from '../../sim/conditions';
-import type { StepRehearsal } from '../effects/rehearsal';
-import { parseLab } from '../format/read-lab';
-import { goToStep } from '../progress/progress';
-import { reasonText } from '../translation/check-words';
-import { partsOfGoals, plainReason, shownGoals } from './shown-goals';
+import type { Reason } from '../../sim/conditions/index.ts';
+import type { StepRehearsal } from '../effects/rehearsal.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { goToStep } from '../progress/progress.ts';
+import { reasonText } from '../translation/check-words.ts';
+import { partsOfGoals, plainReason, shownGoals } from './shown-goals.ts';
 
 const block = (kind: string, ...lines: string[]) => `~~~${kind}\n${lines.join('\n')}\n~~~`;
 const [SITE, SHOP] = ['site', 'shop'].map((name) => `docker run -d --name ${name} nginx`);

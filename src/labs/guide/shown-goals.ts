@@ -1,9 +1,15 @@
 /** The goals that the guide shows at one point of a step, and what it says about the unmet ones. */
-import type { CheckResult, Reason } from '../../sim/conditions';
-import { partsOfLines, playedLines, type StepRehearsal } from '../effects/rehearsal';
-import type { Check, LabPart, LabStep } from '../lab/lab';
-import { cardsOf, lastShownCard, openCard, revealedParts, unansweredIn } from '../progress/cards';
-import type { LabProgress } from '../progress/progress';
+import type { CheckResult, Reason } from '../../sim/conditions/index.ts';
+import { partsOfLines, playedLines, type StepRehearsal } from '../effects/rehearsal.ts';
+import type { Check, LabPart, LabStep } from '../lab/lab.ts';
+import {
+  cardsOf,
+  lastShownCard,
+  openCard,
+  revealedParts,
+  unansweredIn,
+} from '../progress/cards.ts';
+import type { LabProgress } from '../progress/progress.ts';
 
 const isWork = ({ kind }: LabPart): boolean =>
   kind === 'command' || kind === 'task' || kind === 'file';

@@ -1,6 +1,6 @@
 /** Flags in the learner's own spelling. A trace has their long names, and the words that were typed. */
-import type { DockerLine } from '../../api';
-import type { Difference } from './difference';
+import type { DockerLine } from '../../api/index.ts';
+import type { Difference } from './difference.ts';
 
 /** Such as `-p` for "publish", also in `-dp 80:80` or `-p80:80`. */
 export function spelledFlag({ flags, words }: DockerLine, name: string): string {

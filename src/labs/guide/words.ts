@@ -1,15 +1,15 @@
 /** The wording of troubles and differences. */
-import { english, form, language, plural, t, translated } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
-import type { LabView } from '../../sim/conditions';
-import { parseCheck } from '../format/check';
-import { goalOf, reasonText } from '../translation/check-words';
-import { isContents } from '../effects/files';
-import { defaultOf } from '../effects/specs';
-import { isByPort, objectOf, type ObjectId } from '../effects/object-id';
-import type { Check } from '../lab/lab';
-import type { Difference, Trouble } from './difference';
-import type { Blame, Consequence } from './observation';
+import { english, form, language, plural, t, translated } from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
+import type { LabView } from '../../sim/conditions/index.ts';
+import { parseCheck } from '../format/check.ts';
+import { goalOf, reasonText } from '../translation/check-words.ts';
+import { isContents } from '../effects/files.ts';
+import { defaultOf } from '../effects/specs.ts';
+import { isByPort, objectOf, type ObjectId } from '../effects/object-id.ts';
+import type { Check } from '../lab/lab.ts';
+import type { Difference, Trouble } from './difference.ts';
+import type { Blame, Consequence } from './observation.ts';
 
 export const oneLine = (command: string): string => command.replace(/ *\\?\n */g, ' ');
 

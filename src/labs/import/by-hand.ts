@@ -5,17 +5,17 @@
  * Untranslated: its messages are for lab authors.
  */
 
-import { outputsOfScript } from '../../linux/shell/syntax/script-commands';
+import { outputsOfScript } from '../../linux/shell/syntax/script-commands.ts';
 import {
   changesDirectory,
   dockerCallsIn,
   isDockerLine,
   lessonCommands,
   lessonWords,
-} from '../commands/lesson-words';
-import { leavesPrompt, promptAfter, type Opened, type Prompt } from '../commands/prompts';
-import type { LabCommand } from '../lab/lab';
-import { fencesOf } from './markdown';
+} from '../commands/lesson-words.ts';
+import { leavesPrompt, promptAfter, type Opened, type Prompt } from '../commands/prompts.ts';
+import type { LabCommand } from '../lab/lab.ts';
+import { fencesOf } from './markdown.ts';
 
 /** The Docker Hub username that imported labs log in with. The simulated Hub accepts any name and password. */
 export const READER = 'sailor';

@@ -3,7 +3,7 @@
  * the state that they left behind.
  * Untranslated: its messages are for lab authors.
  */
-import type { LabText } from './lab-text';
+import type { LabText } from './lab-text.ts';
 
 const COURSE = '~/container.training';
 const IN_SWARM = /\bdocker (service|stack|node|secret|config|swarm)\b|--driver overlay/;

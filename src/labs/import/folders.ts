@@ -1,8 +1,8 @@
 /**
  * Tracks a lesson's `cd` commands, so that the files it names resolve against the reader's working directory.
  */
-import { cleanPath } from '../../lib/go-compat';
-import { absolute } from '../format/paths';
+import { cleanPath } from '../../lib/go-compat/index.ts';
+import { absolute } from '../format/paths.ts';
 
 /**
  * Once the working directory's path has this many characters, further `cd`s are ignored. Otherwise, a lesson

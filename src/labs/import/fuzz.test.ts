@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { IS_GATE } from '../../testing/sample';
-import { readLab } from '../format/read-lab';
-import { needsScript } from '../authoring/needs';
-import { importLab } from '.';
+import { RandomStream } from '../../lib/base/index.ts';
+import { IS_GATE } from '../../testing/sample.ts';
+import { readLab } from '../format/read-lab.ts';
+import { needsScript } from '../authoring/needs.ts';
+import { importLab } from './index.ts';
 
 const F = '```';
 const PIECES = [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseLab, readLab } from '../format/read-lab';
-import { importLab } from '.';
+import { parseLab, readLab } from '../format/read-lab.ts';
+import { importLab } from './index.ts';
 
 const F = '```';
 /**

@@ -2,29 +2,29 @@
  * Importers that convert labs from other formats to ours, so that they can be read, fixed, linked and
  * verified like any other lab. A separate entry point, because built-in labs don't need them.
  */
-import { isMarkdown } from '../format/paths';
-import { LAB_FILE } from '../format/problems';
-import { Wanted } from '../format/wanted';
-import { importKatacoda } from './katacoda';
-import type { Imported } from './lab-text';
-import { textWithoutTemplateComments } from './lesson/comments';
-import { LessonFiles } from './lesson/hidden';
-import { importLesson, type Served } from './lesson/lesson';
-import { hasLabSyntax } from './lesson/pages';
-import type { LessonHome } from './lesson/workplace';
-import { plainPages } from './limits';
-import { importPlayWithDocker, isPost } from './posts';
-import { INDEX_FILE } from './scenario-file';
-import { importSlides, isChapter } from './slides';
+import { isMarkdown } from '../format/paths.ts';
+import { LAB_FILE } from '../format/problems.ts';
+import { Wanted } from '../format/wanted.ts';
+import { importKatacoda } from './katacoda.ts';
+import type { Imported } from './lab-text.ts';
+import { textWithoutTemplateComments } from './lesson/comments.ts';
+import { LessonFiles } from './lesson/hidden.ts';
+import { importLesson, type Served } from './lesson/lesson.ts';
+import { hasLabSyntax } from './lesson/pages.ts';
+import type { LessonHome } from './lesson/workplace.ts';
+import { plainPages } from './limits.ts';
+import { importPlayWithDocker, isPost } from './posts.ts';
+import { INDEX_FILE } from './scenario-file.ts';
+import { importSlides, isChapter } from './slides.ts';
 
-export { INDEX_FILE, isScenarioIndex } from './scenario-file';
-export { INDEX_PAGES, isIndex, urlOf } from './lesson/addresses';
-export { hiddenPages, isMissed, LessonFiles, publishedPages } from './lesson/hidden';
-export { publishedFiles } from './lesson/hidden-files';
-export { publishedText } from './lesson/pages';
-export { readListed } from './lesson/listed';
-export { CATEGORY_FILES, NAV_FILES } from './lesson/order';
-export { isPicture, lessonFile } from './lesson/pictures';
+export { INDEX_FILE, isScenarioIndex } from './scenario-file.ts';
+export { INDEX_PAGES, isIndex, urlOf } from './lesson/addresses.ts';
+export { hiddenPages, isMissed, LessonFiles, publishedPages } from './lesson/hidden.ts';
+export { publishedFiles } from './lesson/hidden-files.ts';
+export { publishedText } from './lesson/pages.ts';
+export { readListed } from './lesson/listed.ts';
+export { CATEGORY_FILES, NAV_FILES } from './lesson/order.ts';
+export { isPicture, lessonFile } from './lesson/pictures.ts';
 export { isMarkdown, type Imported, type LessonHome, type Served };
 
 /**

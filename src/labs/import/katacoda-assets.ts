@@ -2,10 +2,10 @@
  * Assets that a scenario's `index.json` copies to its nodes: single files, directories and glob patterns.
  * Untranslated: its messages are for lab authors.
  */
-import { matchPath } from '../../lib/go-compat';
-import { absolute, plainPath } from '../format/paths';
-import type { Asset } from './katacoda-index';
-import type { LabText } from './lab-text';
+import { matchPath } from '../../lib/go-compat/index.ts';
+import { absolute, plainPath } from '../format/paths.ts';
+import type { Asset } from './katacoda-index.ts';
+import type { LabText } from './lab-text.ts';
 
 const FOLDER = 'assets/';
 

@@ -2,9 +2,9 @@
  * The ways a scenario gives its reader a file: by sending it to the editor or by offering it to copy.
  * Untranslated: its messages are for lab authors.
  */
-import { pathIn } from './folders';
-import type { LabText } from './lab-text';
-import { fileAskedFor, suits, conventionalName } from './shown-file';
+import { pathIn } from './folders.ts';
+import type { LabText } from './lab-text.ts';
+import { fileAskedFor, suits, conventionalName } from './shown-file.ts';
 
 /** Handles `<pre class="file" ...>`. Returns false if the text is only for the clipboard. */
 export function takeForEditor(lab: LabText, tag: string, text: string, folder: string): boolean {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseLab } from '../format/read-lab';
-import { importLab } from '.';
+import { parseLab } from '../format/read-lab.ts';
+import { importLab } from './index.ts';
 
 const importOf = (files: Record<string, string>) => importLab(new Map(Object.entries(files)));
 const indexOf = (step: object, rest = {}) =>

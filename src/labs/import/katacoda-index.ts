@@ -4,9 +4,9 @@
  */
 // The package's browser bundle would add polyfills and a serializer.
 import parseJson5 from 'json5/lib/parse.js';
-import { fileNamed } from '../format/paths';
-import { LAB_FILE } from '../format/problems';
-import { INDEX_FILE } from './scenario-file';
+import { fileNamed } from '../format/paths.ts';
+import { LAB_FILE } from '../format/problems.ts';
+import { INDEX_FILE } from './scenario-file.ts';
 
 const PAGE_FIELDS = [
   'title',

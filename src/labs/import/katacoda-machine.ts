@@ -2,7 +2,7 @@
  * Features of Katacoda and Killercoda hosts that scenarios rely on. Each is set up only if the text uses it.
  * Untranslated: its messages are for lab authors.
  */
-import { PYTHON, type LabText } from './lab-text';
+import { PYTHON, type LabText } from './lab-text.ts';
 
 const HOME = '/home/scrapbook/tutorial';
 export const PAIRS = /2nodes/;

@@ -4,12 +4,12 @@
  * and mark each line of a multi-line block separately.
  * Untranslated: its messages are for lab authors.
  */
-import { nearest } from '../../lib/base';
-import { openingFence } from '../format/fences';
-import { enclosed, splitEnclosed } from './enclosed';
-import { pathIn } from './folders';
-import { fileOfBlock, takeForEditor } from './katacoda-files';
-import { withoutTags, type LabText } from './lab-text';
+import { nearest } from '../../lib/base/index.ts';
+import { openingFence } from '../format/fences.ts';
+import { enclosed, splitEnclosed } from './enclosed.ts';
+import { pathIn } from './folders.ts';
+import { fileOfBlock, takeForEditor } from './katacoda-files.ts';
+import { withoutTags, type LabText } from './lab-text.ts';
 
 /** A Katacoda scenario's page layout, and whether the current step has a check. */
 export interface Layout {

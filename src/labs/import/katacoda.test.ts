@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseLab } from '../format/read-lab';
-import { shellName } from '../lab/lab';
-import { importLab } from '.';
+import { parseLab } from '../format/read-lab.ts';
+import { shellName } from '../lab/lab.ts';
+import { importLab } from './index.ts';
 
 const F = '```';
 

@@ -3,15 +3,15 @@
  * step.
  * Untranslated: its messages are for lab authors.
  */
-import { absolute, fileNamed } from '../format/paths';
-import { folderAfter } from './folders';
-import { takeAssets } from './katacoda-assets';
-import { readIndex, type Page } from './katacoda-index';
-import { INDEX_FILE } from './scenario-file';
-import { PAIRS, takeMachine } from './katacoda-machine';
-import { takeMarkdown } from './katacoda-marks';
-import { LabText, type Imported } from './lab-text';
-import { plainPages } from './limits';
+import { absolute, fileNamed } from '../format/paths.ts';
+import { folderAfter } from './folders.ts';
+import { takeAssets } from './katacoda-assets.ts';
+import { readIndex, type Page } from './katacoda-index.ts';
+import { INDEX_FILE } from './scenario-file.ts';
+import { PAIRS, takeMachine } from './katacoda-machine.ts';
+import { takeMarkdown } from './katacoda-marks.ts';
+import { LabText, type Imported } from './lab-text.ts';
+import { plainPages } from './limits.ts';
 
 const SWARMS = /swarm/;
 const KILLERCODAS_ADDRESS = '172.30.1.2';

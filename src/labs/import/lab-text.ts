@@ -1,14 +1,14 @@
 /** Incremental builder for a lab's text. Untranslated: its messages are for lab authors. */
 
-import { absolute } from '../format/paths';
-import { Problems } from '../format/problems';
-import { readQuestion } from '../format/question';
-import { settingText } from '../format/setting-value';
-import { shellName } from '../lab/lab';
-import { Hands, heredoc, typed, type KnownPlace } from './by-hand';
-import { folderAfter, pathIn } from './folders';
-import { LAB_MAX, tooLong } from './limits';
-import { asProse, fenceFor } from './markdown';
+import { absolute } from '../format/paths.ts';
+import { Problems } from '../format/problems.ts';
+import { readQuestion } from '../format/question.ts';
+import { settingText } from '../format/setting-value.ts';
+import { shellName } from '../lab/lab.ts';
+import { Hands, heredoc, typed, type KnownPlace } from './by-hand.ts';
+import { folderAfter, pathIn } from './folders.ts';
+import { LAB_MAX, tooLong } from './limits.ts';
+import { asProse, fenceFor } from './markdown.ts';
 
 export interface Imported {
   readonly text: string;

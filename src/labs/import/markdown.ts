@@ -1,7 +1,7 @@
 /** Sanitizing of third-party Markdown, so that it can go between a lab's blocks. */
-import { fenceLike, openingFence } from '../format/fences';
-import { markdownNodes, type MarkdownNode } from '../format/markdown-nodes';
-import { Problems } from '../format/problems';
+import { fenceLike, openingFence } from '../format/fences.ts';
+import { markdownNodes, type MarkdownNode } from '../format/markdown-nodes.ts';
+import { Problems } from '../format/problems.ts';
 
 /** Parses Markdown. Throws an error with a readable message if the text exceeds the parser's limits. */
 export function nodesOf(lines: readonly string[]): MarkdownNode[] {

@@ -3,8 +3,8 @@
  * its publication date, so the lab uses those wherever the current ones would break it.
  * Untranslated: its messages are for lab authors.
  */
-import { plainImage } from '../../api';
-import { withStartedImages } from '../commands/started-image';
+import { plainImage } from '../../api/index.ts';
+import { withStartedImages } from '../commands/started-image.ts';
 
 /**
  * Images whose `latest` tag dropped a feature that old posts use. Each entry has the image name, the date

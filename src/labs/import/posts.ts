@@ -2,11 +2,11 @@
  * Importer for Play with Docker posts: one Markdown file whose fences name a terminal.
  * Untranslated: its messages are for lab authors.
  */
-import { withOwnIds } from './by-hand';
-import { LabText, PYTHON, withoutTags, type Imported } from './lab-text';
-import { byHeadings, fenceInfos, fencesOf, replaceFences, withoutComments } from './markdown';
-import { ItsTime } from './of-its-time';
-import { fileAskedFor } from './shown-file';
+import { withOwnIds } from './by-hand.ts';
+import { LabText, PYTHON, withoutTags, type Imported } from './lab-text.ts';
+import { byHeadings, fenceInfos, fencesOf, replaceFences, withoutComments } from './markdown.ts';
+import { ItsTime } from './of-its-time.ts';
+import { fileAskedFor } from './shown-file.ts';
 
 /** How many characters of the post before a command are searched for the IDs that the command uses. */
 const IN_MIND = 20_000;

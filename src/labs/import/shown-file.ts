@@ -3,7 +3,7 @@
  * prose.
  * Untranslated: its messages are for lab authors.
  */
-import { withoutTags } from './lab-text';
+import { withoutTags } from './lab-text.ts';
 
 const ASKS =
   /\b(creat|defin|cop(y|ies)|typ(e|ing)|past|sav|writ|put|add|edit|chang|updat|replac|modif|content)/i;

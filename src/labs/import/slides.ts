@@ -3,11 +3,11 @@
  * comments in those sections script the presenter's keystrokes, and are imported as the lab's solution.
  * Untranslated: its messages are for lab authors.
  */
-import { takeEarlierChapters } from './earlier-chapters';
-import { enclosed, splitEnclosed } from './enclosed';
-import { LabText, type Imported } from './lab-text';
-import { fencesOf, replaceFences } from './markdown';
-import { plain, takeFences } from './posts';
+import { takeEarlierChapters } from './earlier-chapters.ts';
+import { enclosed, splitEnclosed } from './enclosed.ts';
+import { LabText, type Imported } from './lab-text.ts';
+import { fencesOf, replaceFences } from './markdown.ts';
+import { plain, takeFences } from './posts.ts';
 
 const DIRECTIONS = 'keys?|wait|longwait|open|hide|tmux|copypaste|copy|meta|check';
 /** Matches directives (such as `keys` or `wait`) outside HTML comments, where older chapters have them. */

@@ -2,7 +2,7 @@
  * The meaning of a typed answer, apart from the words around it: "It's 5 per second" means 5.
  * Untranslated: answers are checked against the English lab.
  */
-import { wordTable } from '../../lib/base';
+import { wordTable } from '../../lib/base/index.ts';
 
 /** Words that leave an answer as it is. */
 const FILLERS = new Set(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isRightAnswer } from './answers';
+import { isRightAnswer } from './answers.ts';
 
 test('a number may have a label from the question', () => {
   const question = { ask: 'What is the PID, if not 1?', choices: [], answers: [], after: '' };

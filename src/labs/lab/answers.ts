@@ -1,6 +1,6 @@
 /** Answer checking for lab questions. */
-import type { LabQuestion } from './lab';
-import { meansSame } from './answer-meaning';
+import type { LabQuestion } from './lab.ts';
+import { meansSame } from './answer-meaning.ts';
 
 /** The length limit of a typed answer. */
 export const ANSWER_MAX = 2000;

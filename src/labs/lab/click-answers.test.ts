@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { verifyAll } from '../../bin/labs/inline-machines';
-import { InlineCluster } from '../../host/inline';
-import { varyFiles } from '../variants/variation';
-import { clickAnswers, type ClickTarget } from './click-answers';
-import { parseLab, readLab } from '../format/read-lab';
-import { evaluateStep, noteAnswer, predictionState, startLab } from '../progress/progress';
+import { verifyAll } from '../../bin/labs/inline-machines.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { varyFiles } from '../variants/variation.ts';
+import { clickAnswers, type ClickTarget } from './click-answers.ts';
+import { parseLab, readLab } from '../format/read-lab.ts';
+import { evaluateStep, noteAnswer, predictionState, startLab } from '../progress/progress.ts';
 
 const textOf = (lines: string, format = 2) =>
   `---\nformat: ${format}\nnodes: 1\n---\n## One\n~~~predict\nWhere?\n${lines}\n~~~\n`;

@@ -1,6 +1,6 @@
 /** Predictions that the learner answers by clicking in the picture. The right answer is read from the run. */
-import { commandFacts, containerName } from '../../model';
-import { clusterOf, leaderOf, type LabView } from '../../sim/conditions/view';
+import { commandFacts, containerName } from '../../model/index.ts';
+import { clusterOf, leaderOf, type LabView } from '../../sim/conditions/view.ts';
 
 export type ClickTarget =
   | { readonly kind: 'request' | 'leader' }

@@ -1,5 +1,5 @@
 /** The model of an imported lesson as a document: its pages, boxes and pictures (docs/lab-syntax.md). */
-import type { Lab, LabStep, LessonHeading, LessonPage } from './lab';
+import type { Lab, LabStep, LessonHeading, LessonPage } from './lab.ts';
 
 export const BOX_KINDS = ['note', 'tip', 'warning', 'details', 'tab'] as const;
 export type BoxKind = (typeof BOX_KINDS)[number];

@@ -1,7 +1,7 @@
 /** The objects that a step's checks ask for. The picture draws those that don't exist yet with dashed lines. */
-import { taggedImage } from '../../api';
-import { wordTable } from '../../lib/base';
-import type { Check } from './lab';
+import { taggedImage } from '../../api/index.ts';
+import { wordTable } from '../../lib/base/index.ts';
+import type { Check } from './lab.ts';
 
 /** An object on one node. `user` is the container that it must be attached to. */
 export interface HostGoal {

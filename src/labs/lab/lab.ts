@@ -2,13 +2,13 @@
  * The lab data model: steps with prose, commands, files, questions, and checks on the cluster's state. Labs
  * contain no code of their own. `readLab` builds one from text (docs/lab-syntax.md).
  */
-import type { Topic } from '../../model/host/topics';
-import type { Survival } from '../../model/try/survival';
-import type { Statement } from '../../sim/conditions';
-import type { CheckResult, LabView } from '../../sim/conditions/view';
-import type { Action, Setup, Shell, Typed } from '../../sim/script/actions';
-import type { StoreGoal } from '../search/goal';
-import type { ClickTarget } from './click-answers';
+import type { Topic } from '../../model/host/topics.ts';
+import type { Survival } from '../../model/try/survival.ts';
+import type { Statement } from '../../sim/conditions/index.ts';
+import type { CheckResult, LabView } from '../../sim/conditions/view.ts';
+import type { Action, Setup, Shell, Typed } from '../../sim/script/actions.ts';
+import type { StoreGoal } from '../search/goal.ts';
+import type { ClickTarget } from './click-answers.ts';
 
 export interface Check {
   readonly sentence: string;
@@ -37,7 +37,7 @@ export interface LabScript {
   readonly text: string;
 }
 
-export { shellName } from '../../sim/script/actions';
+export { shellName } from '../../sim/script/actions.ts';
 export type LabShell = Shell;
 
 /** The place in a Markdown lesson that a block was imported from. */

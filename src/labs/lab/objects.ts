@@ -1,5 +1,5 @@
 /** Lookup of cluster objects by the `KIND:NAME` that a lab step uses to highlight them. */
-import { clusterOf, type LabView } from '../../sim/conditions/view';
+import { clusterOf, type LabView } from '../../sim/conditions/view.ts';
 
 /**
  * Whether the cluster has an object such as `container:web`. Returns undefined for kinds that can't be looked up

@@ -1,8 +1,8 @@
 /** The shell or prompt that an imported command belongs in. Both Run and the verdicts use it. */
-import { stripControls } from '../../sim/script';
-import { shellName, type Lab, type LabCommand } from './lab';
-import { isDockerLine } from '../commands/lesson-words';
-import { leavesPrompt, opensPromptOf, promptOpenedBy } from '../commands/prompts';
+import { stripControls } from '../../sim/script/index.ts';
+import { shellName, type Lab, type LabCommand } from './lab.ts';
+import { isDockerLine } from '../commands/lesson-words.ts';
+import { leavesPrompt, opensPromptOf, promptOpenedBy } from '../commands/prompts.ts';
 
 /** Whether a command belongs at a prompt that another command opens. */
 export const isNested = ({ place }: LabCommand): boolean =>

@@ -1,5 +1,5 @@
 /** Step IDs, which name a step in links and saved progress. */
-import type { Lab } from './lab';
+import type { Lab } from './lab.ts';
 
 /** The default ID of a step with this title. An ID maps to itself, so links can hold either. */
 export const stepIdOf = (title: string): string =>

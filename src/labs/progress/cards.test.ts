@@ -1,14 +1,14 @@
 /** Tests of a step's cards, with real commands on a simulated cluster. */
 import { expect, test } from 'vitest';
-import type { TracedEvent } from '../../api';
-import { ShellMarks } from '../../backend/server/shell-marks';
-import { commandFacts } from '../../model';
-import { cardsReached, followCards, nextCard, openCard, revealedParts } from './cards';
-import { parseLab } from '../format/read-lab';
-import { guide, NEW_GUIDE } from '../guide';
-import type { Lab } from '../lab/lab';
-import { answerPart, noteEntered, startLab } from './progress';
-import { learnerAt, moves, rehearsalOf } from '../testdata/learner';
+import type { TracedEvent } from '../../api/index.ts';
+import { ShellMarks } from '../../backend/server/shell-marks.ts';
+import { commandFacts } from '../../model/index.ts';
+import { cardsReached, followCards, nextCard, openCard, revealedParts } from './cards.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { guide, NEW_GUIDE } from '../guide/index.ts';
+import type { Lab } from '../lab/lab.ts';
+import { answerPart, noteEntered, startLab } from './progress.ts';
+import { learnerAt, moves, rehearsalOf } from '../testdata/learner.ts';
 
 /** Types lines in a lab's first step, with every question answered. Returns where its cards stopped, or ''. */
 async function heldCard(lab: Lab, lines: readonly string[]): Promise<string> {

@@ -2,13 +2,13 @@
  * The cards of a lab step, which the guide shows one at a time. A card ends with a question or with consecutive
  * commands. The text after it may describe their result, so the next card opens only once that result is there.
  */
-import type { CommandFacts } from '../../model';
-import { isChaosLine } from '../commands/chaos-line';
-import { isEndless } from '../commands/endless';
-import { attemptAt, isSameCommand } from './command-attempts';
-import type { Lab, LabCommand, LabStep } from '../lab/lab';
-import { areMet, commandsAfter, openPredictions, stepDone } from './progress';
-import type { CardHold, CardProgress, CommandRun, LabProgress } from './progress';
+import type { CommandFacts } from '../../model/index.ts';
+import { isChaosLine } from '../commands/chaos-line.ts';
+import { isEndless } from '../commands/endless.ts';
+import { attemptAt, isSameCommand } from './command-attempts.ts';
+import type { Lab, LabCommand, LabStep } from '../lab/lab.ts';
+import { areMet, commandsAfter, openPredictions, stepDone } from './progress.ts';
+import type { CardHold, CardProgress, CommandRun, LabProgress } from './progress.ts';
 
 /** The indexes of a card's parts. */
 export type Card = readonly number[];

@@ -1,9 +1,9 @@
 /** The learner's attempts at a lab's command as it is printed. Other ways are recognized in guide/rules.ts. */
-import { hasPipe } from '../../linux/shell/syntax/script-commands';
-import { failureOf, type CommandFacts, type ShellLine } from '../../model';
-import { leavesPrompt } from '../commands/prompts';
-import type { LabCommand } from '../lab/lab';
-import { hasFinished, squeeze, type CardHold, type CommandRun } from './progress';
+import { hasPipe } from '../../linux/shell/syntax/script-commands.ts';
+import { failureOf, type CommandFacts, type ShellLine } from '../../model/index.ts';
+import { leavesPrompt } from '../commands/prompts.ts';
+import type { LabCommand } from '../lab/lab.ts';
+import { hasFinished, squeeze, type CardHold, type CommandRun } from './progress.ts';
 
 type Attempt = Exclude<CardHold, 'unanswered' | 'pending'> | 'done';
 

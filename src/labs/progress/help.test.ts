@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { ownLab, ownVariation } from '../../testing/own-labs';
-import { parseLab } from '../format/read-lab';
-import { allows, isPlanted, type Help, type Standing } from './help';
+import { ownLab, ownVariation } from '../../testing/own-labs.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { allows, isPlanted, type Help, type Standing } from './help.ts';
 
 const SETUP = '~~~setup node1\ndocker swarm init\n~~~\n';
 const TASK = '~~~task\nFix it.\n~~~\n~~~check\nservice web exists\n~~~\n';

@@ -1,6 +1,6 @@
 /** The help that each kind of lab allows. Views ask this table, and never look at the kind of lab themselves. */
-import { plainImage } from '../../api';
-import type { CheckResult } from '../../sim/conditions/view';
+import { plainImage } from '../../api/index.ts';
+import type { CheckResult } from '../../sim/conditions/view.ts';
 import {
   isChallenge,
   isIncident,
@@ -8,8 +8,8 @@ import {
   type Lab,
   type LabAct,
   type LabStep,
-} from '../lab/lab';
-import { VIEW_NAMES } from '../lab/screen-names';
+} from '../lab/lab.ts';
+import { VIEW_NAMES } from '../lab/screen-names.ts';
 
 export type Help =
   /** The views, the inspector and the story. Without them, the page shows only Monitoring. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeScreen } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { parseLab } from '../format/read-lab';
-import * as progress from './progress';
+import type { NodeScreen } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { parseLab } from '../format/read-lab.ts';
+import * as progress from './progress.ts';
 
 const block = (fence: string, ...lines: string[]) =>
   ['', `~~~${fence}`, ...lines, '~~~', ''].join('\n');

@@ -2,17 +2,17 @@
  * A learner's progress through a lab: the current step, the terminal output since it started, the checks that
  * pass, and the answers and predictions. Pure functions on plain values, shared by the page and the tests.
  */
-import { isDockerQuery, type NodeScreen } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { commandFacts, type CommandFacts } from '../../model/commands/facts';
-import { isChaosLine } from '../commands/chaos-line';
-import { areRightChoices, isRightAnswer } from '../lab/answers';
-import { NOT_YET, type LabView, type CheckResult } from '../../sim/conditions/view';
-import { stripControls } from '../../sim/script/prompt';
-import { clickAnswers } from '../lab/click-answers';
-import type { NodePair } from '../lab/trade-names';
-import { allows } from './help';
-import { undiagnosed } from './undiagnosed';
+import { isDockerQuery, type NodeScreen } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { commandFacts, type CommandFacts } from '../../model/commands/facts.ts';
+import { isChaosLine } from '../commands/chaos-line.ts';
+import { areRightChoices, isRightAnswer } from '../lab/answers.ts';
+import { NOT_YET, type LabView, type CheckResult } from '../../sim/conditions/view.ts';
+import { stripControls } from '../../sim/script/prompt.ts';
+import { clickAnswers } from '../lab/click-answers.ts';
+import type { NodePair } from '../lab/trade-names.ts';
+import { allows } from './help.ts';
+import { undiagnosed } from './undiagnosed.ts';
 import {
   isExperimentOnly,
   openQuestionIn,
@@ -20,7 +20,7 @@ import {
   type LabPart,
   type LabQuestion,
   type LabStep,
-} from '../lab/lab';
+} from '../lab/lab.ts';
 
 /** Indexes of the picked choices, or the typed text. */
 export type GivenAnswer = readonly number[] | string;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ownLab } from '../../testing/own-labs';
-import { linkedStep, stepToResume } from './released-steps';
+import { ownLab } from '../../testing/own-labs.ts';
+import { linkedStep, stepToResume } from './released-steps.ts';
 
 const LAB = ownLab('01-swarm');
 const WORKER = LAB.steps.find(({ id }) => id === 'ask-a-worker')!;

@@ -4,12 +4,12 @@
  * - `later-steps.json` continues each lab's numbers with those that later releases added. Only append to it.
  * - `replaced-steps.json` maps the ID of each removed step to the step that took its place.
  */
-import { openingStep } from '../lab/document';
-import type { Lab } from '../lab/lab';
+import { openingStep } from '../lab/document.ts';
+import type { Lab } from '../lab/lab.ts';
 import outlines from './released-steps.json' with { type: 'json' };
 import later from './later-steps.json' with { type: 'json' };
 import replaced from './replaced-steps.json' with { type: 'json' };
-import { stepIdOf, type LabOutline } from '../lab/step-id';
+import { stepIdOf, type LabOutline } from '../lab/step-id.ts';
 
 export const RELEASED_STEPS = new Map(
   Object.entries(outlines as unknown as Record<string, LabOutline>),

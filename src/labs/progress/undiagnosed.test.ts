@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Reason } from '../../sim/conditions';
-import { parseLab } from '../format/read-lab';
-import { reasonText } from '../translation/check-words';
-import { evaluateGoals, goToStep } from './progress';
+import type { Reason } from '../../sim/conditions/index.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { reasonText } from '../translation/check-words.ts';
+import { evaluateGoals, goToStep } from './progress.ts';
 
 const LAB = parseLab('x', '## A\n~~~check\nleader\n~~~');
 

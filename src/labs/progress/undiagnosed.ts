@@ -1,5 +1,5 @@
 /** The part of a goal's observation that is shown without help, as in an exam: no cause, and no advice. */
-import type { CheckResult, Reason } from '../../sim/conditions';
+import type { CheckResult, Reason } from '../../sim/conditions/index.ts';
 
 /** These only say why a goal can't be judged yet. Any other may be the answer to an exam's task. */
 const WAITS = new Set<Reason['kind']>(['playing', 'unplayable', 'not-steady', 'no-traffic']);

@@ -1,10 +1,10 @@
 /** The goal objects that a learner may see at their point in a step. */
-import { cardsOf, openCard } from './cards';
-import { lessonWords } from '../commands/lesson-words';
-import { objectsOf, type GoalObject } from '../lab/goal-objects';
-import { allows } from './help';
-import type { Lab, LabStep } from '../lab/lab';
-import type { LabProgress } from './progress';
+import { cardsOf, openCard } from './cards.ts';
+import { lessonWords } from '../commands/lesson-words.ts';
+import { objectsOf, type GoalObject } from '../lab/goal-objects.ts';
+import { allows } from './help.ts';
+import type { Lab, LabStep } from '../lab/lab.ts';
+import type { LabProgress } from './progress.ts';
 
 // untranslated: they are searched for in a lab's original text
 const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten'.split(' ');

@@ -1,6 +1,6 @@
 /** The hash that identifies one version of a lab's files. */
-import { Fingerprint } from '../../lib/base';
-import type { FileList } from '../variants/substitutions';
+import { Fingerprint } from '../../lib/base/index.ts';
+import type { FileList } from '../variants/substitutions.ts';
 
 export function filesDigest(files: FileList): string {
   const sorted = files.toSorted(([a], [b]) => (a < b ? -1 : 1));

@@ -1,13 +1,13 @@
 /** The released labs in the page. Each release is a separate download. */
-import type { FileList } from '../variants/substitutions';
-import { LAB_FILE } from '../format/problems';
-import { builtInFiles } from '../built-in/library';
-import { translationIn } from '../format/po-files';
-import { filesDigest } from './digest';
-import { downloadLabs } from './download';
-import { LAB_RELEASES, labVersion, RELEASED_LABS, type LabArchive } from './releases';
+import type { FileList } from '../variants/substitutions.ts';
+import { LAB_FILE } from '../format/problems.ts';
+import { builtInFiles } from '../built-in/library.ts';
+import { translationIn } from '../format/po-files.ts';
+import { filesDigest } from './digest.ts';
+import { downloadLabs } from './download.ts';
+import { LAB_RELEASES, labVersion, RELEASED_LABS, type LabArchive } from './releases.ts';
 
-export { digestIn, NEWEST_LABS, RELEASED_LABS } from './releases';
+export { digestIn, NEWEST_LABS, RELEASED_LABS } from './releases.ts';
 
 const downloads = new Map<string, Promise<LabArchive>>();
 

@@ -3,10 +3,10 @@
  * `npm run gen:release` writes an archive and lists it in `releases/labs.json`. The list has each lab's hash,
  * so only a changed lab needs an archive.
  */
-import { english } from '../../i18n';
-import type { FileList } from '../variants/substitutions';
-import type { LabFiles } from '../format/read-lab';
-import { filesDigest } from './digest';
+import { english } from '../../i18n/index.ts';
+import type { FileList } from '../variants/substitutions.ts';
+import type { LabFiles } from '../format/read-lab.ts';
+import { filesDigest } from './digest.ts';
 import listed from '../../../releases/labs.json' with { type: 'json' };
 
 export interface LabRelease {

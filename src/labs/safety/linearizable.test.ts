@@ -2,8 +2,8 @@
  * Linearizability tests with well-known histories, and with random histories of a correct atomic register.
  */
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { ANY, checkHistory, explain, type Cell, type Operation } from './linearizable';
+import { RandomStream } from '../../lib/base/index.ts';
+import { ANY, checkHistory, explain, type Cell, type Operation } from './linearizable.ts';
 
 let clients = 0;
 const read = (value: Cell, calledAt: number, answeredAt: number): Operation => ({

@@ -7,7 +7,7 @@
  * log that ever held it.
  * Untranslated: the names of properties are keys.
  */
-import { english } from '../../lib/base';
+import { english } from '../../lib/base/index.ts';
 export type SafetyProperty =
   | 'election safety'
   | 'leader append-only'

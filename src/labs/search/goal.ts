@@ -1,6 +1,6 @@
 /** A store's promise, as a check states it, and the replicas that must keep it. */
-import { replicasAmong, type ContainerSummary, type NodeScreen } from '../../api';
-import type { StoreApi, Trial } from '../../api';
+import { replicasAmong, type ContainerSummary, type NodeScreen } from '../../api/index.ts';
+import type { StoreApi, Trial } from '../../api/index.ts';
 
 export type StorePromise =
   | { readonly kind: 'durable' | 'fresh' }

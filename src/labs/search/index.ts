@@ -1,5 +1,5 @@
-export { replicasOf, type StoreGoal, type StorePromise } from './goal';
-export { witnessesOf } from './relevance';
-export * from './search';
-export { trialText } from './trial-text';
-export { noFailureText, problemText, violationText } from './words';
+export { replicasOf, type StoreGoal, type StorePromise } from './goal.ts';
+export { witnessesOf } from './relevance.ts';
+export * from './search.ts';
+export { trialText } from './trial-text.ts';
+export { noFailureText, problemText, violationText } from './words.ts';

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import type { StoreRequest, TrialEvent, TrialRecording } from '../../api';
-import { RandomStream } from '../../lib/base';
-import { lostWrite } from '../../testing/stores/failure';
-import { readLab } from '../format/read-lab';
-import type { StorePromise } from './goal';
-import { violationOf } from './judge';
-import { seededTrial } from './seeded';
-import { shrink } from './shrink';
-import { parseEvent, trialText } from './trial-text';
-import { trialsOfSearch } from './varied';
-import { violationText } from './words';
+import type { StoreRequest, TrialEvent, TrialRecording } from '../../api/index.ts';
+import { RandomStream } from '../../lib/base/index.ts';
+import { lostWrite } from '../../testing/stores/failure.ts';
+import { readLab } from '../format/read-lab.ts';
+import type { StorePromise } from './goal.ts';
+import { violationOf } from './judge.ts';
+import { seededTrial } from './seeded.ts';
+import { shrink } from './shrink.ts';
+import { parseEvent, trialText } from './trial-text.ts';
+import { trialsOfSearch } from './varied.ts';
+import { violationText } from './words.ts';
 
 const REPLICAS = ['node1', 'node2', 'node3'];
 const PROMISES: StorePromise[] = [

@@ -1,7 +1,7 @@
 /** The verdict on a recorded trial. Each write has its own value, so a read names the write that it saw. */
-import { misses, type StoreRequest, type TrialRecording, type Violation } from '../../api';
-import type { StorePromise } from './goal';
-import { isLinearizable } from './register';
+import { misses, type StoreRequest, type TrialRecording, type Violation } from '../../api/index.ts';
+import type { StorePromise } from './goal.ts';
+import { isLinearizable } from './register.ts';
 
 const CHECKERS = { durable: lostWrite, convergent: disagreement, fresh: outdatedRead };
 

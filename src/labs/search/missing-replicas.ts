@@ -1,5 +1,5 @@
 /** The reason why a service has too few replicas for a trial. */
-import type { NodeScreen, StoreProblem } from '../../api';
+import type { NodeScreen, StoreProblem } from '../../api/index.ts';
 
 export function withCause(
   problem: StoreProblem,

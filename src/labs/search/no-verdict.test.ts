@@ -1,11 +1,11 @@
 import { beforeAll, expect, it } from 'vitest';
-import type { TrialOrder, TrialResult } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { deployStore, durable, edited, searchOn } from '../../testing/stores/deploy';
-import { storeSource, trialOf } from '../../testing/stores/deploy';
-import { lostWrite } from '../../testing/stores/failure';
-import { FLAWS } from '../../testing/stores/flaws';
-import { breakStore, checkStore, problemText } from '.';
+import type { TrialOrder, TrialResult } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { deployStore, durable, edited, searchOn } from '../../testing/stores/deploy.ts';
+import { storeSource, trialOf } from '../../testing/stores/deploy.ts';
+import { lostWrite } from '../../testing/stores/failure.ts';
+import { FLAWS } from '../../testing/stores/flaws.ts';
+import { breakStore, checkStore, problemText } from './index.ts';
 
 /** Certain values make every replica that saves them misbehave. */
 const MISCHIEF = `def save(key, entry):

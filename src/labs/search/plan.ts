@@ -2,8 +2,8 @@
  * A seeded trial in the making: its events so far, and the random choices for the next ones.
  * Untranslated: the values are data.
  */
-import type { TrialEvent, TrialFault } from '../../api';
-import { MILLISECOND_US, type RandomStream } from '../../lib/base';
+import type { TrialEvent, TrialFault } from '../../api/index.ts';
+import { MILLISECOND_US, type RandomStream } from '../../lib/base/index.ts';
 
 const VALUES = ['apple', 'pear', 'plum', 'kiwi', 'mango', 'lemon', 'fig', 'peach', 'lime', 'melon'];
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { deployStore, PORT, trialOf } from '../../testing/stores/deploy';
+import { deployStore, PORT, trialOf } from '../../testing/stores/deploy.ts';
 
 /** node2 is the leader. It begins the write of "late", and then refuses it as if it had stepped down. */
 const leaderOnly = (refusal: string) => `

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ANY, explain, type Operation } from '../safety/linearizable';
-import { isLinearizable } from './register';
+import { ANY, explain, type Operation } from '../safety/linearizable.ts';
+import { isLinearizable } from './register.ts';
 
 const timing = { sentAt: fc.nat(12), length: fc.nat(5) };
 const writes = fc.array(fc.record({ ...timing, isAnswered: fc.boolean() }), { maxLength: 4 });

@@ -2,7 +2,7 @@
  * Linearizability of one key whose writes all have different values, by Gibbons and Korach's test of zones.
  * A write and the reads of its value must take effect as one block, so it is enough to order the blocks.
  */
-import type { StoreRequest } from '../../api';
+import type { StoreRequest } from '../../api/index.ts';
 
 /** The time of a block. It must begin by `firstEnd`, and last at least until `lastStart`. */
 interface Zone {

@@ -1,5 +1,5 @@
 /** The requests and messages of a failing trial that explain its violation. */
-import type { ReplicaMessage, StoreRequest, TrialRecording, Violation } from '../../api';
+import type { ReplicaMessage, StoreRequest, TrialRecording, Violation } from '../../api/index.ts';
 
 export interface Relevant {
   readonly requests: ReadonlySet<StoreRequest>;

@@ -1,10 +1,16 @@
 import { expect, it } from 'vitest';
-import { parseRun } from '../../host';
-import { InlineCluster } from '../../host/inline';
-import { deployStore, durable, searchOn, storeSource, trialOf } from '../../testing/stores/deploy';
-import { playSurvivals } from '../checks/survival-runs';
-import { storeCheck } from '../checks/store-sentence';
-import { breakStore, checkStore, problemText, trialText, violationText } from '.';
+import { parseRun } from '../../host/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import {
+  deployStore,
+  durable,
+  searchOn,
+  storeSource,
+  trialOf,
+} from '../../testing/stores/deploy.ts';
+import { playSurvivals } from '../checks/survival-runs.ts';
+import { storeCheck } from '../checks/store-sentence.ts';
+import { breakStore, checkStore, problemText, trialText, violationText } from './index.ts';
 
 const SPLIT = ['0s isolate node1 for 6s', '0s write plum to node1', '2s write pear to node2'];
 

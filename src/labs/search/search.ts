@@ -1,15 +1,22 @@
 /** The search for a short run in which a store breaks its promise. */
-import { TRIAL_LIMITS } from '../../api';
-import type { Doubt, NodeScreen, StoreProblem, Trial, TrialEvent, TrialOrder } from '../../api';
-import type { TrialRecording, TrialResult, Violation } from '../../api';
-import { replicasOf, type StoreGoal } from './goal';
-import { violationOf } from './judge';
-import { withCause } from './missing-replicas';
-import { relevantIn, type Relevant } from './relevance';
-import { CHECK_TRIALS } from './seeded';
-import { shrink } from './shrink';
-import { losesWrites, nodesOf, stepsOf } from './trial-text';
-import { trialsOfSearch } from './varied';
+import { TRIAL_LIMITS } from '../../api/index.ts';
+import type {
+  Doubt,
+  NodeScreen,
+  StoreProblem,
+  Trial,
+  TrialEvent,
+  TrialOrder,
+} from '../../api/index.ts';
+import type { TrialRecording, TrialResult, Violation } from '../../api/index.ts';
+import { replicasOf, type StoreGoal } from './goal.ts';
+import { violationOf } from './judge.ts';
+import { withCause } from './missing-replicas.ts';
+import { relevantIn, type Relevant } from './relevance.ts';
+import { CHECK_TRIALS } from './seeded.ts';
+import { shrink } from './shrink.ts';
+import { losesWrites, nodesOf, stepsOf } from './trial-text.ts';
+import { trialsOfSearch } from './varied.ts';
 
 /** The number of trials, stored ones included, that **Break it** plays. */
 export const SEARCH_TRIALS = 50;

@@ -1,12 +1,12 @@
 /** Tests that seeded trials find flaws. No other test depends on them, because the labs have stored trials. */
 import { expect, it } from 'vitest';
-import type { Trial, TrialOrder } from '../../api';
-import { PORT, deployStore, durable, searchOn, trialOf } from '../../testing/stores/deploy';
-import { DURABLE, FLAWS, FRESH } from '../../testing/stores/flaws';
-import { lostWrite } from '../../testing/stores/failure';
-import { storeCheck } from '../checks/store-sentence';
-import { SEARCH_TRIALS, breakStore, checkStore, type StoreGoal } from '.';
-import { losesWrites } from './trial-text';
+import type { Trial, TrialOrder } from '../../api/index.ts';
+import { PORT, deployStore, durable, searchOn, trialOf } from '../../testing/stores/deploy.ts';
+import { DURABLE, FLAWS, FRESH } from '../../testing/stores/flaws.ts';
+import { lostWrite } from '../../testing/stores/failure.ts';
+import { storeCheck } from '../checks/store-sentence.ts';
+import { SEARCH_TRIALS, breakStore, checkStore, type StoreGoal } from './index.ts';
+import { losesWrites } from './trial-text.ts';
 
 it.each(['stale-read.py', 'send-once.js', 'split-brain.go'])(
   'the first seeded trial breaks %s',

@@ -3,9 +3,9 @@
  * reveal the damage. Writes are rare, because a later write hides what happened to an earlier one.
  * Goals and grades play the first ten, so they must never change.
  */
-import type { Trial } from '../../api';
-import { RandomStream } from '../../lib/base';
-import { Plan } from './plan';
+import type { Trial } from '../../api/index.ts';
+import { RandomStream } from '../../lib/base/index.ts';
+import { Plan } from './plan.ts';
 
 /** Both sides of a cut take writes. */
 function splitBrain(plan: Plan, node: string): void {

@@ -1,6 +1,6 @@
 /** Shrinking of a failing trial, by delta debugging. */
-import type { TrialEvent } from '../../api';
-import { stepsOf } from './trial-text';
+import type { TrialEvent } from '../../api/index.ts';
+import { stepsOf } from './trial-text.ts';
 
 type Events = readonly TrialEvent[];
 

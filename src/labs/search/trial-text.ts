@@ -2,8 +2,8 @@
  * The text of a trial: one request, fault or wait on each line.
  * Untranslated: lab syntax, and messages for lab authors.
  */
-import type { TrialEvent, TrialFault } from '../../api';
-import { MILLISECOND_US, SECOND_US } from '../../lib/base';
+import type { TrialEvent, TrialFault } from '../../api/index.ts';
+import { MILLISECOND_US, SECOND_US } from '../../lib/base/index.ts';
 
 export const MAX_EVENTS = 40;
 const MAX_US = 60 * SECOND_US;

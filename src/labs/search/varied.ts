@@ -3,11 +3,11 @@
  * another replica, and draws its other faults from a random subset of the kinds, as in swarm testing.
  * Untranslated: its strings name random streams.
  */
-import type { Trial } from '../../api';
-import { RandomStream, SECOND_US } from '../../lib/base';
-import { Plan } from './plan';
-import { CHECK_TRIALS, crashedWriter, laggingReplica, partialWrite } from './seeded';
-import { scramble, seededTrial } from './seeded';
+import type { Trial } from '../../api/index.ts';
+import { RandomStream, SECOND_US } from '../../lib/base/index.ts';
+import { Plan } from './plan.ts';
+import { CHECK_TRIALS, crashedWriter, laggingReplica, partialWrite } from './seeded.ts';
+import { scramble, seededTrial } from './seeded.ts';
 
 type Round = (plan: Plan, node: string) => void;
 

@@ -1,8 +1,8 @@
 /** The results of a search, as sentences. */
-import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../api';
-import type { StoreProblem, StoreRequest, Violation } from '../../api';
-import { form, formatList, plural, t } from '../../i18n';
-import { SECOND_US } from '../../lib/base';
+import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../api/index.ts';
+import type { StoreProblem, StoreRequest, Violation } from '../../api/index.ts';
+import { form, formatList, plural, t } from '../../i18n/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
 
 const MAX_QUOTE_LENGTH = 60;
 const MAX_FILES = 3;

@@ -1,27 +1,39 @@
 /** A simulated learner who makes slips, sees what the guide would show, and takes its advice. */
-import { isLarge } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { commandFacts } from '../../model';
-import type { Source } from '../../model/why';
-import type { LabView } from '../../sim/conditions';
-import { keysOfLine } from '../../sim/script';
-import { playAction } from '../../host/run/play-script';
-import { adviceOn, typedOf, type Advice } from '../advice/advise';
-import { fixFor } from '../advice/goal-fix';
-import { cardsOf, heldCommand, openCard, revealedParts } from '../progress/cards';
-import type { StageCluster } from '../effects/rehearse';
-import { blameOf, rehearsalFor, withChoices } from '../guide';
-import { guide, newAttempt, NEW_GUIDE, survey, troubleOf } from '../guide';
-import type { Difference, Guidance, Observation, Rehearsal } from '../guide';
-import { blameText, repairsFor, repairStep, runsBehind } from '../guide/telling';
-import { settingText, troubleText } from '../guide/telling';
-import { isSameCommand } from '../progress/command-attempts';
-import { shellName, textOf, type Check, type Lab, type LabShell, type LabStep } from '../lab/lab';
-import { answerPart, noteEntered, predictionState, type LabProgress } from '../progress/progress';
-import { scriptKey } from '../checks/script';
-import { Learner, type LabTerminal } from '../authoring/verify';
-import { typed, type Move } from './slips';
-import { statesOf } from './states';
+import { isLarge } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { commandFacts } from '../../model/index.ts';
+import type { Source } from '../../model/why/index.ts';
+import type { LabView } from '../../sim/conditions/index.ts';
+import { keysOfLine } from '../../sim/script/index.ts';
+import { playAction } from '../../host/run/play-script.ts';
+import { adviceOn, typedOf, type Advice } from '../advice/advise.ts';
+import { fixFor } from '../advice/goal-fix.ts';
+import { cardsOf, heldCommand, openCard, revealedParts } from '../progress/cards.ts';
+import type { StageCluster } from '../effects/rehearse.ts';
+import { blameOf, rehearsalFor, withChoices } from '../guide/index.ts';
+import { guide, newAttempt, NEW_GUIDE, survey, troubleOf } from '../guide/index.ts';
+import type { Difference, Guidance, Observation, Rehearsal } from '../guide/index.ts';
+import { blameText, repairsFor, repairStep, runsBehind } from '../guide/telling.ts';
+import { settingText, troubleText } from '../guide/telling.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import {
+  shellName,
+  textOf,
+  type Check,
+  type Lab,
+  type LabShell,
+  type LabStep,
+} from '../lab/lab.ts';
+import {
+  answerPart,
+  noteEntered,
+  predictionState,
+  type LabProgress,
+} from '../progress/progress.ts';
+import { scriptKey } from '../checks/script.ts';
+import { Learner, type LabTerminal } from '../authoring/verify.ts';
+import { typed, type Move } from './slips.ts';
+import { statesOf } from './states.ts';
 
 export interface ForkableCluster extends StageCluster {
   fork(): ForkableCluster;

@@ -2,15 +2,15 @@
  * The search for false statements. It listens to the guide after each slip, and after what a learner does next:
  * a second try, or a clean-up.
  */
-import { SECOND_US } from '../../lib/base';
-import { leaderOf } from '../../sim/conditions';
-import { entriesIn, isKind, objectOf } from '../effects/object-id';
-import { listed } from '../effects/state';
-import { textOf, type SolutionLine } from '../lab/lab';
-import type { CarelessLearner } from './careless-learner';
-import type { Finding, Sequel } from './findings';
-import { typosIn, undoingsOf, type Move, type Slip } from './slips';
-import { falseSentences } from './statements';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { leaderOf } from '../../sim/conditions/index.ts';
+import { entriesIn, isKind, objectOf } from '../effects/object-id.ts';
+import { listed } from '../effects/state.ts';
+import { textOf, type SolutionLine } from '../lab/lab.ts';
+import type { CarelessLearner } from './careless-learner.ts';
+import type { Finding, Sequel } from './findings.ts';
+import { typosIn, undoingsOf, type Move, type Slip } from './slips.ts';
+import { falseSentences } from './statements.ts';
 
 /** The guide gives an engine two seconds to finish what a command has begun. */
 const PAUSE_US = 3 * SECOND_US;

@@ -1,8 +1,8 @@
 /** The findings of `drydock labs --slips`, and their wording. Untranslated: its messages are for lab authors. */
-import { word, type Wording } from '../../lib/base';
-import { oneLine } from '../guide/words';
-import { textOf } from '../lab/lab';
-import type { Slip } from './slips';
+import { word, type Wording } from '../../lib/base/index.ts';
+import { oneLine } from '../guide/words.ts';
+import { textOf } from '../lab/lab.ts';
+import type { Slip } from './slips.ts';
 
 /** What the learner does after a slip. `both` is a second try that fails, and then a clean-up. */
 export type Sequel = 'none' | 'retry' | 'clean-up' | 'both';

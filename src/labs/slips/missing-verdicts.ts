@@ -1,6 +1,6 @@
 /** The search for predictions that never get their verdict, although the learner does what the guide says. */
-import { SETTLE_US, type PredictionState } from '../progress/progress';
-import type { CarelessLearner } from './careless-learner';
+import { SETTLE_US, type PredictionState } from '../progress/progress.ts';
+import type { CarelessLearner } from './careless-learner.ts';
 
 /** Each of these shows the answer, or the lab's. */
 const FINAL: readonly PredictionState[] = ['right', 'wrong', 'different', 'unjudged'];

@@ -3,14 +3,14 @@
  * labs or a Swarm lab.
  */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { labCluster } from '../../testing/lab-cluster';
-import { sample } from '../../testing/sample';
-import { allLabs } from '../built-in/every-lab';
-import { parseLab } from '../format/read-lab';
-import type { Lab } from '../lab/lab';
-import { CarelessLearner } from './careless-learner';
-import { findingText } from './findings';
-import { findSlips, type StepReport } from './search';
+import { labCluster } from '../../testing/lab-cluster.ts';
+import { sample } from '../../testing/sample.ts';
+import { allLabs } from '../built-in/every-lab.ts';
+import { parseLab } from '../format/read-lab.ts';
+import type { Lab } from '../lab/lab.ts';
+import { CarelessLearner } from './careless-learner.ts';
+import { findingText } from './findings.ts';
+import { findSlips, type StepReport } from './search.ts';
 
 async function search(lab: Lab) {
   const reports: StepReport[] = [];

@@ -2,20 +2,20 @@
  * The search behind `drydock labs --slips`. It plays a lab once, and keeps a fork of each step's start. Each slip
  * runs on a copy of that fork, until the cluster is back on the intended path or the lab is over.
  */
-import { SECOND_US } from '../../lib/base';
-import { leaderOf } from '../../sim/conditions';
-import { callsIn, type Call } from '../commands/command-calls';
-import { rehearse } from '../effects/rehearse';
-import { objectOf } from '../effects/object-id';
-import { expectedOf } from '../guide/expected';
-import { textOf, type Lab, type LabStep } from '../lab/lab';
-import { CarelessLearner, type ForkableCluster, type Verdict } from './careless-learner';
-import { falseStatements } from './false-statements';
-import type { Finding } from './findings';
-import { missingVerdicts } from './missing-verdicts';
-import { slipsIn, undoingsOf, type Slip } from './slips';
-import { fingerprintOf } from './states';
-import { weakGoals } from './weak-goals';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { leaderOf } from '../../sim/conditions/index.ts';
+import { callsIn, type Call } from '../commands/command-calls.ts';
+import { rehearse } from '../effects/rehearse.ts';
+import { objectOf } from '../effects/object-id.ts';
+import { expectedOf } from '../guide/expected.ts';
+import { textOf, type Lab, type LabStep } from '../lab/lab.ts';
+import { CarelessLearner, type ForkableCluster, type Verdict } from './careless-learner.ts';
+import { falseStatements } from './false-statements.ts';
+import type { Finding } from './findings.ts';
+import { missingVerdicts } from './missing-verdicts.ts';
+import { slipsIn, undoingsOf, type Slip } from './slips.ts';
+import { fingerprintOf } from './states.ts';
+import { weakGoals } from './weak-goals.ts';
 
 /** What it took to get past a slip. `reset` is the step's Reset button. */
 export type Ending = 'harmless' | 'retried' | 'undone' | 'repaired' | 'reset' | 'stuck';

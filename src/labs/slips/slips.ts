@@ -1,11 +1,11 @@
 /** The slips that beginners make, as changed copies of a step's solution. */
-import type { LabView } from '../../sim/conditions';
-import { clusterOf } from '../../sim/conditions';
-import { isChaosLine } from '../commands/chaos-line';
-import { callsIn, flagText, hostPortOf, rewritten, type Call } from '../commands/command-calls';
-import type { Effect } from '../effects/rehearsal';
-import type { LabObject } from '../effects/object-id';
-import { textOf, type LabStep, type SolutionLine } from '../lab/lab';
+import type { LabView } from '../../sim/conditions/index.ts';
+import { clusterOf } from '../../sim/conditions/index.ts';
+import { isChaosLine } from '../commands/chaos-line.ts';
+import { callsIn, flagText, hostPortOf, rewritten, type Call } from '../commands/command-calls.ts';
+import type { Effect } from '../effects/rehearsal.ts';
+import type { LabObject } from '../effects/object-id.ts';
+import { textOf, type LabStep, type SolutionLine } from '../lab/lab.ts';
 
 type Command = Extract<SolutionLine, { kind: 'command' }>;
 

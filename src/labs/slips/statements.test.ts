@@ -1,16 +1,16 @@
 /** Tests that every kind of message has a test of its claim, and that `--slips` reports a false one. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { labCluster } from '../../testing/lab-cluster';
-import * as tipWords from '../advice/tip-words';
-import * as noteWords from '../guide/note-words';
-import * as words from '../guide/words';
-import { block, labOf } from '../testdata/learner';
-import { CarelessLearner } from './careless-learner';
-import * as claims from './claims/step-claims';
-import { TIP_CLAIMS } from './claims/tip-claims';
-import { NO_CLAIM } from './claims/witness';
-import { findingText } from './findings';
-import { findSlips } from './search';
+import { labCluster } from '../../testing/lab-cluster.ts';
+import * as tipWords from '../advice/tip-words.ts';
+import * as noteWords from '../guide/note-words.ts';
+import * as words from '../guide/words.ts';
+import { block, labOf } from '../testdata/learner.ts';
+import { CarelessLearner } from './careless-learner.ts';
+import * as claims from './claims/step-claims.ts';
+import { TIP_CLAIMS } from './claims/tip-claims.ts';
+import { NO_CLAIM } from './claims/witness.ts';
+import { findingText } from './findings.ts';
+import { findSlips } from './search.ts';
 
 const TABLES = {
   TIP_WORDS: TIP_CLAIMS,

@@ -2,25 +2,25 @@
  * Everything that the guide has to say at one moment, each sentence with the test of its claim (claims/). The
  * page shows only the most urgent of these at a time. Why?'s findings and a lab's own text have other tests.
  */
-import { joinLines, SECOND_US, word, type Message } from '../../lib/base';
-import { commandFacts } from '../../model';
-import type { Advice } from '../advice/advise';
-import { needsTrial } from '../advice/goal-fix';
-import { tipText, trialText } from '../advice/tip-words';
-import { objectOf } from '../effects/object-id';
-import { playedLines } from '../effects/rehearsal';
-import { isBlocking } from '../guide/difference';
-import { NOTE_WORDS } from '../guide/note-words';
-import * as words from '../guide/words';
-import { textOf } from '../lab/lab';
-import { cardNote, heldCommand } from '../progress/cards';
-import { isSameCommand } from '../progress/command-attempts';
-import type { CarelessLearner } from './careless-learner';
-import * as claims from './claims/step-claims';
-import { TIP_CLAIMS } from './claims/tip-claims';
-import { Inspector, NO_CLAIM, textOfCommand } from './claims/witness';
-import type { Claim, Claims, Witness } from './claims/witness';
-import { typed } from './slips';
+import { joinLines, SECOND_US, word, type Message } from '../../lib/base/index.ts';
+import { commandFacts } from '../../model/index.ts';
+import type { Advice } from '../advice/advise.ts';
+import { needsTrial } from '../advice/goal-fix.ts';
+import { tipText, trialText } from '../advice/tip-words.ts';
+import { objectOf } from '../effects/object-id.ts';
+import { playedLines } from '../effects/rehearsal.ts';
+import { isBlocking } from '../guide/difference.ts';
+import { NOTE_WORDS } from '../guide/note-words.ts';
+import * as words from '../guide/words.ts';
+import { textOf } from '../lab/lab.ts';
+import { cardNote, heldCommand } from '../progress/cards.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import type { CarelessLearner } from './careless-learner.ts';
+import * as claims from './claims/step-claims.ts';
+import { TIP_CLAIMS } from './claims/tip-claims.ts';
+import { Inspector, NO_CLAIM, textOfCommand } from './claims/witness.ts';
+import type { Claim, Claims, Witness } from './claims/witness.ts';
+import { typed } from './slips.ts';
 
 interface Statement {
   readonly text: string;

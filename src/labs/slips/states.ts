@@ -1,6 +1,6 @@
 /** Summaries of a cluster, for comparing a run that has a slip with the run that has none. */
-import { isGeneratedName } from '../../api';
-import { clusterOf, type LabView } from '../../sim/conditions';
+import { isGeneratedName } from '../../api/index.ts';
+import { clusterOf, type LabView } from '../../sim/conditions/index.ts';
 
 /** The state of each container and service, by its name. */
 export function statesOf(view: LabView): Map<string, string> {

@@ -2,13 +2,13 @@
  * The search for goals that pass without the work: by waiting, with `echo`, or through a crash.
  * Untranslated: its messages are for lab authors.
  */
-import { SECOND_US, singleQuote } from '../../lib/base';
-import { isAboutTerminal } from '../format/check';
-import { callsIn } from '../commands/command-calls';
-import { textOf, type Check } from '../lab/lab';
-import type { CarelessLearner } from './careless-learner';
-import type { Finding } from './findings';
-import { typed, type Move } from './slips';
+import { SECOND_US, singleQuote } from '../../lib/base/index.ts';
+import { isAboutTerminal } from '../format/check.ts';
+import { callsIn } from '../commands/command-calls.ts';
+import { textOf, type Check } from '../lab/lab.ts';
+import type { CarelessLearner } from './careless-learner.ts';
+import type { Finding } from './findings.ts';
+import { typed, type Move } from './slips.ts';
 
 /** Together, long enough for an election, and for a failed node's tasks to move. */
 const PAUSES_US = [2, 18, 40].map((seconds) => seconds * SECOND_US);

@@ -1,12 +1,12 @@
 /** A simulated learner at one step of a lab, who types lines of a test's choice. */
-import { labCluster } from '../../testing/lab-cluster';
-import { rehearse } from '../effects/rehearse';
-import { storedRehearsal } from '../effects/stored';
-import { parseLab } from '../format/read-lab';
-import { settingOf } from '../guide/words';
-import type { Lab, SolutionLine } from '../lab/lab';
-import { CarelessLearner } from '../slips/careless-learner';
-import { typed } from '../slips/slips';
+import { labCluster } from '../../testing/lab-cluster.ts';
+import { rehearse } from '../effects/rehearse.ts';
+import { storedRehearsal } from '../effects/stored.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { settingOf } from '../guide/words.ts';
+import type { Lab, SolutionLine } from '../lab/lab.ts';
+import { CarelessLearner } from '../slips/careless-learner.ts';
+import { typed } from '../slips/slips.ts';
 
 export const rehearsalOf = async (lab: Lab) =>
   (await storedRehearsal(lab)) ?? rehearse(lab, labCluster(lab));

@@ -1,12 +1,12 @@
 /** The check that a lab's solution solves it, and that no step's goals are met before its solution has run. */
 import { expect } from 'vitest';
-import { labCluster } from '../../testing/lab-cluster';
-import { verifyLab } from '../authoring/verify';
-import { allLabs } from '../built-in/every-lab';
-import { needsRehearsal, type StepRehearsal } from '../effects/rehearsal';
-import { Rehearser } from '../effects/rehearse';
-import { storedRehearsal } from '../effects/stored';
-import { isIncident, isPractice, type Lab, type LabStep } from '../lab/lab';
+import { labCluster } from '../../testing/lab-cluster.ts';
+import { verifyLab } from '../authoring/verify.ts';
+import { allLabs } from '../built-in/every-lab.ts';
+import { needsRehearsal, type StepRehearsal } from '../effects/rehearsal.ts';
+import { Rehearser } from '../effects/rehearse.ts';
+import { storedRehearsal } from '../effects/stored.ts';
+import { isIncident, isPractice, type Lab, type LabStep } from '../lab/lab.ts';
 
 /** The image lab and the Swarm lab with their sequels, which the quick tests play. */
 export const MAIN_LABS = ['02-images', '02-images-in-layers', '01-swarm', '01-swarm-at-work'];

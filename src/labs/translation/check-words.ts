@@ -1,12 +1,12 @@
 /** The wording of checks: their goals, and the reasons why they don't pass yet. */
-import { form, formatNumber, language, plural, t, translated } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
-import type { CheckResult, Reason } from '../../sim/conditions';
-import { commandCondition } from '../../sim/script';
-import { SENTENCE_GOALS, type Goals } from '../checks/goal-words';
-import type { Check } from '../lab/lab';
-import { labText } from './shown';
-import { noFailureText, problemText, violationText } from '../search/words';
+import { form, formatNumber, language, plural, t, translated } from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
+import type { CheckResult, Reason } from '../../sim/conditions/index.ts';
+import { commandCondition } from '../../sim/script/index.ts';
+import { SENTENCE_GOALS, type Goals } from '../checks/goal-words.ts';
+import type { Check } from '../lab/lab.ts';
+import { labText } from './shown.ts';
+import { noFailureText, problemText, violationText } from '../search/words.ts';
 
 /** Translates a script's `unmet:` line. What follows a colon is a value, and stays as it is. */
 export const observationText = (line: string, passage = labText): string =>

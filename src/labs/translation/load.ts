@@ -1,13 +1,13 @@
 /** Loads one language's overlays. Each PO file is a separate download. */
-import { LANGUAGES, PSEUDO } from '../../i18n';
-import { pseudo } from '../../i18n/pseudo';
-import { cardTitled } from '../built-in/catalog-index';
-import { substitutionsIn, type FileList } from '../variants/substitutions';
-import type { Lab } from '../lab/lab';
-import { entriesOfLab } from '../built-in/lab-id';
-import { demoOverlayOf, filledFor, overlayOf, type Overlay } from './overlay';
-import { viewsNamedIn } from './passage-problem';
-import { poFile, translationIn } from '../format/po-files';
+import { LANGUAGES, PSEUDO } from '../../i18n/index.ts';
+import { pseudo } from '../../i18n/pseudo.ts';
+import { cardTitled } from '../built-in/catalog-index.ts';
+import { substitutionsIn, type FileList } from '../variants/substitutions.ts';
+import type { Lab } from '../lab/lab.ts';
+import { entriesOfLab } from '../built-in/lab-id.ts';
+import { demoOverlayOf, filledFor, overlayOf, type Overlay } from './overlay.ts';
+import { viewsNamedIn } from './passage-problem.ts';
+import { poFile, translationIn } from '../format/po-files.ts';
 
 interface Source {
   /** The files of an external lab or demo. */
@@ -63,7 +63,7 @@ async function builtInPos({ lab, files }: Source & { lab: Pick<Lab, 'title'> }, 
   const earlier =
     files === undefined
       ? []
-      : await import('../released')
+      : await import('../released/index.ts')
           .then(({ earlierTranslations }) => earlierTranslations(lab.title, language, files))
           .catch(() => []);
   return [(await builtInPo(lab, language)) ?? '', ...earlier];

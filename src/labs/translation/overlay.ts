@@ -1,10 +1,10 @@
 /** An overlay: the verified translations of a PO file, by their English text. */
-import { PoError, readPo, type Entry } from '../../i18n/po';
-import { memoized } from '../../lib/base';
-import { passageText } from '../format/passage-text';
-import { PLACEHOLDER } from '../format/placeholders';
-import type { Lab } from '../lab/lab';
-import { passageProblem } from './passage-problem';
+import { PoError, readPo, type Entry } from '../../i18n/po.ts';
+import { memoized } from '../../lib/base/index.ts';
+import { passageText } from '../format/passage-text.ts';
+import { PLACEHOLDER } from '../format/placeholders.ts';
+import type { Lab } from '../lab/lab.ts';
+import { passageProblem } from './passage-problem.ts';
 
 export type Overlay = (text: string) => string | undefined;
 /** A substitution that was made in the lab's text, and so must be made in its translation. */

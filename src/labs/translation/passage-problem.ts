@@ -1,7 +1,7 @@
 /** Verification of one translated passage of a lab. Untranslated: the messages are for translators. */
-import { proseProblem } from '../../i18n/verify';
-import { parser } from '../format/markdown-parser';
-import { FORMER_VIEW_NAMES, VIEW_NAMES } from '../lab/screen-names';
+import { proseProblem } from '../../i18n/verify.ts';
+import { parser } from '../format/markdown-parser.ts';
+import { FORMER_VIEW_NAMES, VIEW_NAMES } from '../lab/screen-names.ts';
 
 const MAX_LENGTH = 5000;
 

@@ -1,18 +1,18 @@
 /** The passages of a lab or demo that a translation can replace. Untranslated: the notes are for translators. */
-import type { Passage } from '../../i18n/po';
-import type { Demo } from '../../sim/loop/demos/demo';
-import { observationsIn } from '../checks/observation';
-import { readDemo } from '../demos/read-demo';
-import { readWhatIf } from '../format/what-if';
-import { textsWithTables } from '../format/markdown-html';
-import { markdownNodes } from '../format/markdown-nodes';
-import { passageText } from '../format/passage-text';
-import { PLACEHOLDER } from '../format/placeholders';
-import { LAB_FILE, Problems } from '../format/problems';
-import { readLab, type LabFiles } from '../format/read-lab';
-import { hasTables } from '../format/vocabulary';
-import type { Lab, LabPart, LabQuestion, LabStep } from '../lab/lab';
-import { viewsNamedIn } from './passage-problem';
+import type { Passage } from '../../i18n/po.ts';
+import type { Demo } from '../../sim/loop/demos/demo.ts';
+import { observationsIn } from '../checks/observation.ts';
+import { readDemo } from '../demos/read-demo.ts';
+import { readWhatIf } from '../format/what-if.ts';
+import { textsWithTables } from '../format/markdown-html.ts';
+import { markdownNodes } from '../format/markdown-nodes.ts';
+import { passageText } from '../format/passage-text.ts';
+import { PLACEHOLDER } from '../format/placeholders.ts';
+import { LAB_FILE, Problems } from '../format/problems.ts';
+import { readLab, type LabFiles } from '../format/read-lab.ts';
+import { hasTables } from '../format/vocabulary.ts';
+import type { Lab, LabPart, LabQuestion, LabStep } from '../lab/lab.ts';
+import { viewsNamedIn } from './passage-problem.ts';
 
 type Text = string | undefined;
 

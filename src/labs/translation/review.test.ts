@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { writePo } from '../../i18n/po';
-import { languageOfFile, translationIn } from '../format/po-files';
-import { outdatedTranslations } from './review';
+import { writePo } from '../../i18n/po.ts';
+import { languageOfFile, translationIn } from '../format/po-files.ts';
+import { outdatedTranslations } from './review.ts';
 
 test('a correction outdates a translation only if it changes translated text', () => {
   const po = writePo([{ source: 'Start a sevrer.', translation: 'Inicia un servidor.' }], 'es');

@@ -1,12 +1,12 @@
 /** What is missing, stale or wrong in a lab's translations. Untranslated: the messages are for translators. */
-import { PoError, type Passage } from '../../i18n/po';
-import { fencesIn } from '../format/fences';
-import { LAB_FILE, Problems } from '../format/problems';
-import type { LabFiles } from '../format/read-lab';
-import { overlayOf, readTranslation } from './overlay';
-import { passageProblem } from './passage-problem';
-import { passagesIn } from './passages';
-import { languageOfFile } from '../format/po-files';
+import { PoError, type Passage } from '../../i18n/po.ts';
+import { fencesIn } from '../format/fences.ts';
+import { LAB_FILE, Problems } from '../format/problems.ts';
+import type { LabFiles } from '../format/read-lab.ts';
+import { overlayOf, readTranslation } from './overlay.ts';
+import { passageProblem } from './passage-problem.ts';
+import { passagesIn } from './passages.ts';
+import { languageOfFile } from '../format/po-files.ts';
 
 function review(file: string, po: string, passages: readonly Passage[]) {
   const problems = new Problems(file);

@@ -2,10 +2,10 @@
  * The translations of labs, demos and the glossary that the page shows. Components look up a text as they draw
  * it, so nothing else ever sees a translation. English needs only this file.
  */
-import { language } from '../../i18n';
-import type { Lab } from '../lab/lab';
-import { tradeNames, type NodePair } from '../lab/trade-names';
-import type { Content, Sources } from './load';
+import { language } from '../../i18n/index.ts';
+import type { Lab } from '../lab/lab.ts';
+import { tradeNames, type NodePair } from '../lab/trade-names.ts';
+import type { Content, Sources } from './load.ts';
 
 let sources: Sources = {};
 /** The language that is active, or about to be. */
@@ -15,7 +15,7 @@ const loaded = new Map<string, Content>();
 async function load(tag: string): Promise<void> {
   if (tag === 'en') return;
   const asked = sources;
-  const content = await (await import('./load')).contentOf(tag, asked);
+  const content = await (await import('./load.ts')).contentOf(tag, asked);
   if (asked === sources) loaded.set(tag, content);
   else await load(tag);
 }
@@ -71,7 +71,7 @@ export const langOf = (text: string): 'en' | undefined =>
 
 /** A built-in lab's translations as files, or none if they can't be downloaded. */
 export const translationsOf = (lab: Lab) =>
-  import('./load').then(
+  import('./load.ts').then(
     (module) => module.builtInTranslations(lab),
     () => [],
   );

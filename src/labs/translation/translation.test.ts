@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readPo, writePo } from '../../i18n/po';
-import { examOf } from '../../testing/class/small-exam';
-import { partsOf, studentCopy, type Assignment } from '../class';
-import { markdownHtml } from '../format/markdown-html';
-import { parseLab } from '../format/read-lab';
-import { contentOf } from './load';
-import { demoOverlayOf, filledFor, overlayOf } from './overlay';
-import { passageProblem } from './passage-problem';
-import { labPassages } from './passages';
+import { readPo, writePo } from '../../i18n/po.ts';
+import { examOf } from '../../testing/class/small-exam.ts';
+import { partsOf, studentCopy, type Assignment } from '../class/index.ts';
+import { markdownHtml } from '../format/markdown-html.ts';
+import { parseLab } from '../format/read-lab.ts';
+import { contentOf } from './load.ts';
+import { demoOverlayOf, filledFor, overlayOf } from './overlay.ts';
+import { passageProblem } from './passage-problem.ts';
+import { labPassages } from './passages.ts';
 
 const golden = (name: string) => readFileSync(`e2e/golden/samples/translated-lab/${name}`, 'utf8');
 const TEXT = golden('lab.md');

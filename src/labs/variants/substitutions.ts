@@ -1,6 +1,6 @@
 /** The names, ports and nodes that one student's variant of a lab replaces. */
 import * as z from 'zod/mini';
-import { TERMS_FILE } from './terms';
+import { TERMS_FILE } from './terms.ts';
 
 export type FileList = readonly (readonly [path: string, text: string])[];
 

@@ -2,7 +2,7 @@
  * The settings under which a student takes one lab of an assignment, such as whether hints are allowed. They
  * are stored as an extra file of the lab, so they are saved and restored with the student's run.
  */
-import type { Lab, LabAct } from '../lab/lab';
+import type { Lab, LabAct } from '../lab/lab.ts';
 
 export const TERMS_FILE = '.drydock-assignment.json';
 

@@ -3,15 +3,15 @@
  * may hit a different node. A variant is made by text substitution, which can break a lab, so `chooseVariation`
  * tests that a sample variant is still solvable.
  */
-import type { Call } from '../commands/command-calls';
-import { fenceAfter, type OpeningFence } from '../format/fences';
-import { LAB_FILE } from '../format/problems';
-import { readLab } from '../format/read-lab';
-import { solutionOf, textOf, type Lab } from '../lab/lab';
-import { languageOfFile } from '../format/po-files';
-import { MAX_VARIED, substitutionsOf, type FileList, type Variation } from './substitutions';
+import type { Call } from '../commands/command-calls.ts';
+import { fenceAfter, type OpeningFence } from '../format/fences.ts';
+import { LAB_FILE } from '../format/problems.ts';
+import { readLab } from '../format/read-lab.ts';
+import { solutionOf, textOf, type Lab } from '../lab/lab.ts';
+import { languageOfFile } from '../format/po-files.ts';
+import { MAX_VARIED, substitutionsOf, type FileList, type Variation } from './substitutions.ts';
 
-export { VARIATION, type FileList, type Variation } from './substitutions';
+export { VARIATION, type FileList, type Variation } from './substitutions.ts';
 
 /** The ID of the variant that is used for testing. It changes the names, the ports and the nodes. */
 export const SAMPLE_VARIANT = '9e3779b1';
@@ -54,7 +54,7 @@ function inCode(markdown: string, change: (code: string) => string): string {
 /** Finds the object names, ports and nodes in a lab that look safe to change for each student. */
 export async function candidatesIn(lab: Lab): Promise<Variation> {
   // The parser is the whole `docker` client, which only a teacher's page needs.
-  const { callsIn, hostPortOf } = await import('../commands/command-calls');
+  const { callsIn, hostPortOf } = await import('../commands/command-calls.ts');
   const texts = [
     ...[lab, ...lab.steps]
       .flatMap(({ setup }) => setup)

@@ -2,12 +2,12 @@
  * Fills in templates as a reader would: with a user name, or with the container or image that was just made.
  * Untranslated: its strings are commands.
  */
-import type { CommandFacts } from '../../model';
-import { dockerCallsIn } from '../commands/lesson-words';
-import { asksPassword, READER, rootPasswordIn } from '../import/by-hand';
-import { authorsObjects, blanksIn, isTemplate } from '../import/lesson/templates';
-import type { LabCommand } from '../lab/lab';
-import type { LessonCluster } from './typist';
+import type { CommandFacts } from '../../model/index.ts';
+import { dockerCallsIn } from '../commands/lesson-words.ts';
+import { asksPassword, READER, rootPasswordIn } from '../import/by-hand.ts';
+import { authorsObjects, blanksIn, isTemplate } from '../import/lesson/templates.ts';
+import type { LabCommand } from '../lab/lab.ts';
+import type { LessonCluster } from './typist.ts';
 
 /** Each listing has the newest object first, and its name in the first column. */
 const LISTINGS = {

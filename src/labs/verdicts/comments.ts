@@ -2,8 +2,8 @@
  * The comment with which a lesson's author could settle a verdict (docs/lesson-comments.md).
  * Untranslated: it is lesson syntax.
  */
-import { authorsObjects, blanksIn } from '../import/lesson/templates';
-import type { Played } from './reader';
+import { authorsObjects, blanksIn } from '../import/lesson/templates.ts';
+import type { Played } from './reader.ts';
 
 export function commentFor(played: Played): string | undefined {
   const words = played.command.source && wordsFor(played);

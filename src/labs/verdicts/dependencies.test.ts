@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { LabCommand } from '../lab/lab';
-import { Dependencies } from './dependencies';
+import type { LabCommand } from '../lab/lab.ts';
+import { Dependencies } from './dependencies.ts';
 
 const commandOf = (text: string) => ({ node: 'node1', text }) as LabCommand;
 

@@ -2,20 +2,20 @@
  * Failures that follow from an earlier command. A command that failed or wasn't run leaves no record of what it
  * would have made, so that is read from its parsed calls.
  */
-import { isShell, joinLines } from '../../lib/base';
-import { parametersOfScript, variablesOfScript } from '../../linux/shell/syntax/script-commands';
-import { flagValues } from '../../model/commands/facts';
-import type { Link } from '../../model/why';
-import { shellName, type LabCommand } from '../lab/lab';
-import { leavesPrompt, promptAfter } from '../commands/prompts';
-import { hostPortOf } from '../commands/command-calls';
+import { isShell, joinLines } from '../../lib/base/index.ts';
+import { parametersOfScript, variablesOfScript } from '../../linux/shell/syntax/script-commands.ts';
+import { flagValues } from '../../model/commands/facts.ts';
+import type { Link } from '../../model/why/index.ts';
+import { shellName, type LabCommand } from '../lab/lab.ts';
+import { leavesPrompt, promptAfter } from '../commands/prompts.ts';
+import { hostPortOf } from '../commands/command-calls.ts';
 import {
   changesDirectory,
   isDockerLine,
   lessonCommands,
   lessonWords,
   withoutBlanks,
-} from '../commands/lesson-words';
+} from '../commands/lesson-words.ts';
 import {
   clonedBy,
   imagesMadeBy,
@@ -24,11 +24,11 @@ import {
   plannedCalls,
   SYSTEM_MANAGERS,
   type PlannedCall,
-} from '../commands/planned-calls';
-import { baseName } from '../commands/synonyms';
-import { blockerIn } from './faults';
-import { mentions } from './lacks';
-import type { Typed } from './typist';
+} from '../commands/planned-calls.ts';
+import { baseName } from '../commands/synonyms.ts';
+import { blockerIn } from './faults.ts';
+import { mentions } from './lacks.ts';
+import type { Typed } from './typist.ts';
 
 /** `docker` commands whose first argument names what they make. */
 const MAKERS = /^((network|volume|secret|config) create|stack deploy|image pull)$/;

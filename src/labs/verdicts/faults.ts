@@ -2,15 +2,15 @@
  * Faults of a lesson that Why? alone can't blame on it, and errors that it shows on purpose.
  * Untranslated: it has only patterns and commands.
  */
-import { imageProblem, withoutDigest } from '../../api';
-import { failureOf, type ClusterModel } from '../../model';
-import type { Link } from '../../model/why';
-import { stripControls } from '../../sim/script';
-import { fencesIn } from '../format/fences';
-import type { LabCommand, LabPart } from '../lab/lab';
-import { placeholdersIn } from './lacks';
-import type { Typed } from './typist';
-import type { Reason } from './verdict';
+import { imageProblem, withoutDigest } from '../../api/index.ts';
+import { failureOf, type ClusterModel } from '../../model/index.ts';
+import type { Link } from '../../model/why/index.ts';
+import { stripControls } from '../../sim/script/index.ts';
+import { fencesIn } from '../format/fences.ts';
+import type { LabCommand, LabPart } from '../lab/lab.ts';
+import { placeholdersIn } from './lacks.ts';
+import type { Typed } from './typist.ts';
+import type { Reason } from './verdict.ts';
 
 /** The lesson's text around a command. */
 export interface Context {

@@ -1,30 +1,34 @@
 /** The rules that give each typed command its verdict. */
-import { SECOND_US } from '../../lib/base';
-import { commandsOfScript, hasFallback, scriptsIn } from '../../linux/shell/syntax/script-commands';
+import { SECOND_US } from '../../lib/base/index.ts';
+import {
+  commandsOfScript,
+  hasFallback,
+  scriptsIn,
+} from '../../linux/shell/syntax/script-commands.ts';
 import {
   commandFacts,
   failureOf,
   modelOf,
   type ClusterModel,
   type CommandFacts,
-} from '../../model';
-import { explain, type Chain, type Link, type Source } from '../../model/why';
-import { stripControls } from '../../sim/script';
-import type { LabCommand } from '../lab/lab';
-import { mayBeEndless } from '../commands/endless';
-import { leavesPrompt, promptAfter } from '../commands/prompts';
-import type { Dependencies } from './dependencies';
-import { plainMistake, refusedProxies, showsError, type Context } from './faults';
+} from '../../model/index.ts';
+import { explain, type Chain, type Link, type Source } from '../../model/why/index.ts';
+import { stripControls } from '../../sim/script/index.ts';
+import type { LabCommand } from '../lab/lab.ts';
+import { mayBeEndless } from '../commands/endless.ts';
+import { leavesPrompt, promptAfter } from '../commands/prompts.ts';
+import type { Dependencies } from './dependencies.ts';
+import { plainMistake, refusedProxies, showsError, type Context } from './faults.ts';
 import {
   lackBehind,
   needsGitHub,
   placeholderBehind,
   placeholdersIn,
   refusedFeature,
-} from './lacks';
-import { isDockerLine } from '../commands/lesson-words';
-import type { LessonCluster, Typed } from './typist';
-import type { Reason, Verdict } from './verdict';
+} from './lacks.ts';
+import { isDockerLine } from '../commands/lesson-words.ts';
+import type { LessonCluster, Typed } from './typist.ts';
+import type { Reason, Verdict } from './verdict.ts';
 
 /**
  * Causes that nothing the reader did before could change. Any other, such as a missing file, may be due to a step
@@ -103,7 +107,7 @@ export class Judge {
 
   private async note(command: LabCommand, culprit: LabCommand | undefined): Promise<void> {
     // The client's parser is a large download, which a lesson needs only once a command is left undone.
-    if (culprit) this.dependencies ??= new (await import('./dependencies')).Dependencies();
+    if (culprit) this.dependencies ??= new (await import('./dependencies.ts')).Dependencies();
     this.dependencies?.note(command, culprit);
   }
 

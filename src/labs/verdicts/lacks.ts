@@ -8,11 +8,11 @@ import {
   repositoryName,
   withoutDigest,
   type RaisedNotice,
-} from '../../api';
-import type { ClusterModel } from '../../model';
-import type { Link } from '../../model/why';
-import { refusalIn, type Typed } from './typist';
-import type { Lack } from './verdict';
+} from '../../api/index.ts';
+import type { ClusterModel } from '../../model/index.ts';
+import type { Link } from '../../model/why/index.ts';
+import { refusalIn, type Typed } from './typist.ts';
+import type { Lack } from './verdict.ts';
 
 /** Clients of other orchestrators and clouds, which no step in prose could make work here. */
 const OTHER_PLATFORM = /^(kubectl|helm|minikube|podman|docker-machine|aws|az|gcloud)$/;

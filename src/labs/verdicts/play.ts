@@ -1,9 +1,9 @@
 /**
  * The lesson player of the page and of `drydock labs --type`. It gives each command that a lab shows a verdict.
  */
-import { RELEASES, releaseOf, versionNamed } from '../../api/versions';
-import { SECOND_US } from '../../lib/base';
-import { fencesIn } from '../format/fences';
+import { RELEASES, releaseOf, versionNamed } from '../../api/versions/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { fencesIn } from '../format/fences.ts';
 import {
   fileOf,
   type Lab,
@@ -11,10 +11,10 @@ import {
   type LabCommand,
   type LabStep,
   type SolutionLine,
-} from '../lab/lab';
-import { isOnNode } from '../lab/place';
-import { Reader, type Played } from './reader';
-import { Typist, type LessonCluster } from './typist';
+} from '../lab/lab.ts';
+import { isOnNode } from '../lab/place.ts';
+import { Reader, type Played } from './reader.ts';
+import { Typist, type LessonCluster } from './typist.ts';
 
 /** Starts a new cluster with this Docker version. */
 type Start = (version: string) => Promise<LessonCluster & { stop?(): Promise<void> }>;

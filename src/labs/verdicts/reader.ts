@@ -1,12 +1,12 @@
 /** The initiative that a lesson expects of its reader: filling in templates, and removing leftover containers. */
-import { singleQuote } from '../../lib/base';
-import type { Lab, LabCommand, LabPart, LabStep } from '../lab/lab';
-import { isNested, openersOf } from '../lab/place';
-import { Blanks } from './blanks';
-import { blockerIn, contextOf, NO_CONTEXT } from './faults';
-import { Judge } from './judge';
-import type { LessonCluster, Typed, Typist } from './typist';
-import type { Verdict } from './verdict';
+import { singleQuote } from '../../lib/base/index.ts';
+import type { Lab, LabCommand, LabPart, LabStep } from '../lab/lab.ts';
+import { isNested, openersOf } from '../lab/place.ts';
+import { Blanks } from './blanks.ts';
+import { blockerIn, contextOf, NO_CONTEXT } from './faults.ts';
+import { Judge } from './judge.ts';
+import type { LessonCluster, Typed, Typist } from './typist.ts';
+import type { Verdict } from './verdict.ts';
 
 export interface Played extends Pick<Typed, 'command' | 'printed'>, Partial<Pick<Typed, 'facts'>> {
   /** `setup`: a setup script failed, rather than one of the lab's commands. */

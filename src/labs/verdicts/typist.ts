@@ -2,18 +2,18 @@
  * A reader who types a lesson's commands, however the previous one went, and notes what each one did.
  * Untranslated: its strings are typed into terminals.
  */
-import type { RaisedNotice } from '../../api';
-import { seatAt, typeAndWait, withTokens } from '../../host/run/play-script';
-import { SECOND_US, singleQuote } from '../../lib/base';
-import { commandFacts, type CommandFacts } from '../../model';
-import type { Source } from '../../model/why';
-import { keysOfLine, stripControls, tokenCommand } from '../../sim/script';
-import { shellName, type LabAct, type LabCommand, type LabShell } from '../lab/lab';
-import { isOnNode } from '../lab/place';
-import { isViewer } from '../commands/endless';
-import { leavesPrompt } from '../commands/prompts';
-import { scriptCommand } from '../checks/script';
-import type { LabCluster, LabTerminal } from '../authoring/verify';
+import type { RaisedNotice } from '../../api/index.ts';
+import { seatAt, typeAndWait, withTokens } from '../../host/run/play-script.ts';
+import { SECOND_US, singleQuote } from '../../lib/base/index.ts';
+import { commandFacts, type CommandFacts } from '../../model/index.ts';
+import type { Source } from '../../model/why/index.ts';
+import { keysOfLine, stripControls, tokenCommand } from '../../sim/script/index.ts';
+import { shellName, type LabAct, type LabCommand, type LabShell } from '../lab/lab.ts';
+import { isOnNode } from '../lab/place.ts';
+import { isViewer } from '../commands/endless.ts';
+import { leavesPrompt } from '../commands/prompts.ts';
+import { scriptCommand } from '../checks/script.ts';
+import type { LabCluster, LabTerminal } from '../authoring/verify.ts';
 
 export interface LessonCluster extends LabCluster {
   readonly look: Source['look'];

@@ -1,8 +1,8 @@
 /** The verdict on one command of a lesson. */
-import type { RaisedNotice } from '../../api';
-import type { Release } from '../../api/versions';
-import type { Fix, Link } from '../../model/why';
-import type { LabCommand } from '../lab/lab';
+import type { RaisedNotice } from '../../api/index.ts';
+import type { Release } from '../../api/versions/index.ts';
+import type { Fix, Link } from '../../model/why/index.ts';
+import type { LabCommand } from '../lab/lab.ts';
 
 export type Reason =
   /** A finding of Why?. */

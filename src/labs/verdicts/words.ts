@@ -1,9 +1,9 @@
 /** The text of verdicts. Names are in backticks. */
-import { releaseOf } from '../../api/versions';
-import { t, translated } from '../../i18n';
-import { joinLines, word, type Wording } from '../../lib/base';
-import { factText } from '../../model/why';
-import type { Reason, Verdict } from './verdict';
+import { releaseOf } from '../../api/versions/index.ts';
+import { t, translated } from '../../i18n/index.ts';
+import { joinLines, word, type Wording } from '../../lib/base/index.ts';
+import { factText } from '../../model/why/index.ts';
+import type { Reason, Verdict } from './verdict.ts';
 
 const MAX_QUOTED = 160;
 

@@ -3,13 +3,13 @@
  * stored, and doesn't use the guide's own facts.
  * Untranslated: the strings are commands.
  */
-import { SECOND_US } from '../../lib/base';
-import { callsIn, rewritten } from '../commands/command-calls';
-import { MANNER } from '../effects/actions';
-import { read } from '../effects/state';
-import type { SolutionLine } from '../lab/lab';
-import type { CarelessLearner } from '../slips/careless-learner';
-import { fingerprintOf, withoutIds } from '../slips/states';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { callsIn, rewritten } from '../commands/command-calls.ts';
+import { MANNER } from '../effects/actions.ts';
+import { read } from '../effects/state.ts';
+import type { SolutionLine } from '../lab/lab.ts';
+import type { CarelessLearner } from '../slips/careless-learner.ts';
+import { fingerprintOf, withoutIds } from '../slips/states.ts';
 
 type Command = Extract<SolutionLine, { kind: 'command' }>;
 

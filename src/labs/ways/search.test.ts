@@ -1,13 +1,13 @@
 /** Tests that `drydock labs --ways` finds a planted fault, and none in the built-in labs. */
 import { expect, test } from 'vitest';
-import { labCluster } from '../../testing/lab-cluster';
-import { sample } from '../../testing/sample';
-import { needsRehearsal, type Rehearsal } from '../effects/rehearsal';
-import { allLabs } from '../built-in/every-lab';
-import { parseLab } from '../format/read-lab';
-import type { Lab } from '../lab/lab';
-import { rehearsalOf } from '../testdata/learner';
-import { findWays } from './search';
+import { labCluster } from '../../testing/lab-cluster.ts';
+import { sample } from '../../testing/sample.ts';
+import { needsRehearsal, type Rehearsal } from '../effects/rehearsal.ts';
+import { allLabs } from '../built-in/every-lab.ts';
+import { parseLab } from '../format/read-lab.ts';
+import type { Lab } from '../lab/lab.ts';
+import { rehearsalOf } from '../testdata/learner.ts';
+import { findWays } from './search.ts';
 
 async function search(lab: Lab, rehearsal?: Rehearsal): Promise<string[]> {
   const played = rehearsal ?? (await rehearsalOf(lab));

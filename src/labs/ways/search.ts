@@ -4,15 +4,15 @@
  * must not call the same.
  * Untranslated: its messages are for lab authors.
  */
-import { SECOND_US } from '../../lib/base';
-import { adviceTexts } from '../advice';
-import { isSameCommand } from '../progress/command-attempts';
-import { partsOfLines, type Effect, type Rehearsal } from '../effects/rehearsal';
-import { oneLine } from '../guide/words';
-import { textOf, type Lab, type SolutionLine } from '../lab/lab';
-import { CarelessLearner, type ForkableCluster } from '../slips/careless-learner';
-import { missedChanges, nearMisses } from './flags';
-import { WAYS, withLabel } from './ways';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { adviceTexts } from '../advice/index.ts';
+import { isSameCommand } from '../progress/command-attempts.ts';
+import { partsOfLines, type Effect, type Rehearsal } from '../effects/rehearsal.ts';
+import { oneLine } from '../guide/words.ts';
+import { textOf, type Lab, type SolutionLine } from '../lab/lab.ts';
+import { CarelessLearner, type ForkableCluster } from '../slips/careless-learner.ts';
+import { missedChanges, nearMisses } from './flags.ts';
+import { WAYS, withLabel } from './ways.ts';
 
 export interface WayFinding {
   readonly kind:

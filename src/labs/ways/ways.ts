@@ -3,12 +3,12 @@
  * table of longer routes.
  * Untranslated: the strings are commands, and messages for lab authors.
  */
-import { RELEASES } from '../../api/versions';
-import { commandsOf, type Command as Definition, type Group } from '../../docker/cli';
-import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
-import { callsIn, callText, flagText, rewritten, type Call } from '../commands/command-calls';
-import type { Effect } from '../effects/rehearsal';
-import type { SolutionLine } from '../lab/lab';
+import { RELEASES } from '../../api/versions/index.ts';
+import { commandsOf, type Command as Definition, type Group } from '../../docker/cli/index.ts';
+import { commandsOfScript } from '../../linux/shell/syntax/script-commands.ts';
+import { callsIn, callText, flagText, rewritten, type Call } from '../commands/command-calls.ts';
+import type { Effect } from '../effects/rehearsal.ts';
+import type { SolutionLine } from '../lab/lab.ts';
 
 type Command = Extract<SolutionLine, { kind: 'command' }>;
 

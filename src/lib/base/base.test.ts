@@ -1,4 +1,4 @@
-import { fc } from '../../testing/properties';
+import { fc } from '../../testing/properties.ts';
 import { describe, expect, test } from 'vitest';
 import {
   CLONE,
@@ -16,7 +16,7 @@ import {
   wordTable,
   type CopyValue,
   type Wakeable,
-} from '.';
+} from './index.ts';
 
 describe('bytes', () => {
   test("UTF-8 matches the platform's implementation", { tags: ['slow'] }, async () => {

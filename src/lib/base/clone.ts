@@ -6,7 +6,7 @@
  * module-level), frozen objects, and Uint8Arrays (immutable by convention; see bytes.ts). Anything that can't
  * be traversed (a generator) lives in a class with its own `[CLONE]`.
  */
-import { assert } from './assert';
+import { assert } from './assert.ts';
 
 /**
  * The key of a method that lets a class clone itself. The method calls its `copy` argument to clone each

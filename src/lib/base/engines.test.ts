@@ -4,11 +4,11 @@
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { integerPower, isIntegerTooLarge, parseBigInt, shiftLeft } from './big-integers';
-import { faultMessage } from './faults';
-import { parseDate } from './parse-date';
-import { fromRadix, toRadix } from './radix';
-import { LinearRegExp } from './regexp';
+import { integerPower, isIntegerTooLarge, parseBigInt, shiftLeft } from './big-integers.ts';
+import { faultMessage } from './faults.ts';
+import { parseDate } from './parse-date.ts';
+import { fromRadix, toRadix } from './radix.ts';
+import { LinearRegExp } from './regexp/index.ts';
 
 const RUNS = { seed: 1, numRuns: 2000 };
 const radixes = fc.integer({ min: 2, max: 36 });

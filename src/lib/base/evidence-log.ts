@@ -2,7 +2,7 @@
  * A node's bounded log of failures, from which explanations are built (api/evidence.ts). The simulation never
  * reads it, so it can't affect a run.
  */
-import type { Message } from './message';
+import type { Message } from './message.ts';
 
 /** The container and process that a fact is about. PIDs are those of the node's root namespace. */
 export interface Witness {

@@ -3,8 +3,8 @@
  * rest keeps running. Every fault is reported to the page. Code that runs clusters in this process (tests,
  * recordings, fuzzers) can collect all faults here and must fail if there are any.
  */
-import { NotLoaded } from './deferred';
-import type { Runtime } from './runtime';
+import { NotLoaded } from './deferred.ts';
+import type { Runtime } from './runtime.ts';
 
 /**
  * The scope that was terminated after an internal simulator error: the smallest one that isolates the error.

@@ -1,5 +1,5 @@
 /** JSON for plain data that contains bytes, which are encoded as base64 under a reserved key. */
-import { fromBase64, toBase64 } from './bytes';
+import { fromBase64, toBase64 } from './bytes.ts';
 
 export function toJson(value: unknown): string {
   return JSON.stringify(value, function (this: Record<string, unknown>, key, part: unknown) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memoized } from './memo';
+import { memoized } from './memo.ts';
 
 test('a cached function runs once per key, until the cache overflows', () => {
   const calls: string[] = [];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Nesting, refuseDeepTree } from './nesting';
+import { Nesting, refuseDeepTree } from './nesting.ts';
 
 test('recursion stops at the given depth and can start again', () => {
   const nesting = new Nesting(3, () => new Error('too deep'));

@@ -1,5 +1,5 @@
 /** Parser for untrusted JSON: returns the value, or undefined for invalid input. */
-import { refuseDeepTree } from './nesting';
+import { refuseDeepTree } from './nesting.ts';
 
 /**
  * Nesting limit, much deeper than any meaningful input. It is needed because code that reads the value

@@ -2,7 +2,7 @@
  * Date parsing. `Date.parse` is not used, because each JavaScript engine accepts different formats and reads
  * a time without a zone as the user's local time. Here the caller decides, and the default is UTC.
  */
-import { MONTH_NAMES } from './calendar';
+import { MONTH_NAMES } from './calendar.ts';
 
 const ISO =
   /^([+-]\d{6}|\d{4})(?:-(\d\d)(?:-(\d\d))?)?(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d+))?)?\s*(Z|[+-]\d\d:?\d\d)?)?$/;

@@ -1,6 +1,6 @@
 /** Tests that a script reads as the same commands on one line. */
 import { expect, test } from 'vitest';
-import { foldScript } from './quote';
+import { foldScript } from './quote.ts';
 
 test.each([
   ['for n in 1 2; do\n  echo $n\ndone', 'for n in 1 2; do echo $n; done'],

@@ -4,7 +4,7 @@
  */
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import type { JumpableRandomGenerator } from 'pure-rand/types/JumpableRandomGenerator';
-import { Fingerprint } from './hash';
+import { Fingerprint } from './hash.ts';
 
 /**
  * One named stream of random numbers. Its state is plain data, so a clone continues the same sequence

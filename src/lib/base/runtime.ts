@@ -3,10 +3,10 @@
  * of the input that caused the current activity, and a sink for the internal events that the page visualizes.
  * It is domain-agnostic. The node (node/) owns the single instance and sets `now` and `cause` at each step.
  */
-import { EvidenceLog } from './evidence-log';
-import type { ShortWrites } from './short-writes';
-import { TimeQueue } from './heap';
-import { RandomSource, type RandomStream } from './random';
+import { EvidenceLog } from './evidence-log.ts';
+import type { ShortWrites } from './short-writes.ts';
+import { TimeQueue } from './heap.ts';
+import { RandomSource, type RandomStream } from './random.ts';
 
 /** Microseconds per second, for constants that the real system specifies in seconds. */
 export const SECOND_US = 1_000_000;

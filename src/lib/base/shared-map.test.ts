@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { deepClone } from './clone';
-import { SharedBase, SharedMap } from './shared-map';
+import { deepClone } from './clone.ts';
+import { SharedBase, SharedMap } from './shared-map.ts';
 
 const KEYS = Array.from({ length: 70 }, (_, at) => `key${at}`);
 const BASE = new SharedBase(KEYS, KEYS);

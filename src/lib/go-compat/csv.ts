@@ -1,5 +1,5 @@
 /** Parser for one CSV record, matching Go's encoding/csv. */
-import { encodeUtf8 } from '../base';
+import { encodeUtf8 } from '../base/index.ts';
 
 /** Parses one record. Returns its fields, or an error message as a string. */
 export function splitCsv(text: string): readonly string[] | string {

@@ -2,8 +2,8 @@
  * Go's `time.Duration`, written like `1m30s`. Values are nanoseconds, as in the API. Above 2^53 ns (104 days)
  * the last digits are lost, which never matters for Docker's own values.
  */
-import { wordTable } from '../base';
-import { goQuote } from './quote';
+import { wordTable } from '../base/index.ts';
+import { goQuote } from './quote.ts';
 
 /** Formats a duration like Go's `time.Duration.String()`. */
 export function formatDuration(nanoseconds: number): string {

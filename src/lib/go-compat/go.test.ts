@@ -24,7 +24,7 @@ import {
   parseUnsigned,
   tabulate,
   trimSpace,
-} from '.';
+} from './index.ts';
 
 const syntax = (parser: string, text: string) => ({
   message: `strconv.${parser}: parsing ${text}: invalid syntax`,

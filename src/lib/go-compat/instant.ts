@@ -3,9 +3,9 @@
  * duration before now, a date in one of a few Go layouts, or Unix seconds. The engine and the client parse
  * them the same way. Input that fits no layout is rejected with the error message of Go's `time.Parse`.
  */
-import { parseDate, wordTable } from '../base';
-import { parseDuration } from './duration';
-import { goQuote } from './quote';
+import { parseDate, wordTable } from '../base/index.ts';
+import { parseDuration } from './duration.ts';
+import { goQuote } from './quote.ts';
 
 /** Unix time. */
 export interface Instant {

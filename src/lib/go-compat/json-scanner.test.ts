@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decodeWholeJson, isJsonFailure } from './json-scanner';
+import { decodeWholeJson, isJsonFailure } from './json-scanner.ts';
 
 const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
 

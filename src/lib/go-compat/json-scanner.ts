@@ -3,8 +3,8 @@
  * return. dockerd passes these errors to clients verbatim. Modeled on scanner.go and decode.go of Go 1.19.
  * Difference from Go: integers above 2^53 lose their last digits, as in every JavaScript program.
  */
-import { encodeUtf8 } from '../base';
-import { goQuoteRune } from './quote';
+import { encodeUtf8 } from '../base/index.ts';
+import { goQuoteRune } from './quote.ts';
 
 export interface JsonParsed {
   readonly value: unknown;

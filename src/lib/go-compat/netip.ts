@@ -1,5 +1,5 @@
 /** Validation of addresses and prefixes, with the error messages of Go's `net/netip` package. */
-import { goQuote } from './quote';
+import { goQuote } from './quote.ts';
 
 const at = (problem: string, rest: string) => `${problem} (at ${goQuote(rest)})`;
 

@@ -2,7 +2,7 @@
  * Go's `strconv`: conversion between strings and numbers, with Go's errors. Integers are JavaScript numbers,
  * so above 2^53 they lose their last digits; range checks happen before that.
  */
-import { goQuote } from './quote';
+import { goQuote } from './quote.ts';
 
 /** Go's error for a string that is not a valid value. */
 export interface NumberFlaw {

@@ -1,9 +1,9 @@
 /**
  * Values for the Go-compatible JSON and YAML encoders. A `Map` represents a struct, with its fields in order.
  */
-import { compareText } from './strings';
-import { escapeHtml, goJsonString } from './json-text';
-import { GoDate, GoFloat } from './yaml/resolve';
+import { compareText } from './strings.ts';
+import { escapeHtml, goJsonString } from './json-text.ts';
+import { GoDate, GoFloat } from './yaml/resolve.ts';
 
 export type GoOutput =
   | null

@@ -1,5 +1,5 @@
 /** `%q` of Go's `fmt` (that is, `strconv.Quote`), and the formatting of string slices. */
-import { wordTable } from '../base';
+import { wordTable } from '../base/index.ts';
 
 const SHORT: Readonly<Record<string, string>> = wordTable({
   '\u0007': '\\a',

@@ -3,7 +3,7 @@
  * Cells end with a tab, a column is a run of consecutive lines that have a cell there, and the text after the
  * last tab is not aligned.
  */
-import { descend, down, type Descent } from '../base';
+import { descend, down, type Descent } from '../base/index.ts';
 
 /** Width as Go counts it: one per code point. */
 const widthOf = (text: string) => [...text].length;

@@ -2,7 +2,7 @@
  * Parsing of tar header fields as in Go's `archive/tar` (strconv.go): strings, octal numbers and base-256
  * numbers.
  */
-import { decodeUtf8 } from '../base';
+import { decodeUtf8 } from '../base/index.ts';
 
 export const BLOCK = 512;
 

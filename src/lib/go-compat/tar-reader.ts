@@ -3,7 +3,7 @@
  * sparse files, base-256 numbers, and sizes checked against the available data. Errors use Go's messages.
  * File contents are not copied, except for sparse files.
  */
-import { NO_BYTES, decodeUtf8 } from '../base';
+import { NO_BYTES, decodeUtf8 } from '../base/index.ts';
 import {
   ArchiveError,
   BLOCK,
@@ -14,9 +14,9 @@ import {
   numberOf,
   octalOf,
   textOf,
-} from './tar-fields';
-import { oldSparse, paxSparse, spread, type SparseFile } from './tar-sparse';
-import { TYPE_FLAGS, type TarEntry, type TarType } from './tar-writer';
+} from './tar-fields.ts';
+import { oldSparse, paxSparse, spread, type SparseFile } from './tar-sparse.ts';
+import { TYPE_FLAGS, type TarEntry, type TarType } from './tar-writer.ts';
 
 export interface ReadEntry extends TarEntry {
   readonly data: Uint8Array;

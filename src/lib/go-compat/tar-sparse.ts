@@ -2,7 +2,7 @@
  * Sparse files in tar archives, whose holes are not stored: GNU's old format (flag `S`) and its three PAX
  * formats (0.0, 0.1 and 1.0). Models the sparse file handling in Go's `archive/tar/reader.go`.
  */
-import { ArchiveError, BLOCK, INVALID, SHORT, decimal, numberOf } from './tar-fields';
+import { ArchiveError, BLOCK, INVALID, SHORT, decimal, numberOf } from './tar-fields.ts';
 
 export interface SparseFile {
   /** Alternating offset and length of each stored fragment. */

@@ -4,9 +4,9 @@
  * SHA-256 of these exact bytes. GNU tar's default is `Format: GNU`, in which long names are separate entries
  * and large numbers use base 256.
  */
-import { concatBytes, encodeUtf8 } from '../base';
-import { compareText } from './strings';
-import { BLOCK } from './tar-fields';
+import { concatBytes, encodeUtf8 } from '../base/index.ts';
+import { compareText } from './strings.ts';
+import { BLOCK } from './tar-fields.ts';
 
 export type TarType = 'file' | 'link' | 'symlink' | 'char' | 'block' | 'dir' | 'fifo';
 

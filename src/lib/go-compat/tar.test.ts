@@ -1,9 +1,9 @@
 /** Tests that GNU tar archives are read correctly and written byte for byte as GNU tar writes them. */
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { ArchiveError, TarReader, isTar, readTar, writeTar, type TarEntry } from '.';
-import { decodeUtf8, encodeUtf8 } from '../base';
-import recorded from './testdata/gnu-tar.json';
+import { ArchiveError, TarReader, isTar, readTar, writeTar, type TarEntry } from './index.ts';
+import { decodeUtf8, encodeUtf8 } from '../base/index.ts';
+import recorded from './testdata/gnu-tar.json' with { type: 'json' };
 
 const archive = (name: keyof typeof recorded) =>
   new Uint8Array(gunzipSync(Buffer.from(recorded[name], 'base64')));

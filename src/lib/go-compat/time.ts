@@ -1,6 +1,6 @@
 /** Timestamps in the Engine API's formats. All values are Unix microseconds, UTC. */
-import { SECOND_US, memoized, parseDate } from '../base';
-import { parseInteger } from './numbers';
+import { SECOND_US, memoized, parseDate } from '../base/index.ts';
+import { parseInteger } from './numbers.ts';
 
 /** Go's zero time. */
 export const ZERO_TIME = '0001-01-01T00:00:00Z';

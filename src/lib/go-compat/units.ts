@@ -1,5 +1,5 @@
 /** Human-readable sizes and durations, formatted and parsed as in docker/go-units. */
-import { formatSignificant, parseFloat64 } from './numbers';
+import { formatSignificant, parseFloat64 } from './numbers.ts';
 
 const DECIMAL = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB', 'ZB', 'YB'];
 const BINARY = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB', 'ZiB', 'YiB'];

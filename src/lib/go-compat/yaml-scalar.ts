@@ -2,7 +2,7 @@
  * Resolution of plain YAML scalars in Go programs (go-yaml v2, resolve.go): YAML 1.1 booleans and nulls, and
  * numbers in Go's bases. Dates stay strings, as go-yaml returns them when no type is requested.
  */
-import { formatFloat, parseFloat64, parseInteger, parseUnsigned } from './numbers';
+import { formatFloat, parseFloat64, parseInteger, parseUnsigned } from './numbers.ts';
 
 /**
  * A number and its text as Go's `%v` prints it. The value alone isn't enough, since JavaScript can't tell a

@@ -1,6 +1,6 @@
 /** Creation, signing and parsing of X.509 certificates and PKCS #10 requests (RFC 5280, RFC 2986). */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { decodeUtf8, encodeUtf8, parseDate, wordTable } from '../base';
+import { decodeUtf8, encodeUtf8, parseDate, wordTable } from '../base/index.ts';
 import {
   TAG,
   ascii,
@@ -16,7 +16,7 @@ import {
   pemBlocks,
   sequence,
   type Element,
-} from './der';
+} from './der.ts';
 import {
   publicInfo,
   readPublicInfo,
@@ -25,7 +25,7 @@ import {
   verifySignature,
   type PrivateKey,
   type PublicKey,
-} from './keys';
+} from './keys.ts';
 
 /** A distinguished name, as ordered pairs of attribute and value: [["O", "x"], ["CN", "y"]]. */
 export type Name = readonly (readonly [string, string])[];

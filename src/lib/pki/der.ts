@@ -1,5 +1,5 @@
 /** DER, the ASN.1 encoding used for keys and certificates (ITU-T X.690), and its PEM wrapper. */
-import { concatBytes, fromBase64, toBase64 } from '../base';
+import { concatBytes, fromBase64, toBase64 } from '../base/index.ts';
 
 export const TAG = {
   boolean: 0x01,

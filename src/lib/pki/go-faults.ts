@@ -1,6 +1,6 @@
 /** Go's error messages for failed TLS connections, used by the CLI and the daemon. */
-import { alternativeNames, type Certificate } from './certificate';
-import type { TlsFault } from './handshake';
+import { alternativeNames, type Certificate } from './certificate.ts';
+import type { TlsFault } from './handshake.ts';
 
 const goTime = (ms: number) => new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
 

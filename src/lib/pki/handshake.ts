@@ -4,9 +4,9 @@
  * use real framing, but their contents are readable, no keys are exchanged, and later traffic is not encrypted,
  * so that packets on the simulated network can be inspected.
  */
-import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../base';
-import { readCertificates, type Certificate } from './certificate';
-import { checkChain, isFor, type ChainFault } from './verify';
+import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../base/index.ts';
+import { readCertificates, type Certificate } from './certificate.ts';
+import { checkChain, isFor, type ChainFault } from './verify.ts';
 
 const ALERT = 21;
 const HANDSHAKE = 22;

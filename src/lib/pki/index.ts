@@ -1,7 +1,7 @@
 /** Keys and certificates, with real signatures that OpenSSL accepts. */
-export * from './certificate';
-export * from './der';
-export * from './go-faults';
-export * from './keys';
-export * from './verify';
-export * from './handshake';
+export * from './certificate.ts';
+export * from './der.ts';
+export * from './go-faults.ts';
+export * from './keys.ts';
+export * from './verify.ts';
+export * from './handshake.ts';

@@ -4,7 +4,7 @@
  */
 import { p256 } from '@noble/curves/nist.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { concatBytes, encodeUtf8, type RandomStream } from '../base';
+import { concatBytes, encodeUtf8, type RandomStream } from '../base/index.ts';
 import {
   DerError,
   TAG,
@@ -21,8 +21,15 @@ import {
   pemBlocks,
   sequence,
   type PemBlock,
-} from './der';
-import { byteLength, newRsaKey, rsaSign, rsaVerify, type RsaPrivate, type RsaPublic } from './rsa';
+} from './der.ts';
+import {
+  byteLength,
+  newRsaKey,
+  rsaSign,
+  rsaVerify,
+  type RsaPrivate,
+  type RsaPublic,
+} from './rsa.ts';
 
 /**
  * Precompute smaller P-256 multiplication tables than the library's default. Building the default ones would take

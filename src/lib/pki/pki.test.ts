@@ -1,6 +1,6 @@
 /** Tests that certificates from real OpenSSL are parsed, and that ours verify under the same rules. */
 import { expect, test } from 'vitest';
-import { RandomStream } from '../base';
+import { RandomStream } from '../base/index.ts';
 import {
   authorityKeyExtension,
   certificatePem,
@@ -13,7 +13,7 @@ import {
   readCertificates,
   readPrivateKey,
   samePublicKey,
-} from '.';
+} from './index.ts';
 
 /**
  * Test certificates generated with OpenSSL 3.0, using `ecparam`, `req -x509`, and `x509 -req` with an

@@ -4,8 +4,8 @@
  * take seconds. The two factors in a key file are therefore composite, but all the arithmetic still works.
  * Such keys are insecure, but there is nothing here to protect.
  */
-import type { RandomStream } from '../base';
-import { numberOf } from './der';
+import type { RandomStream } from '../base/index.ts';
+import { numberOf } from './der.ts';
 
 const PRIME_BITS = 256;
 const EXPONENT = 65537n;

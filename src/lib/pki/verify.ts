@@ -1,7 +1,7 @@
 /** Certificate chain and hostname verification (RFC 5280 section 6, RFC 6125). */
-import { equalBytes } from '../base';
-import { alternativeNames, extendedUsages, isAuthority, type Certificate } from './certificate';
-import { verifySignature } from './keys';
+import { equalBytes } from '../base/index.ts';
+import { alternativeNames, extendedUsages, isAuthority, type Certificate } from './certificate.ts';
+import { verifySignature } from './keys.ts';
 
 export type ChainFault = 'unknown authority' | 'expired' | 'not yet valid' | 'wrong usage';
 

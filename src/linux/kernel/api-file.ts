@@ -2,12 +2,12 @@
  * The client end of a connection to the daemon's socket. Reads return the response body; writes feed a
  * hijacked or streaming call. Models the Unix socket /var/run/docker.sock.
  */
-import type { ApiCall, ApiHead, ApiSink } from '../../api';
-import { NO_BYTES } from '../../lib/base';
-import { ByteQueue } from './files/pipe';
-import type { OpenFile, Readiness } from './open-file';
-import { SysError, type FileStat } from './syscalls';
-import { WaitQueue } from './wait-queue';
+import type { ApiCall, ApiHead, ApiSink } from '../../api/index.ts';
+import { NO_BYTES } from '../../lib/base/index.ts';
+import { ByteQueue } from './files/pipe.ts';
+import type { OpenFile, Readiness } from './open-file.ts';
+import { SysError, type FileStat } from './syscalls.ts';
+import { WaitQueue } from './wait-queue.ts';
 
 export class ApiFile implements OpenFile, ApiSink {
   readonly waitQueue = new WaitQueue();

@@ -1,7 +1,7 @@
 /**
  * Error handling for calls to the node's filesystem that the daemon makes directly rather than as a program.
  */
-import { SysError } from './syscalls';
+import { SysError } from './syscalls.ts';
 
 /** Returns the result of `work`, or its system error as a value. Other exceptions propagate. */
 export function attempt<T>(work: () => T): T | SysError {

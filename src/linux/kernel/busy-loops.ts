@@ -3,10 +3,10 @@
  * time for the same work. It looks just as busy, but the simulator interprets fewer passes of its loop.
  * Work counts by its *effort*: how much slower than the other interpreters the simulator does it.
  */
-import { SECOND_US } from '../../lib/base';
-import { RegularFile } from './files/regular-file';
-import type { Process } from './process';
-import type { Syscall } from './syscalls';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { RegularFile } from './files/regular-file.ts';
+import type { Process } from './process.ts';
+import type { Syscall } from './syscalls.ts';
 
 /** The CPU time without a surcharge, and the further time in which the factor rises to its maximum. */
 const FREE_US = SECOND_US;

@@ -3,8 +3,8 @@
  * bounding set is stored: root has every capability in that set, and other users have none. File capabilities
  * are not modeled.
  */
-import type { Credentials } from './process';
-import { SysError } from './syscalls';
+import type { Credentials } from './process.ts';
+import { SysError } from './syscalls.ts';
 
 /** Capability names, indexed by bit number. */
 export const CAPABILITIES = Object.freeze([

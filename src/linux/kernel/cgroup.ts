@@ -2,10 +2,10 @@
  * Cgroups as a single tree (cgroup v1 shows it once per controller): membership; memory, CPU and process
  * limits; freezing; and the counters behind `docker stats`.
  */
-import { logarithm, memoized, power } from '../../lib/base';
-import type { LoadMeter } from './load-meter';
-import type { TreeNode } from './proc/generated-tree';
-import type { Process } from './process';
+import { logarithm, memoized, power } from '../../lib/base/index.ts';
+import type { LoadMeter } from './load-meter.ts';
+import type { TreeNode } from './proc/generated-tree.ts';
+import type { Process } from './process.ts';
 
 export interface CgroupLimits {
   readonly memoryBytes?: number | undefined;

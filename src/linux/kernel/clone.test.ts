@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Bench } from './harness';
-import * as sys from './sys';
-import type { ProcessStart, Program, Sys } from './syscalls';
+import { Bench } from './harness.ts';
+import * as sys from './sys.ts';
+import type { ProcessStart, Program, Sys } from './syscalls.ts';
 
 interface Count {
   turn: number;

@@ -2,13 +2,13 @@
  * Attribution of processes to the user's commands, which Linux doesn't have. A shell marks where a line starts and
  * ends, and children inherit the mark. Recording takes no virtual time, and `strace` doesn't see it.
  */
-import { apiTarget, isApiWrite, MAX_TRACED_OUTPUT } from '../../api';
-import type { ApiRequest, CommandEvent, CommandReport } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { noteStatus } from './evidence';
-import type { Process } from './process';
-import type { ApiOpened, Syscall } from './syscalls';
-import { TerminalFile } from './terminal/terminal';
+import { apiTarget, isApiWrite, MAX_TRACED_OUTPUT } from '../../api/index.ts';
+import type { ApiRequest, CommandEvent, CommandReport } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { noteStatus } from './evidence.ts';
+import type { Process } from './process.ts';
+import type { ApiOpened, Syscall } from './syscalls.ts';
+import { TerminalFile } from './terminal/terminal.ts';
 
 /** A loop can start any number of programs, so only the first few are reported. */
 const MAX_PROGRAMS = 12;

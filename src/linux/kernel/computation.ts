@@ -2,8 +2,8 @@
  * Requests for work that the program hosting the simulator does, such as hashing data or loading files. This
  * module serves node components such as the Docker engine; processes use the `compute` system call.
  */
-import type { Kernel } from './kernel';
-import type { Waiter } from './wait-queue';
+import type { Kernel } from './kernel.ts';
+import type { Waiter } from './wait-queue.ts';
 
 /** Receives the result of a computation. No virtual time passes between the request and the result. */
 export interface Computed {

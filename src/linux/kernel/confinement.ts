@@ -2,7 +2,7 @@
  * Restrictions on a process and its children other than cgroups and namespaces: resource limits
  * (`kernel/sys.c: prlimit`), seccomp, no_new_privs, and the OOM score adjustment.
  */
-import type { Errno, Syscall } from './syscalls';
+import type { Errno, Syscall } from './syscalls.ts';
 
 /** The resource name used by `ulimit` and Docker. */
 export type ResourceName = keyof typeof RESOURCES;

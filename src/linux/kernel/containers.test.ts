@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { ApiCall, type ApiRequest, type ApiSink } from '../../api';
-import { NO_BYTES, decodeUtf8 } from '../../lib/base';
-import { Bench, Outside } from './harness';
-import type { StartOptions } from './kernel-options';
-import * as sys from './sys';
-import { SysError, type ProcessStart, type Program, type Sys } from './syscalls';
+import { ApiCall, type ApiRequest, type ApiSink } from '../../api/index.ts';
+import { NO_BYTES, decodeUtf8 } from '../../lib/base/index.ts';
+import { Bench, Outside } from './harness.ts';
+import type { StartOptions } from './kernel-options.ts';
+import * as sys from './sys.ts';
+import { SysError, type ProcessStart, type Program, type Sys } from './syscalls.ts';
 
 function* sleeper(): Sys<number> {
   for (let i = 0; ; i++) {

@@ -7,7 +7,7 @@
  * restarts from that state. `turn` does the same for a loop inside a program: a clone replays the journal up
  * to the loop's first iteration, then continues with the state saved by the latest iteration.
  */
-import { CLONE, assert, deepClone, type CopyValue } from '../../lib/base';
+import { CLONE, assert, deepClone, type CopyValue } from '../../lib/base/index.ts';
 import {
   SysError,
   type Errno,
@@ -15,7 +15,7 @@ import {
   type Signal,
   type Syscall,
   type Sys,
-} from './syscalls';
+} from './syscalls.ts';
 
 interface JournalEntry {
   /** The system call that this result belongs to. A replay must make the same calls. */

@@ -2,8 +2,8 @@
  * CPU time costs of system calls and program starts, in microseconds. The orders of magnitude match Linux on
  * a small VM. No call is free, so an infinite loop of calls still advances time.
  */
-import { countLines } from '../../lib/base';
-import type { ProcessStart, Program, ProgramSize, Syscall } from './syscalls';
+import { countLines } from '../../lib/base/index.ts';
+import type { ProcessStart, Program, ProgramSize, Syscall } from './syscalls.ts';
 
 /** Minimum cost of any system call. */
 export const CALL_US = 1;

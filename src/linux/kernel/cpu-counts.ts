@@ -1,6 +1,6 @@
 /** The CPUs that a program sees. Each of the C library's ways to ask has its own source, as on Linux. */
-import * as sys from './sys';
-import { SysError, type Sys } from './syscalls';
+import * as sys from './sys.ts';
+import { SysError, type Sys } from './syscalls.ts';
 
 function* read(path: string): Sys<string> {
   const text = yield* sys.attempt(sys.readText(path));

@@ -4,8 +4,8 @@
  *
  * Linux approaches this division by moving processes between per-CPU run queues. Here it is exact.
  */
-import { DEFAULT_SHARES, DEFAULT_WEIGHT, countCpus, type Cgroup } from './cgroup';
-import { overbookedCpus } from './cpu-placement';
+import { DEFAULT_SHARES, DEFAULT_WEIGHT, countCpus, type Cgroup } from './cgroup.ts';
+import { overbookedCpus } from './cpu-placement.ts';
 
 /** The runnable processes of one cgroup. */
 interface Claim {

@@ -2,8 +2,8 @@
  * Stack-safe recursion for programs whose call depth depends on user input. This is the recursion of
  * `lib/base/descent.ts`, with system calls passing through.
  */
-import { down, flattened } from '../../lib/base';
-import type { Sys } from './syscalls';
+import { down, flattened } from '../../lib/base/index.ts';
+import type { Sys } from './syscalls.ts';
 
 /**
  * Runs `work` on a fresh call stack, so that deep recursion can't overflow. Only valid inside `onDeepStack`.

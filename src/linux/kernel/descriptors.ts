@@ -1,7 +1,7 @@
 /** A process's file descriptor table, and open file descriptions (`struct files_struct`). */
-import { limitOf, type Confinement } from './confinement';
-import type { OpenFile } from './open-file';
-import { SysError } from './syscalls';
+import { limitOf, type Confinement } from './confinement.ts';
+import type { OpenFile } from './open-file.ts';
+import { SysError } from './syscalls.ts';
 
 /** The maximum number of open files per process, even if RLIMIT_NOFILE is higher. */
 export const DESCRIPTORS_MAX = 1024;

@@ -2,21 +2,21 @@
  * The system call table. A handler returns the call's result, returns `BLOCKED` if the process has to wait
  * (it is then called again on wakeup), or throws `SysError`.
  */
-import { unreachable } from '../../lib/base';
-import * as files from './file-calls';
-import type { Kernel } from './kernel';
-import { syslog } from './kernel-log';
-import * as loops from './loop-calls';
-import { setns, unshare } from './namespace-calls';
-import * as outside from './outside-calls';
-import * as paths from './path-calls';
-import type { Process } from './process';
-import * as processes from './process-calls';
-import * as sockets from './socket-calls';
-import { SysError, type Errno, type Syscall } from './syscalls';
-import * as terminals from './terminal-calls';
-import * as time from './time-calls';
-import { ptrace, traced } from './tracing';
+import { unreachable } from '../../lib/base/index.ts';
+import * as files from './file-calls.ts';
+import type { Kernel } from './kernel.ts';
+import { syslog } from './kernel-log.ts';
+import * as loops from './loop-calls.ts';
+import { setns, unshare } from './namespace-calls.ts';
+import * as outside from './outside-calls.ts';
+import * as paths from './path-calls.ts';
+import type { Process } from './process.ts';
+import * as processes from './process-calls.ts';
+import * as sockets from './socket-calls.ts';
+import { SysError, type Errno, type Syscall } from './syscalls.ts';
+import * as terminals from './terminal-calls.ts';
+import * as time from './time-calls.ts';
+import { ptrace, traced } from './tracing.ts';
 
 type Handler<K extends Syscall['call']> = (
   kernel: Kernel,

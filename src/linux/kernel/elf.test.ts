@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { elfHeader, elfKind, programNames } from './elf';
+import { elfHeader, elfKind, programNames } from './elf.ts';
 
 describe('external machine code', () => {
   it('is recognized by its header', () => {

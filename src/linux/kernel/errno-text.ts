@@ -1,5 +1,5 @@
 /** The glibc strerror(3) message for each errno. */
-import type { Errno } from './syscalls';
+import type { Errno } from './syscalls.ts';
 
 const TEXT: Readonly<Record<Errno, string>> = Object.freeze({
   E2BIG: 'Argument list too long',

@@ -3,13 +3,19 @@
  * harmlessly, so a process keeps only its latest *lead*: a reason that it stated, a failed child, or a failed call
  * that it answered with an error message. The lead counts only if the process then gives up.
  */
-import { rejection, recordEvidence } from '../../api';
-import type { EvidenceFact, FatalReason, FileFailure } from '../../api';
-import { MILLISECOND_US, SECOND_US, decodeUtf8, isShell, type Witness } from '../../lib/base';
-import { capable, type Capability } from './capabilities';
-import { describeExec, describePath } from './path-facts';
-import type { Process } from './process';
-import type { Errno, Syscall } from './syscalls';
+import { rejection, recordEvidence } from '../../api/index.ts';
+import type { EvidenceFact, FatalReason, FileFailure } from '../../api/index.ts';
+import {
+  MILLISECOND_US,
+  SECOND_US,
+  decodeUtf8,
+  isShell,
+  type Witness,
+} from '../../lib/base/index.ts';
+import { capable, type Capability } from './capabilities.ts';
+import { describeExec, describePath } from './path-facts.ts';
+import type { Process } from './process.ts';
+import type { Errno, Syscall } from './syscalls.ts';
 
 export interface Lead {
   readonly until: number;

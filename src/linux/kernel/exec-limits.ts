@@ -2,7 +2,7 @@
  * Argument size limits of execve(2): Linux's `MAX_ARG_STRLEN` for each string, and a quarter of an 8 MiB
  * stack in total.
  */
-import { SysError } from './syscalls';
+import { SysError } from './syscalls.ts';
 
 const STRING_MAX = 131_072;
 const TOTAL_MAX = 2 * 2 ** 20;

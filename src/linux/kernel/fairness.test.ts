@@ -1,11 +1,11 @@
 /** Processes that could starve others: long calls, and infinite loops that don't advance time. */
 import { expect, test } from 'vitest';
-import { NO_BYTES, takeFaults, type Wakeable } from '../../lib/base';
-import { Bench } from './harness';
-import type { OpenFile } from './open-file';
-import * as sys from './sys';
-import type { Sys } from './syscalls';
-import { WaitQueue } from './wait-queue';
+import { NO_BYTES, takeFaults, type Wakeable } from '../../lib/base/index.ts';
+import { Bench } from './harness.ts';
+import type { OpenFile } from './open-file.ts';
+import * as sys from './sys.ts';
+import type { Sys } from './syscalls.ts';
+import { WaitQueue } from './wait-queue.ts';
 
 const LONG_US = 100_000;
 

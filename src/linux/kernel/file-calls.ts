@@ -1,22 +1,22 @@
 /**
  * System calls on file descriptors: open, read, write, close and related calls (`fs/open.c`, `read_write.c`).
  */
-import { NO_BYTES, SHORT_FILE_BYTES, ShortWrites, decodeUtf8 } from '../../lib/base';
-import { TERMINAL_PIECE, terminalTime } from './costs';
-import { Description } from './descriptors';
-import { openDevice } from './files/devices';
-import { DevPts } from './files/devpts';
-import type { VfsPath } from './files/mounts';
-import { Pipe } from './files/pipe';
-import { RegularFile } from './files/regular-file';
-import { READ, WRITE, type Walked, requireAccess, walk } from './files/walk';
-import type { Kernel } from './kernel';
-import { walkerOf } from './lifecycle';
-import type { OpenFile } from './open-file';
-import type { Process } from './process';
-import { SysError, type OpenFlags, type Syscall } from './syscalls';
-import type { TerminalRegistry } from './terminal/terminal';
-import { BLOCKED, waitOn } from './waiting';
+import { NO_BYTES, SHORT_FILE_BYTES, ShortWrites, decodeUtf8 } from '../../lib/base/index.ts';
+import { TERMINAL_PIECE, terminalTime } from './costs.ts';
+import { Description } from './descriptors.ts';
+import { openDevice } from './files/devices.ts';
+import { DevPts } from './files/devpts.ts';
+import type { VfsPath } from './files/mounts.ts';
+import { Pipe } from './files/pipe.ts';
+import { RegularFile } from './files/regular-file.ts';
+import { READ, WRITE, type Walked, requireAccess, walk } from './files/walk.ts';
+import type { Kernel } from './kernel.ts';
+import { walkerOf } from './lifecycle.ts';
+import type { OpenFile } from './open-file.ts';
+import type { Process } from './process.ts';
+import { SysError, type OpenFlags, type Syscall } from './syscalls.ts';
+import type { TerminalRegistry } from './terminal/terminal.ts';
+import { BLOCKED, waitOn } from './waiting.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

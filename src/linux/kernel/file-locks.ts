@@ -2,8 +2,8 @@
  * flock(2) locks. A lock belongs to an open file description, so all descriptors that share it hold the lock,
  * and closing the last one releases it.
  */
-import type { Description } from './descriptors';
-import { WaitQueue } from './wait-queue';
+import type { Description } from './descriptors.ts';
+import { WaitQueue } from './wait-queue.ts';
 
 export type LockKind = 'shared' | 'exclusive';
 

@@ -1,14 +1,14 @@
 /** Test harness for this folder: a kernel and a clock to drive it. */
-import { Runtime, decodeUtf8, deepClone, encodeUtf8 } from '../../lib/base';
-import type { ApiCall, ApiRequest, ApiSink } from '../../api';
-import type { OutputListener } from './files/outside-pipe';
-import { Kernel } from './kernel';
-import type { KernelOutside, StartOptions } from './kernel-options';
-import { NetworkStack } from './net';
-import type { ExitStatus, ProcessListener } from './process';
-import type { Program, Signal } from './syscalls';
-import type { Terminal, TerminalListener } from './terminal/terminal';
-import type { HostRequest } from './host-services';
+import { Runtime, decodeUtf8, deepClone, encodeUtf8 } from '../../lib/base/index.ts';
+import type { ApiCall, ApiRequest, ApiSink } from '../../api/index.ts';
+import type { OutputListener } from './files/outside-pipe.ts';
+import { Kernel } from './kernel.ts';
+import type { KernelOutside, StartOptions } from './kernel-options.ts';
+import { NetworkStack } from './net/index.ts';
+import type { ExitStatus, ProcessListener } from './process.ts';
+import type { Program, Signal } from './syscalls.ts';
+import type { Terminal, TerminalListener } from './terminal/terminal.ts';
+import type { HostRequest } from './host-services.ts';
 
 /** Records the output and exit status of processes. */
 export class Recorder implements OutputListener, TerminalListener, ProcessListener {

@@ -1,16 +1,16 @@
 /** Filesystems a node mounts at boot (/proc, /sys, /dev), and helpers to create directories as root. */
-import { memoized } from '../../lib/base';
-import type { Cgroup } from './cgroup';
-import { DEVICE_LINKS, DEVICE_NODES, MACHINE_DEVICES } from './files/devices';
-import { DevPts } from './files/devpts';
-import type { FileSystem, Inode } from './files/filesystem';
-import { MemoryFileSystem } from './files/memory';
-import type { MountNamespace } from './files/mounts';
-import { NAME_BYTES_MAX } from './files/walk';
-import type { Kernel } from './kernel';
-import { SysError } from './syscalls';
-import { UnixListener } from './unix-socket';
-import { CONTROLLERS } from './proc/cgroupfs';
+import { memoized } from '../../lib/base/index.ts';
+import type { Cgroup } from './cgroup.ts';
+import { DEVICE_LINKS, DEVICE_NODES, MACHINE_DEVICES } from './files/devices.ts';
+import { DevPts } from './files/devpts.ts';
+import type { FileSystem, Inode } from './files/filesystem.ts';
+import { MemoryFileSystem } from './files/memory.ts';
+import type { MountNamespace } from './files/mounts.ts';
+import { NAME_BYTES_MAX } from './files/walk.ts';
+import type { Kernel } from './kernel.ts';
+import { SysError } from './syscalls.ts';
+import { UnixListener } from './unix-socket.ts';
+import { CONTROLLERS } from './proc/cgroupfs.ts';
 
 const ROOT = { uid: 0, gid: 0 };
 

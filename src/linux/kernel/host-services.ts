@@ -1,5 +1,5 @@
 /** Requests from programs to a node's system services: systemd, its journal and the clock. */
-import type { LogFields, LogLevel } from '../../lib/base';
+import type { LogFields, LogLevel } from '../../lib/base/index.ts';
 
 export type HostRequest =
   | ServiceRequest

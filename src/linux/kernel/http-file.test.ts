@@ -1,9 +1,9 @@
 /** Tests of the bytes that an Engine API request puts on a connection. */
 import { expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { HttpFile } from './http-file';
-import type { OpenFile } from './open-file';
-import type { Process } from './process';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { HttpFile } from './http-file.ts';
+import type { OpenFile } from './open-file.ts';
+import type { Process } from './process.ts';
 
 function sentLines(method: string, body: string, headers = {}, isStream = false): string[] {
   let sent = '';

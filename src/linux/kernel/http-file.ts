@@ -4,13 +4,13 @@
  * It is part of the kernel so that programs can use it in the same way as an `ApiFile`, the direct connection
  * to the local daemon.
  */
-import { HttpReader, type ApiHead, type ApiRequest } from '../../api';
-import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base';
-import { ByteQueue } from './files/pipe';
-import type { OpenFile, Readiness } from './open-file';
-import type { Process } from './process';
-import type { FileStat } from './syscalls';
-import type { WaitQueue } from './wait-queue';
+import { HttpReader, type ApiHead, type ApiRequest } from '../../api/index.ts';
+import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base/index.ts';
+import { ByteQueue } from './files/pipe.ts';
+import type { OpenFile, Readiness } from './open-file.ts';
+import type { Process } from './process.ts';
+import type { FileStat } from './syscalls.ts';
+import type { WaitQueue } from './wait-queue.ts';
 
 /** Capitalizes a header name the way Go does. */
 function canonical(name: string): string {

@@ -1,16 +1,16 @@
 /** The kernel's only entry point. A node holds a `Kernel`; programs use `sys`. */
-export * as sys from './sys';
-export { attempt } from './attempt';
-export { sized, SMALL_MEMORY_BYTES } from './costs';
-export * from './syscalls';
-export { CAPABILITIES, type Capability } from './capabilities';
-export { computeOutside, type Computed } from './computation';
-export { Cgroup, countCpus, CPU_PERIOD_US } from './cgroup';
-export { allowedCpus, installedCpus, onlineCpus } from './cpu-counts';
-export { LoadMeter, type MeteredSecond } from './load-meter';
-export { isEnforced } from './confinement';
-export type { Confinement, Refusals, ResourceLimit, ResourceName } from './confinement';
-export { rehearseReplays } from './continuation';
+export * as sys from './sys.ts';
+export { attempt } from './attempt.ts';
+export { sized, SMALL_MEMORY_BYTES } from './costs.ts';
+export * from './syscalls.ts';
+export { CAPABILITIES, type Capability } from './capabilities.ts';
+export { computeOutside, type Computed } from './computation.ts';
+export { Cgroup, countCpus, CPU_PERIOD_US } from './cgroup.ts';
+export { allowedCpus, installedCpus, onlineCpus } from './cpu-counts.ts';
+export { LoadMeter, type MeteredSecond } from './load-meter.ts';
+export { isEnforced } from './confinement.ts';
+export type { Confinement, Refusals, ResourceLimit, ResourceName } from './confinement.ts';
+export { rehearseReplays } from './continuation.ts';
 export {
   ELF_HEADER_BYTES,
   LOADERS,
@@ -19,52 +19,52 @@ export {
   linkageOf,
   programNames,
   type Linkage,
-} from './elf';
-export { errnoText } from './errno-text';
-export { FileContent } from './files/content';
-export { atDepth, deeper, onDeepStack } from './deep-stack';
-export { DEVICE_LINKS, DEVICE_NODES, deviceNumber } from './files/devices';
-export { DevPts } from './files/devpts';
-export { Disk } from './files/disk';
-export type { Attributes, FileSystem, Inode, NewInode } from './files/filesystem';
-export type { PageCache } from './files/page-cache';
-export { MemoryFileSystem, type SharedFiles } from './files/memory';
-export { Mount, MountNamespace, type VfsPath } from './files/mounts';
-export { InputPipe, type OutputListener } from './files/outside-pipe';
-export { askRemote } from './files/remote-calls';
-export { removeTree } from './files/trees';
-export { Watches } from './files/watches';
-export { find, pathOf, walk, type Walker } from './files/walk';
-export type { NamespaceFiles } from './namespace-files';
-export { memoryCounters, pidsMax } from './proc/cgroup2-files';
-export { killForMemory } from './oom';
-export { closeUnix, listenUnix, mountCgroups } from './host-files';
-export { Kernel } from './kernel';
-export type { KernelOutside, ProcessInfo, StartOptions } from './kernel-options';
-export { IpcNamespace, type Namespaces, PidNamespace } from './namespaces';
-export type { KernelMessage } from './kernel-log';
-export * from './net';
-export type * from './network-calls';
-export type { OpenFile, Readiness } from './open-file';
-export { GeneratedTree, type TreeNode, type TreeSource } from './proc/generated-tree';
-export { presetSysctl } from './proc/sysctl';
-export { type ExitStatus, type Process, type ProcessListener } from './process';
-export { SIGNALS, signalByName, signalNumber, signalOfNumber } from './signals';
+} from './elf.ts';
+export { errnoText } from './errno-text.ts';
+export { FileContent } from './files/content.ts';
+export { atDepth, deeper, onDeepStack } from './deep-stack.ts';
+export { DEVICE_LINKS, DEVICE_NODES, deviceNumber } from './files/devices.ts';
+export { DevPts } from './files/devpts.ts';
+export { Disk } from './files/disk.ts';
+export type { Attributes, FileSystem, Inode, NewInode } from './files/filesystem.ts';
+export type { PageCache } from './files/page-cache.ts';
+export { MemoryFileSystem, type SharedFiles } from './files/memory.ts';
+export { Mount, MountNamespace, type VfsPath } from './files/mounts.ts';
+export { InputPipe, type OutputListener } from './files/outside-pipe.ts';
+export { askRemote } from './files/remote-calls.ts';
+export { removeTree } from './files/trees.ts';
+export { Watches } from './files/watches.ts';
+export { find, pathOf, walk, type Walker } from './files/walk.ts';
+export type { NamespaceFiles } from './namespace-files.ts';
+export { memoryCounters, pidsMax } from './proc/cgroup2-files.ts';
+export { killForMemory } from './oom.ts';
+export { closeUnix, listenUnix, mountCgroups } from './host-files.ts';
+export { Kernel } from './kernel.ts';
+export type { KernelOutside, ProcessInfo, StartOptions } from './kernel-options.ts';
+export { IpcNamespace, type Namespaces, PidNamespace } from './namespaces.ts';
+export type { KernelMessage } from './kernel-log.ts';
+export * from './net/index.ts';
+export type * from './network-calls.ts';
+export type { OpenFile, Readiness } from './open-file.ts';
+export { GeneratedTree, type TreeNode, type TreeSource } from './proc/generated-tree.ts';
+export { presetSysctl } from './proc/sysctl.ts';
+export { type ExitStatus, type Process, type ProcessListener } from './process.ts';
+export { SIGNALS, signalByName, signalNumber, signalOfNumber } from './signals.ts';
 export {
   Terminal,
   type TerminalListener,
   type TerminalOptions,
   TerminalRegistry,
-} from './terminal/terminal';
-export type { TraceEvent } from './tracing';
-export { NO_STRAND, onStrand, withStrand } from './strands';
-export { UnixListener } from './unix-socket';
-export { UNAME } from './uname';
-export { type Waiter, WaitQueue } from './wait-queue';
-export { WallClock } from './wall-clock';
-export type * from './host-services';
-export { mayBlock, polled, pollingCall, within } from './polling';
-export { offerPlaceholder } from './offer';
-export { joinCommand, recordEvent } from './commands';
-export { describeExec, hasRemoteMount } from './path-facts';
-export { zoneOf, zoneOfLocal, zoneRule, type LocalZone } from './time-zone';
+} from './terminal/terminal.ts';
+export type { TraceEvent } from './tracing.ts';
+export { NO_STRAND, onStrand, withStrand } from './strands.ts';
+export { UnixListener } from './unix-socket.ts';
+export { UNAME } from './uname.ts';
+export { type Waiter, WaitQueue } from './wait-queue.ts';
+export { WallClock } from './wall-clock.ts';
+export type * from './host-services.ts';
+export { mayBlock, polled, pollingCall, within } from './polling.ts';
+export { offerPlaceholder } from './offer.ts';
+export { joinCommand, recordEvent } from './commands.ts';
+export { describeExec, hasRemoteMount } from './path-facts.ts';
+export { zoneOf, zoneOfLocal, zoneRule, type LocalZone } from './time-zone.ts';

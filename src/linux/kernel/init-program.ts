@@ -1,6 +1,6 @@
 /** A node's PID 1 (systemd on a real host): reaps orphans forever. */
-import * as sys from './sys';
-import { SysError, type ProcessStart, type Sys } from './syscalls';
+import * as sys from './sys.ts';
+import { SysError, type ProcessStart, type Sys } from './syscalls.ts';
 
 export const INIT_ARGV: readonly string[] = ['/sbin/init'];
 

@@ -1,8 +1,8 @@
 /** The kernel's ring buffer (`printk`). Differs: only LOG rules and the OOM killer write to it. */
-import { requireCapability } from './capabilities';
-import type { Kernel } from './kernel';
-import type { Process } from './process';
-import type { Syscall } from './syscalls';
+import { requireCapability } from './capabilities.ts';
+import type { Kernel } from './kernel.ts';
+import type { Process } from './process.ts';
+import type { Syscall } from './syscalls.ts';
 
 export interface KernelMessage {
   readonly seq: number;

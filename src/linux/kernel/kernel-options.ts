@@ -2,18 +2,24 @@
  * Kernel construction options, the kernel's interface to the outside world, and options for starting
  * processes.
  */
-import type { ApiCall, ApiRequest, ApiSink, PlaceholderContainer, ReplacedApp } from '../../api';
-import type { Capability } from './capabilities';
-import type { Cgroup } from './cgroup';
-import type { Confinement } from './confinement';
-import type { FileSystem } from './files/filesystem';
-import type { Namespaces } from './namespaces';
-import type { KernelMessage } from './kernel-log';
-import type { NetworkCalls, NetworkNamespace } from './network-calls';
-import type { OpenFile } from './open-file';
-import type { ProcessListener, Process } from './process';
-import type { ProgramLookup } from './syscalls';
-import type { HostRequest } from './host-services';
+import type {
+  ApiCall,
+  ApiRequest,
+  ApiSink,
+  PlaceholderContainer,
+  ReplacedApp,
+} from '../../api/index.ts';
+import type { Capability } from './capabilities.ts';
+import type { Cgroup } from './cgroup.ts';
+import type { Confinement } from './confinement.ts';
+import type { FileSystem } from './files/filesystem.ts';
+import type { Namespaces } from './namespaces.ts';
+import type { KernelMessage } from './kernel-log.ts';
+import type { NetworkCalls, NetworkNamespace } from './network-calls.ts';
+import type { OpenFile } from './open-file.ts';
+import type { ProcessListener, Process } from './process.ts';
+import type { ProgramLookup } from './syscalls.ts';
+import type { HostRequest } from './host-services.ts';
 
 /**
  * The kernel's interface to the rest of the simulator: the Docker daemon, the simulation loop's fault

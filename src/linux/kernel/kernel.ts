@@ -3,37 +3,37 @@
  * that node/ and engine/ hold. The work is delegated: scheduler.ts runs processes, lifecycle.ts creates and
  * terminates them, signalling.ts delivers signals, and *-calls.ts implement the system calls.
  */
-import type { Dial, EvidenceFact, PlaceholderSettings } from '../../api';
-import { assert, encodeUtf8, toHex, type Runtime } from '../../lib/base';
-import { attempt } from './attempt';
-import { Cgroup, isWithin } from './cgroup';
-import { UNCONFINED } from './confinement';
-import { startCost } from './costs';
-import { Description } from './descriptors';
-import { witness } from './evidence';
-import { DeviceFile } from './files/devices';
-import { FileLocks } from './file-locks';
-import { Disk } from './files/disk';
-import type { FileSystem, Inode } from './files/filesystem';
-import { MemoryFileSystem } from './files/memory';
-import { TmpfsPages } from './files/tmpfs-pages';
+import type { Dial, EvidenceFact, PlaceholderSettings } from '../../api/index.ts';
+import { assert, encodeUtf8, toHex, type Runtime } from '../../lib/base/index.ts';
+import { attempt } from './attempt.ts';
+import { Cgroup, isWithin } from './cgroup.ts';
+import { UNCONFINED } from './confinement.ts';
+import { startCost } from './costs.ts';
+import { Description } from './descriptors.ts';
+import { witness } from './evidence.ts';
+import { DeviceFile } from './files/devices.ts';
+import { FileLocks } from './file-locks.ts';
+import { Disk } from './files/disk.ts';
+import type { FileSystem, Inode } from './files/filesystem.ts';
+import { MemoryFileSystem } from './files/memory.ts';
+import { TmpfsPages } from './files/tmpfs-pages.ts';
 import {
   type Mount,
   MountIds,
   MountNamespace,
   type MountOptions,
   type VfsPath,
-} from './files/mounts';
-import { KernelLog } from './kernel-log';
-import { InputPipe, type OutputListener, OutputPipe } from './files/outside-pipe';
-import { PageCache } from './files/page-cache';
-import { Pipe } from './files/pipe';
-import { type Walker, find, pathOf, walk } from './files/walk';
-import { NamespaceFiles } from './namespace-files';
-import { makeDirectories, mountMachine } from './host-files';
-import { INIT_ARGV, initProgram } from './init-program';
-import type { KernelOptions, KernelOutside, ProcessInfo, StartOptions } from './kernel-options';
-import { type Birth, Lifecycle } from './lifecycle';
+} from './files/mounts.ts';
+import { KernelLog } from './kernel-log.ts';
+import { InputPipe, type OutputListener, OutputPipe } from './files/outside-pipe.ts';
+import { PageCache } from './files/page-cache.ts';
+import { Pipe } from './files/pipe.ts';
+import { type Walker, find, pathOf, walk } from './files/walk.ts';
+import { NamespaceFiles } from './namespace-files.ts';
+import { makeDirectories, mountMachine } from './host-files.ts';
+import { INIT_ARGV, initProgram } from './init-program.ts';
+import type { KernelOptions, KernelOutside, ProcessInfo, StartOptions } from './kernel-options.ts';
+import { type Birth, Lifecycle } from './lifecycle.ts';
 import {
   CgroupNamespace,
   FIRST_NAMESPACE,
@@ -43,21 +43,21 @@ import {
   type PidNumbers,
   UserNamespace,
   UtsNamespace,
-} from './namespaces';
-import type { NetworkCalls, NetworkNamespace, PendingCall } from './network-calls';
-import type { OpenFile } from './open-file';
-import type { Process } from './process';
-import { type CgroupFileSystem, newCgroupFileSystem } from './proc/cgroupfs';
-import { type ProcFileSystem, newProcFileSystem } from './proc/procfs';
-import { type SysFileSystem, newSysFileSystem } from './proc/sysfs';
-import { processInfo } from './process-info';
-import { Scheduler } from './scheduler';
-import { Signalling } from './signalling';
-import { SysError, type ProgramLookup, type Signal } from './syscalls';
-import { Terminal, TerminalRegistry, type TerminalOptions } from './terminal/terminal';
-import { WallClock } from './wall-clock';
-import type { UnixListener } from './unix-socket';
-import { WaitQueue } from './wait-queue';
+} from './namespaces.ts';
+import type { NetworkCalls, NetworkNamespace, PendingCall } from './network-calls.ts';
+import type { OpenFile } from './open-file.ts';
+import type { Process } from './process.ts';
+import { type CgroupFileSystem, newCgroupFileSystem } from './proc/cgroupfs.ts';
+import { type ProcFileSystem, newProcFileSystem } from './proc/procfs.ts';
+import { type SysFileSystem, newSysFileSystem } from './proc/sysfs.ts';
+import { processInfo } from './process-info.ts';
+import { Scheduler } from './scheduler.ts';
+import { Signalling } from './signalling.ts';
+import { SysError, type ProgramLookup, type Signal } from './syscalls.ts';
+import { Terminal, TerminalRegistry, type TerminalOptions } from './terminal/terminal.ts';
+import { WallClock } from './wall-clock.ts';
+import type { UnixListener } from './unix-socket.ts';
+import { WaitQueue } from './wait-queue.ts';
 
 /** 40 GiB, typical for a small VM. */
 const DISK_BYTES = 40 * 2 ** 30;

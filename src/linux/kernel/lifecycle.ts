@@ -2,20 +2,20 @@
  * Process lifecycle: combined fork and exec, exec in place, exit, orphans, reaping. Models `kernel/fork.c`,
  * `fs/exec.c`, `kernel/exit.c`.
  */
-import { SKIPPED, recordEvidence } from '../../api';
-import { assert, decodeUtf8, deepClone } from '../../lib/base';
-import { limitOf } from './confinement';
-import { noteStatus } from './evidence';
-import { checkArguments } from './exec-limits';
-import { Continuation } from './continuation';
-import { SMALL_MEMORY_BYTES, startCost } from './costs';
-import { DescriptorTable } from './descriptors';
-import { ELF_HEADER_BYTES, LOADERS, elfKind, linkageOf, programNames } from './elf';
-import { EXECUTE, behindLinks, find, permits, type Walker } from './files/walk';
-import type { VfsPath } from './files/mounts';
-import type { Kernel } from './kernel';
-import { PidNumbers, type Namespaces, type PidNamespace } from './namespaces';
-import { newNamespaces } from './namespace-calls';
+import { SKIPPED, recordEvidence } from '../../api/index.ts';
+import { assert, decodeUtf8, deepClone } from '../../lib/base/index.ts';
+import { limitOf } from './confinement.ts';
+import { noteStatus } from './evidence.ts';
+import { checkArguments } from './exec-limits.ts';
+import { Continuation } from './continuation.ts';
+import { SMALL_MEMORY_BYTES, startCost } from './costs.ts';
+import { DescriptorTable } from './descriptors.ts';
+import { ELF_HEADER_BYTES, LOADERS, elfKind, linkageOf, programNames } from './elf.ts';
+import { EXECUTE, behindLinks, find, permits, type Walker } from './files/walk.ts';
+import type { VfsPath } from './files/mounts.ts';
+import type { Kernel } from './kernel.ts';
+import { PidNumbers, type Namespaces, type PidNamespace } from './namespaces.ts';
+import { newNamespaces } from './namespace-calls.ts';
 import {
   ListenerFault,
   Process,
@@ -24,11 +24,11 @@ import {
   type Credentials,
   type ExitStatus,
   type ProcessListener,
-} from './process';
-import { SysError, type Program, type Signal, type SpawnOptions } from './syscalls';
-import { unknownProgram } from './unknown-program';
-import { endLine } from './commands';
-import { signalNumber } from './signals';
+} from './process.ts';
+import { SysError, type Program, type Signal, type SpawnOptions } from './syscalls.ts';
+import { unknownProgram } from './unknown-program.ts';
+import { endLine } from './commands.ts';
+import { signalNumber } from './signals.ts';
 
 /** Parameters shared by `spawn` (called by a process) and `startProcess` (called from outside). */
 export interface Birth {

@@ -2,9 +2,9 @@
  * Base class for listening sockets. Incoming connections wait in the backlog until `accept(2)` takes them.
  * Subclasses define the type of connection and where it comes from.
  */
-import type { OpenFile, Readiness } from './open-file';
-import { SysError, type FileStat } from './syscalls';
-import { WaitQueue } from './wait-queue';
+import type { OpenFile, Readiness } from './open-file.ts';
+import { SysError, type FileStat } from './syscalls.ts';
+import { WaitQueue } from './wait-queue.ts';
 
 export abstract class Listener<Connection extends OpenFile> implements OpenFile {
   readonly waitQueue = new WaitQueue();

@@ -2,7 +2,7 @@
  * A container's CPU time and requests in each of the last few seconds. The meter only counts: it sets no timer,
  * and nothing in a run depends on it.
  */
-import { SECOND_US } from '../../lib/base';
+import { SECOND_US } from '../../lib/base/index.ts';
 
 /** The number of whole seconds that a meter remembers. */
 const KEPT = 4;

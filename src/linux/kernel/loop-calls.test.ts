@@ -3,10 +3,10 @@
  * program far less often.
  */
 import { expect, test } from 'vitest';
-import { concatBytes, decodeUtf8 } from '../../lib/base';
-import { Bench } from './harness';
-import * as sys from './sys';
-import type { ProcessStart, Sys } from './syscalls';
+import { concatBytes, decodeUtf8 } from '../../lib/base/index.ts';
+import { Bench } from './harness.ts';
+import * as sys from './sys.ts';
+import type { ProcessStart, Sys } from './syscalls.ts';
 
 const SIZE = 100;
 const TEXT = Array.from({ length: 6000 }, (_, i) => `line ${i}\n`).join('');

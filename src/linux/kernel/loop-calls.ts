@@ -4,13 +4,13 @@
  * still goes through the files as if requested separately, and its time is charged; only the round trips to
  * the program are saved.
  */
-import { CALL_US, blocksCost } from './costs';
-import { read, write } from './file-calls';
-import type { Kernel } from './kernel';
-import type { Process } from './process';
-import { slowReader } from './slow-reader';
-import { SysError, type Copied, type Syscall } from './syscalls';
-import { BLOCKED } from './waiting';
+import { CALL_US, blocksCost } from './costs.ts';
+import { read, write } from './file-calls.ts';
+import type { Kernel } from './kernel.ts';
+import type { Process } from './process.ts';
+import { slowReader } from './slow-reader.ts';
+import { SysError, type Copied, type Syscall } from './syscalls.ts';
+import { BLOCKED } from './waiting.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

@@ -1,11 +1,11 @@
 /** System calls that change a process's namespaces: unshare, setns, and new namespaces for a child. */
-import { requireCapability } from './capabilities';
-import type { Mount, VfsPath } from './files/mounts';
-import { find } from './files/walk';
-import type { Kernel } from './kernel';
-import { PidNamespace, type Namespaces } from './namespaces';
-import type { Process } from './process';
-import { SysError, type NamespaceKind, type Syscall } from './syscalls';
+import { requireCapability } from './capabilities.ts';
+import type { Mount, VfsPath } from './files/mounts.ts';
+import { find } from './files/walk.ts';
+import type { Kernel } from './kernel.ts';
+import { PidNamespace, type Namespaces } from './namespaces.ts';
+import type { Process } from './process.ts';
+import { SysError, type NamespaceKind, type Syscall } from './syscalls.ts';
 
 export interface NewNamespaces {
   readonly namespaces: Namespaces;

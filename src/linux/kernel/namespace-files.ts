@@ -2,10 +2,10 @@
  * Files that refer to network namespaces, such as those in /var/run/docker/netns. Linux bind-mounts them from
  * nsfs. Here they are ordinary empty files that `setns` recognizes by inode.
  */
-import type { Inode } from './files/filesystem';
-import type { Kernel } from './kernel';
-import type { NetworkNamespace } from './network-calls';
-import { SysError } from './syscalls';
+import type { Inode } from './files/filesystem.ts';
+import type { Kernel } from './kernel.ts';
+import type { NetworkNamespace } from './network-calls.ts';
+import { SysError } from './syscalls.ts';
 
 interface Binding {
   readonly namespace: NetworkNamespace;

@@ -4,13 +4,13 @@
  *
  * The mount namespace is in files/mounts.ts; the network namespace is in net/.
  */
-import { assert } from '../../lib/base';
-import type { Cgroup } from './cgroup';
-import type { MemoryFileSystem } from './files/memory';
-import type { MountNamespace } from './files/mounts';
-import type { NetworkNamespace } from './network-calls';
-import type { Process } from './process';
-import type { NamespaceKind } from './syscalls';
+import { assert } from '../../lib/base/index.ts';
+import type { Cgroup } from './cgroup.ts';
+import type { MemoryFileSystem } from './files/memory.ts';
+import type { MountNamespace } from './files/mounts.ts';
+import type { NetworkNamespace } from './network-calls.ts';
+import type { Process } from './process.ts';
+import type { NamespaceKind } from './syscalls.ts';
 
 /** Inode numbers of a node's initial namespaces (include/linux/proc_ns.h). */
 export const FIRST_NAMESPACE: Readonly<Record<NamespaceKind, number>> = Object.freeze({

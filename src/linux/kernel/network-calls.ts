@@ -2,16 +2,16 @@
  * The interface between the kernel's process side and the network stack (net/). Each call runs in the calling
  * process's network namespace. Calls that take time return a `PendingCall`.
  */
-import type { CallLog } from './net/call-log';
-import type { CallOrigin } from './strands';
-import type { LoadMeter } from './load-meter';
-import type { Witness } from '../../lib/base';
-import type { CaptureRequest } from './net/capture';
-import type { FilterChain } from './net/filter-table';
-import type { NetFlows } from './net/flows';
-import type { OpenFile } from './open-file';
-import type { DnsQuery, NetInfo } from './syscalls';
-import type { WaitQueue } from './wait-queue';
+import type { CallLog } from './net/call-log.ts';
+import type { CallOrigin } from './strands.ts';
+import type { LoadMeter } from './load-meter.ts';
+import type { Witness } from '../../lib/base/index.ts';
+import type { CaptureRequest } from './net/capture.ts';
+import type { FilterChain } from './net/filter-table.ts';
+import type { NetFlows } from './net/flows.ts';
+import type { OpenFile } from './open-file.ts';
+import type { DnsQuery, NetInfo } from './syscalls.ts';
+import type { WaitQueue } from './wait-queue.ts';
 
 /** A handle to a network namespace. The network stack holds the rest of the namespace's state. */
 export interface NetworkNamespace {

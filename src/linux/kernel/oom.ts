@@ -1,9 +1,9 @@
 /** The OOM killer, for the limits of cgroups, of the node and of the simulator itself. */
-import type { OverLimit } from '../../lib/base';
-import { isWithin, type Cgroup } from './cgroup';
-import { witness } from './evidence';
-import type { Kernel } from './kernel';
-import type { Process } from './process';
+import type { OverLimit } from '../../lib/base/index.ts';
+import { isWithin, type Cgroup } from './cgroup.ts';
+import { witness } from './evidence.ts';
+import type { Kernel } from './kernel.ts';
+import type { Process } from './process.ts';
 
 /**
  * Limit on the real memory that all programs on a node may use for their data, so that it fits in a browser tab.

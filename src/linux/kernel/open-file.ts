@@ -5,11 +5,11 @@
  * Calls never block. Where the real ones would, they return "not now", and the caller waits on `waitQueue`
  * and retries. Errors are thrown as `SysError`.
  */
-import type { KeepaliveOptions } from './net/keepalive';
-import type { Process } from './process';
-import type { FileStat, SocketAddress } from './syscalls';
-import type { Terminal } from './terminal/terminal';
-import type { WaitQueue } from './wait-queue';
+import type { KeepaliveOptions } from './net/keepalive.ts';
+import type { Process } from './process.ts';
+import type { FileStat, SocketAddress } from './syscalls.ts';
+import type { Terminal } from './terminal/terminal.ts';
+import type { WaitQueue } from './wait-queue.ts';
 
 export interface OpenFile {
   /** Woken whenever reading, writing or accepting may have become possible, including on hang-up. */

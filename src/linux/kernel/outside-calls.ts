@@ -1,17 +1,17 @@
 /** System calls that reach outside Linux: the Engine API, `chaos`, `edit`, the service manager, checkpoints. */
-import type { ApiRequest } from '../../api';
-import { ApiFile } from './api-file';
-import { Description } from './descriptors';
-import { HttpFile } from './http-file';
-import { attempt } from './attempt';
-import { find, requireAccess, WRITE } from './files/walk';
-import type { Kernel } from './kernel';
-import { walkerOf } from './lifecycle';
-import type { Process } from './process';
-import { SysError, type ApiOpened, type Syscall } from './syscalls';
-import { waitOn } from './waiting';
-import { requireCapability } from './capabilities';
-import { offerPlaceholder } from './offer';
+import type { ApiRequest } from '../../api/index.ts';
+import { ApiFile } from './api-file.ts';
+import { Description } from './descriptors.ts';
+import { HttpFile } from './http-file.ts';
+import { attempt } from './attempt.ts';
+import { find, requireAccess, WRITE } from './files/walk.ts';
+import type { Kernel } from './kernel.ts';
+import { walkerOf } from './lifecycle.ts';
+import type { Process } from './process.ts';
+import { SysError, type ApiOpened, type Syscall } from './syscalls.ts';
+import { waitOn } from './waiting.ts';
+import { requireCapability } from './capabilities.ts';
+import { offerPlaceholder } from './offer.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

@@ -1,16 +1,16 @@
 /**
  * System calls on paths: names, links, attributes, mounts (`fs/namei.c`, `stat.c`, `namespace.c`).
  */
-import { capable, requireCapability } from './capabilities';
-import { requireWritable } from './file-calls';
-import { MemoryFileSystem } from './files/memory';
-import type { FileSystem } from './files/filesystem';
-import { type VfsPath, sameVfsPath } from './files/mounts';
-import { EXECUTE, READ, WRITE, type Walked, find, requireAccess, walk } from './files/walk';
-import type { Kernel } from './kernel';
-import { walkerOf } from './lifecycle';
-import type { Process } from './process';
-import { SysError, type FileStat, type FileType, type Syscall } from './syscalls';
+import { capable, requireCapability } from './capabilities.ts';
+import { requireWritable } from './file-calls.ts';
+import { MemoryFileSystem } from './files/memory.ts';
+import type { FileSystem } from './files/filesystem.ts';
+import { type VfsPath, sameVfsPath } from './files/mounts.ts';
+import { EXECUTE, READ, WRITE, type Walked, find, requireAccess, walk } from './files/walk.ts';
+import type { Kernel } from './kernel.ts';
+import { walkerOf } from './lifecycle.ts';
+import type { Process } from './process.ts';
+import { SysError, type FileStat, type FileType, type Syscall } from './syscalls.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

@@ -1,10 +1,10 @@
 /** Descriptions of the path or the program that a failed call was about, for evidence. */
-import type { ExecFailure, PathFacts } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { attempt } from './attempt';
-import { LOADERS, elfKind, linkageOf } from './elf';
-import { find, pathOf, type Walker } from './files/walk';
-import { SysError } from './syscalls';
+import type { ExecFailure, PathFacts } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { attempt } from './attempt.ts';
+import { LOADERS, elfKind, linkageOf } from './elf.ts';
+import { find, pathOf, type Walker } from './files/walk.ts';
+import { SysError } from './syscalls.ts';
 
 const HEAD_BYTES = 256;
 

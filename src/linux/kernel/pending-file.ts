@@ -2,11 +2,11 @@
  * Descriptors that become readable when something ends, so that a program can wait for it with `poll`. They stand
  * for a socket in a nonblocking `connect`, the resolver's socket, and a pidfd.
  */
-import { attempt } from './attempt';
-import { socketStat } from './net/socket-file';
-import type { PendingCall } from './network-calls';
-import type { OpenFile, Readiness } from './open-file';
-import { SysError, type FileStat, type Syscall } from './syscalls';
+import { attempt } from './attempt.ts';
+import { socketStat } from './net/socket-file.ts';
+import type { PendingCall } from './network-calls.ts';
+import type { OpenFile, Readiness } from './open-file.ts';
+import { SysError, type FileStat, type Syscall } from './syscalls.ts';
 
 export type Started = Extract<Syscall, { call: 'connect' | 'resolve' | 'watchchild' }>;
 

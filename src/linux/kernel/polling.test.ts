@@ -1,10 +1,10 @@
 /** Tests that `polled` keeps each call's result, and waits only in `poll`. */
 import { expect, test } from 'vitest';
-import { SECOND_US, decodeUtf8 } from '../../lib/base';
-import { Bench, Outside } from './harness';
-import { mayBlock, polled } from './polling';
-import * as sys from './sys';
-import { SysError, type Sys } from './syscalls';
+import { SECOND_US, decodeUtf8 } from '../../lib/base/index.ts';
+import { Bench, Outside } from './harness.ts';
+import { mayBlock, polled } from './polling.ts';
+import * as sys from './sys.ts';
+import { SysError, type Sys } from './syscalls.ts';
 
 /** Runs a program through `polled`. Returns its result, and the whole seconds that it waited. */
 function play(work: () => Sys<unknown>): { result: unknown; seconds: number } {

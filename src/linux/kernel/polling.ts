@@ -2,8 +2,8 @@
  * The one way to wait, for programs with threads, goroutines or coroutines. The kernel blocks whole processes, so
  * each call that can block is rewritten into calls that can't, and `poll`. A scheduler then handles only `poll`.
  */
-import * as sys from './sys';
-import { SysError, type Sys, type Syscall } from './syscalls';
+import * as sys from './sys.ts';
+import { SysError, type Sys, type Syscall } from './syscalls.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

@@ -1,18 +1,18 @@
 /** System calls on processes: PIDs, groups, waiting, signals (`kernel/sys.c`, `exit.c`, `signal.c`). */
-import { NOTICES } from '../../api';
-import { checkMemory } from './oom';
-import { requireCapability } from './capabilities';
-import { type ResourceLimit, isEnforced, limitOf } from './confinement';
-import { Description } from './descriptors';
-import type { Kernel } from './kernel';
-import type { PendingCall } from './network-calls';
-import { PendingFile } from './pending-file'; // deferred
-import { type Process, ProcessGroup, Session } from './process';
-import { requestOf, takeRequest } from './strands';
-import { SysError, type Identity, type Syscall, type WaitStatus } from './syscalls';
-import { UNAME } from './uname';
-import { WaitQueue } from './wait-queue';
-import { BLOCKED } from './waiting';
+import { NOTICES } from '../../api/index.ts';
+import { checkMemory } from './oom.ts';
+import { requireCapability } from './capabilities.ts';
+import { type ResourceLimit, isEnforced, limitOf } from './confinement.ts';
+import { Description } from './descriptors.ts';
+import type { Kernel } from './kernel.ts';
+import type { PendingCall } from './network-calls.ts';
+import { PendingFile } from './pending-file.ts'; // deferred
+import { type Process, ProcessGroup, Session } from './process.ts';
+import { requestOf, takeRequest } from './strands.ts';
+import { SysError, type Identity, type Syscall, type WaitStatus } from './syscalls.ts';
+import { UNAME } from './uname.ts';
+import { WaitQueue } from './wait-queue.ts';
+import { BLOCKED } from './waiting.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

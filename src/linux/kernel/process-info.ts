@@ -1,6 +1,6 @@
 /** Builds the summary of a process that process listings show. */
-import type { ProcessInfo } from './kernel-options';
-import type { Process } from './process';
+import type { ProcessInfo } from './kernel-options.ts';
+import type { Process } from './process.ts';
 
 export function processInfo(process: Process): ProcessInfo {
   const { namespaces: ns, session } = process;

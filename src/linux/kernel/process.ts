@@ -2,23 +2,23 @@
  * A process: `task_struct` and its related structures. Only data and simple queries are here. The behavior is
  * in scheduler.ts (running), lifecycle.ts (creation and exit) and signalling.ts.
  */
-import type { Strands } from './strands';
-import type { Lead } from './evidence';
-import type { FileFailure, ReplacedApp } from '../../api';
-import { faultMessage, type TimerHandle, type Witness } from '../../lib/base';
-import type { Capability } from './capabilities';
-import type { Cgroup } from './cgroup';
-import { type Confinement, UNCONFINED } from './confinement';
-import type { Continuation } from './continuation';
-import type { DescriptorTable } from './descriptors';
-import type { VfsPath } from './files/mounts';
-import type { Kernel } from './kernel';
-import type { Namespaces, PidNamespace, PidNumbers } from './namespaces';
-import type { Signal, Syscall, WaitStatus } from './syscalls';
-import type { Terminal } from './terminal/terminal';
-import type { Tracing } from './tracing';
-import type { Waiter, WaitQueue } from './wait-queue';
-import type { RunningCommand } from './commands';
+import type { Strands } from './strands.ts';
+import type { Lead } from './evidence.ts';
+import type { FileFailure, ReplacedApp } from '../../api/index.ts';
+import { faultMessage, type TimerHandle, type Witness } from '../../lib/base/index.ts';
+import type { Capability } from './capabilities.ts';
+import type { Cgroup } from './cgroup.ts';
+import { type Confinement, UNCONFINED } from './confinement.ts';
+import type { Continuation } from './continuation.ts';
+import type { DescriptorTable } from './descriptors.ts';
+import type { VfsPath } from './files/mounts.ts';
+import type { Kernel } from './kernel.ts';
+import type { Namespaces, PidNamespace, PidNumbers } from './namespaces.ts';
+import type { Signal, Syscall, WaitStatus } from './syscalls.ts';
+import type { Terminal } from './terminal/terminal.ts';
+import type { Tracing } from './tracing.ts';
+import type { Waiter, WaitQueue } from './wait-queue.ts';
+import type { RunningCommand } from './commands.ts';
 
 /**
  * Wraps an error thrown by a process's exit listener, to distinguish it from an error in the process itself.

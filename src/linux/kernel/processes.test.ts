@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Bench } from './harness';
-import * as sys from './sys';
-import { SysError, type ProcessStart, type Program, type Sys } from './syscalls';
+import { Bench } from './harness.ts';
+import * as sys from './sys.ts';
+import { SysError, type ProcessStart, type Program, type Sys } from './syscalls.ts';
 
 function* echo(start: ProcessStart): Sys<number> {
   yield* sys.write(1, `${start.argv.slice(1).join(' ')}\n`);

@@ -1,13 +1,13 @@
 /** CPU sharing between cgroups, and the surcharge for busy loops. */
 import { expect, test } from 'vitest';
-import { SECOND_US } from '../../lib/base';
-import { withSurcharge } from './busy-loops';
-import { Cgroup, type CgroupLimits } from './cgroup';
-import { divideCpus } from './cpu-shares';
-import { Bench } from './harness';
-import type { Process } from './process';
-import * as sys from './sys';
-import type { ProcessStart, Sys, Syscall } from './syscalls';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { withSurcharge } from './busy-loops.ts';
+import { Cgroup, type CgroupLimits } from './cgroup.ts';
+import { divideCpus } from './cpu-shares.ts';
+import { Bench } from './harness.ts';
+import type { Process } from './process.ts';
+import * as sys from './sys.ts';
+import type { ProcessStart, Sys, Syscall } from './syscalls.ts';
 
 function* hog({ argv }: ProcessStart): Sys<number> {
   for (;;) yield* sys.work(Number(argv[1]), 0, 0, Number(argv[2] ?? 1));

@@ -3,12 +3,12 @@
  * starts with, and costs one timer. Longer work is a *job*, which follows changes in its share and stops while its
  * cgroup has used up its quota (CFS bandwidth control).
  */
-import { SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base';
-import type { Cgroup } from './cgroup';
-import { divideCpus } from './cpu-shares';
-import type { Kernel } from './kernel';
-import { LoadAverage } from './load-average';
-import type { Process } from './process';
+import { SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base/index.ts';
+import type { Cgroup } from './cgroup.ts';
+import { divideCpus } from './cpu-shares.ts';
+import type { Kernel } from './kernel.ts';
+import { LoadAverage } from './load-average.ts';
+import type { Process } from './process.ts';
 
 /** The longest time between two updates of the jobs' shares and CPU counters. */
 const TICK_US = 10_000;

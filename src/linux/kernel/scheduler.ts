@@ -6,22 +6,22 @@
  * Unlike in Linux, keystrokes are handled without time passing (see `beginTyping`), so you can type into a paused
  * node.
  */
-import { refuseAllocation } from './oom';
-import { OverLimit, assert, noteFault, type Wakeable } from '../../lib/base';
-import { notePause, noteProgress, withSurcharge } from './busy-loops';
-import { callCost } from './costs';
-import type { Step } from './continuation';
-import { dispatch } from './dispatch';
-import { errnoText } from './errno-text';
-import { noteFailedCall, noteNextCall } from './evidence';
-import { Unanswered } from './files/remote-calls';
-import type { Kernel } from './kernel';
-import { ListenerFault, type Process } from './process';
-import { RunQueue } from './run-queue';
-import { slowReader } from './slow-reader';
-import { SysError, type Syscall } from './syscalls';
-import { BLOCKED } from './waiting';
-import { noteCall, recordEvent } from './commands';
+import { refuseAllocation } from './oom.ts';
+import { OverLimit, assert, noteFault, type Wakeable } from '../../lib/base/index.ts';
+import { notePause, noteProgress, withSurcharge } from './busy-loops.ts';
+import { callCost } from './costs.ts';
+import type { Step } from './continuation.ts';
+import { dispatch } from './dispatch.ts';
+import { errnoText } from './errno-text.ts';
+import { noteFailedCall, noteNextCall } from './evidence.ts';
+import { Unanswered } from './files/remote-calls.ts';
+import type { Kernel } from './kernel.ts';
+import { ListenerFault, type Process } from './process.ts';
+import { RunQueue } from './run-queue.ts';
+import { slowReader } from './slow-reader.ts';
+import { SysError, type Syscall } from './syscalls.ts';
+import { BLOCKED } from './waiting.ts';
+import { noteCall, recordEvent } from './commands.ts';
 
 /**
  * Number of system calls that may run without virtual time passing after one keystroke, shared by all

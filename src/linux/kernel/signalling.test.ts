@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { Bench } from './harness';
-import * as sys from './sys';
-import { SysError, type ProcessStart, type Program, type SpawnOptions, type Sys } from './syscalls';
+import { Bench } from './harness.ts';
+import * as sys from './sys.ts';
+import {
+  SysError,
+  type ProcessStart,
+  type Program,
+  type SpawnOptions,
+  type Sys,
+} from './syscalls.ts';
 
 const child = (name: string, more: Partial<SpawnOptions> = {}): SpawnOptions => ({
   path: `/bin/${name}`,

@@ -3,11 +3,11 @@
  * program, a caught signal interrupts the blocked call (EINTR) and stays pending until the program consumes
  * it with `sigpending`.
  */
-import { capable } from './capabilities';
-import type { Kernel } from './kernel';
-import type { Process, ProcessGroup, Session } from './process';
-import { defaultAction } from './signals';
-import { SysError, type Signal } from './syscalls';
+import { capable } from './capabilities.ts';
+import type { Kernel } from './kernel.ts';
+import type { Process, ProcessGroup, Session } from './process.ts';
+import { defaultAction } from './signals.ts';
+import { SysError, type Signal } from './syscalls.ts';
 
 export class Signalling {
   constructor(private readonly kernel: Kernel) {}

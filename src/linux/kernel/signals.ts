@@ -1,5 +1,5 @@
 /** Linux signals on x86-64: numbers, names and default actions (signal(7)). */
-import type { Signal } from './syscalls';
+import type { Signal } from './syscalls.ts';
 
 /** Signals by number; index 0 is no signal. */
 export const SIGNALS: readonly (Signal | '')[] = [

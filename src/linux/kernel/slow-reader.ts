@@ -1,9 +1,9 @@
 /** Classifies a write's destination when it is slower than memory: terminal, disk, pipe or daemon. */
-import type { SlowReader } from './costs';
-import { OutputPipe } from './files/outside-pipe';
-import { PipeEnd } from './files/pipe';
-import { RegularFile } from './files/regular-file';
-import type { Process } from './process';
+import type { SlowReader } from './costs.ts';
+import { OutputPipe } from './files/outside-pipe.ts';
+import { PipeEnd } from './files/pipe.ts';
+import { RegularFile } from './files/regular-file.ts';
+import type { Process } from './process.ts';
 
 export function slowReader(process: Process, fd: number): SlowReader | undefined {
   const { file } = process.descriptors.find(fd) ?? {};

@@ -1,26 +1,26 @@
 /** Network system calls. Each is passed to the network stack along with the caller's namespace. */
-import type { Dial } from '../../api';
-import { decodeUtf8, english } from '../../lib/base';
-import { attempt } from './attempt';
-import { capable, requireCapability } from './capabilities';
-import { Description } from './descriptors';
-import { close } from './file-calls';
-import { find } from './files/walk';
-import type { Kernel } from './kernel';
-import { walkerOf } from './lifecycle';
-import type { NetworkCalls, NetworkNamespace, PendingCall, SocketOwner } from './network-calls';
-import { CaptureSocket } from './net/capture'; // deferred
-import { ListenSocket } from './net/listen-socket'; // deferred
-import { StreamSocket } from './net/stream-socket'; // deferred
-import type { OpenFile } from './open-file';
-import { make } from './path-calls';
-import { PendingFile } from './pending-file'; // deferred
-import type { Process } from './process';
-import { SysError, type Accepted, type NetInfo, type Resolved, type Syscall } from './syscalls';
-import { originOf } from './strands';
-import { UnixListener, UnixSocket } from './unix-socket';
-import { waitOn } from './waiting';
-import { isRequester } from './commands';
+import type { Dial } from '../../api/index.ts';
+import { decodeUtf8, english } from '../../lib/base/index.ts';
+import { attempt } from './attempt.ts';
+import { capable, requireCapability } from './capabilities.ts';
+import { Description } from './descriptors.ts';
+import { close } from './file-calls.ts';
+import { find } from './files/walk.ts';
+import type { Kernel } from './kernel.ts';
+import { walkerOf } from './lifecycle.ts';
+import type { NetworkCalls, NetworkNamespace, PendingCall, SocketOwner } from './network-calls.ts';
+import { CaptureSocket } from './net/capture.ts'; // deferred
+import { ListenSocket } from './net/listen-socket.ts'; // deferred
+import { StreamSocket } from './net/stream-socket.ts'; // deferred
+import type { OpenFile } from './open-file.ts';
+import { make } from './path-calls.ts';
+import { PendingFile } from './pending-file.ts'; // deferred
+import type { Process } from './process.ts';
+import { SysError, type Accepted, type NetInfo, type Resolved, type Syscall } from './syscalls.ts';
+import { originOf } from './strands.ts';
+import { UnixListener, UnixSocket } from './unix-socket.ts';
+import { waitOn } from './waiting.ts';
+import { isRequester } from './commands.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

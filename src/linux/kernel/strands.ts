@@ -2,9 +2,9 @@
  * The request that a process works on. A *strand* is a program's own number for one line of work, such as a
  * thread, a task or a connection's handler. It rides along with system calls, and never affects their results.
  */
-import type { Served } from './net/call-log';
-import type { Process } from './process';
-import type { Sys, Syscall } from './syscalls';
+import type { Served } from './net/call-log.ts';
+import type { Process } from './process.ts';
+import type { Sys, Syscall } from './syscalls.ts';
 
 /** The strand of work that is known to have no request, or whose request can't be known. */
 export const NO_STRAND = -1;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Bench } from './harness';
-import * as sys from './sys';
-import { SysError, type Sys } from './syscalls';
+import { Bench } from './harness.ts';
+import * as sys from './sys.ts';
+import { SysError, type Sys } from './syscalls.ts';
 
 /** Runs `body` as a program, and returns its result or the name of its error. */
 function run(body: () => Sys<unknown>): string {

@@ -2,25 +2,25 @@
  * The C library of simulated programs: one generator function for each system call, with its result
  * type. Programs use them as `const text = yield* sys.readFile(path)`.
  */
-import { concatBytes, decodeUtf8, encodeUtf8, english, SECOND_US } from '../../lib/base';
+import { concatBytes, decodeUtf8, encodeUtf8, english, SECOND_US } from '../../lib/base/index.ts';
 import type {
   ApiRequest,
   CommandEvent,
   EvidenceFact,
   PlaceholderContainer,
   ReplacedApp,
-} from '../../api';
-import type { ResourceLimit, ResourceName } from './confinement';
-import { SysError } from './syscalls';
-import type { KernelMessage } from './kernel-log';
-import type { CaptureRequest, Sighting } from './net/capture';
-import type { FilterChain } from './net/filter-table';
-import type { NetFlows } from './net/flows';
-import type { KeepaliveOptions } from './net/keepalive';
-import type { NetworkChange } from './network-calls';
-import type * as T from './syscalls';
-import type { TraceEvent } from './tracing';
-import type * as Host from './host-services';
+} from '../../api/index.ts';
+import type { ResourceLimit, ResourceName } from './confinement.ts';
+import { SysError } from './syscalls.ts';
+import type { KernelMessage } from './kernel-log.ts';
+import type { CaptureRequest, Sighting } from './net/capture.ts';
+import type { FilterChain } from './net/filter-table.ts';
+import type { NetFlows } from './net/flows.ts';
+import type { KeepaliveOptions } from './net/keepalive.ts';
+import type { NetworkChange } from './network-calls.ts';
+import type * as T from './syscalls.ts';
+import type { TraceEvent } from './tracing.ts';
+import type * as Host from './host-services.ts';
 
 function* call<R>(request: T.Syscall): T.Sys<R> {
   try {

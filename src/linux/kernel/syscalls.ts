@@ -9,12 +9,12 @@
  * started with `start.resume = state`. A loop deeper in the call stack calls `turn(key, state)` instead,
  * which discards what was recorded since the loop started.
  */
-import type { CaptureRequest } from './net/capture';
-import type { KeepaliveOptions } from './net/keepalive';
-import type { NetworkChange } from './network-calls';
-import type { ApiRequest, CommandEvent, EvidenceFact, ReplacedApp } from '../../api';
-import type { ResourceLimit, ResourceName } from './confinement';
-import type { HostRequest } from './host-services';
+import type { CaptureRequest } from './net/capture.ts';
+import type { KeepaliveOptions } from './net/keepalive.ts';
+import type { NetworkChange } from './network-calls.ts';
+import type { ApiRequest, CommandEvent, EvidenceFact, ReplacedApp } from '../../api/index.ts';
+import type { ResourceLimit, ResourceName } from './confinement.ts';
+import type { HostRequest } from './host-services.ts';
 
 /** A program's startup parameters. */
 export interface ProcessStart {

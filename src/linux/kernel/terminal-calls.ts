@@ -1,14 +1,14 @@
 /** System calls on terminals: settings, size, the foreground group (`drivers/tty/tty_io.c`). */
-import { Description } from './descriptors';
-import { DevPts } from './files/devpts';
-import { find } from './files/walk';
-import type { Kernel } from './kernel';
-import { walkerOf } from './lifecycle';
-import type { Process } from './process';
-import { SysError, type Syscall, type Termios } from './syscalls';
-import { MasterFile } from './terminal/master-file';
-import type { Terminal } from './terminal/terminal';
-import { waitOn } from './waiting';
+import { Description } from './descriptors.ts';
+import { DevPts } from './files/devpts.ts';
+import { find } from './files/walk.ts';
+import type { Kernel } from './kernel.ts';
+import { walkerOf } from './lifecycle.ts';
+import type { Process } from './process.ts';
+import { SysError, type Syscall, type Termios } from './syscalls.ts';
+import { MasterFile } from './terminal/master-file.ts';
+import type { Terminal } from './terminal/terminal.ts';
+import { waitOn } from './waiting.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

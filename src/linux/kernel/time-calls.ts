@@ -1,11 +1,11 @@
 /** System calls that wait for time or for readiness, and the clocks. */
-import { checkMemory } from './oom';
-import type { Cgroup } from './cgroup';
-import { RegularFile } from './files/regular-file';
-import type { Kernel } from './kernel';
-import type { Process } from './process';
-import { SysError, type PollEntry, type Syscall } from './syscalls';
-import { BLOCKED, deadlineAfter } from './waiting';
+import { checkMemory } from './oom.ts';
+import type { Cgroup } from './cgroup.ts';
+import { RegularFile } from './files/regular-file.ts';
+import type { Kernel } from './kernel.ts';
+import type { Process } from './process.ts';
+import { SysError, type PollEntry, type Syscall } from './syscalls.ts';
+import { BLOCKED, deadlineAfter } from './waiting.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

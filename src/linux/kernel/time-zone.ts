@@ -2,8 +2,8 @@
  * The time zone that TZ or /etc/localtime names: a file of /usr/share/zoneinfo, or the POSIX form (`EST5EDT`,
  * `UTC-2`); another name means UTC. Models glibc `tzset.c` and musl `__tz.c`.
  */
-import * as sys from './sys';
-import { SysError, type Sys } from './syscalls';
+import * as sys from './sys.ts';
+import { SysError, type Sys } from './syscalls.ts';
 
 /** A time zone at one instant. `seconds` is its offset east of UTC, of which `dstSeconds` come from DST. */
 export interface LocalZone {

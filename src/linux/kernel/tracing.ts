@@ -6,12 +6,12 @@
  * Known differences: a tracer can only observe, and a call that does not block is reported once, on
  * completion.
  */
-import { capable } from './capabilities';
-import type { Kernel } from './kernel';
-import type { ExitStatus, Process } from './process';
-import { SysError, type Errno, type Signal, type Syscall } from './syscalls';
-import { WaitQueue } from './wait-queue';
-import { waitOn } from './waiting';
+import { capable } from './capabilities.ts';
+import type { Kernel } from './kernel.ts';
+import type { ExitStatus, Process } from './process.ts';
+import { SysError, type Errno, type Signal, type Syscall } from './syscalls.ts';
+import { WaitQueue } from './wait-queue.ts';
+import { waitOn } from './waiting.ts';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 

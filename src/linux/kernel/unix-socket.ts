@@ -3,12 +3,12 @@
  * /var/run/docker.sock. A connection finds its listener by the socket's inode, so a socket mounted into a
  * container works there too.
  */
-import { NO_BYTES } from '../../lib/base';
-import { ByteQueue, PIPE_BYTES } from './files/pipe';
-import { Listener } from './listener';
-import type { AcceptedFile, OpenFile, Readiness } from './open-file';
-import { SysError, type FileStat } from './syscalls';
-import { WaitQueue } from './wait-queue';
+import { NO_BYTES } from '../../lib/base/index.ts';
+import { ByteQueue, PIPE_BYTES } from './files/pipe.ts';
+import { Listener } from './listener.ts';
+import type { AcceptedFile, OpenFile, Readiness } from './open-file.ts';
+import { SysError, type FileStat } from './syscalls.ts';
+import { WaitQueue } from './wait-queue.ts';
 
 const NOWHERE = Object.freeze({ address: '@', port: 0 });
 

@@ -1,6 +1,6 @@
 /** The fallback for an executable that names a program missing from the program table. */
-import * as sys from './sys';
-import type { ProcessStart, Sys } from './syscalls';
+import * as sys from './sys.ts';
+import type { ProcessStart, Sys } from './syscalls.ts';
 
 /** Exit code for anything that is not simulated. */
 const NOT_SIMULATED = 125;

@@ -2,8 +2,8 @@
  * Support for blocking system calls. A call that cannot proceed adds its process to wait queues and returns
  * `BLOCKED`.
  */
-import type { Process } from './process';
-import type { WaitQueue } from './wait-queue';
+import type { Process } from './process.ts';
+import type { WaitQueue } from './wait-queue.ts';
 
 export const BLOCKED: unique symbol = Symbol('blocked');
 

@@ -1,8 +1,8 @@
 /** Tests for reader wakeups: a reader runs when the writer pauses, not after every write. */
 import { expect, test } from 'vitest';
-import { Bench } from './harness';
-import * as sys from './sys';
-import type { ProcessStart, Sys } from './syscalls';
+import { Bench } from './harness.ts';
+import * as sys from './sys.ts';
+import type { ProcessStart, Sys } from './syscalls.ts';
 
 const PIECES = 2000;
 

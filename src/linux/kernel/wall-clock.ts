@@ -1,5 +1,5 @@
 /** A node's wall clock as its programs see it: epoch plus virtual time plus any injected clock skew. */
-import type { Runtime } from '../../lib/base';
+import type { Runtime } from '../../lib/base/index.ts';
 
 export class WallClock {
   /** The offset of this node's clock from the true time, set by the clock-skew fault. */

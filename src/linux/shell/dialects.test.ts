@@ -1,6 +1,6 @@
 /** Differences between bash, dash and BusyBox ash: each script with the results of the three real shells. */
 import { expect, test } from 'vitest';
-import { runShell } from './testdata/machine';
+import { runShell } from './testdata/machine.ts';
 
 function run(shell: 'bash' | 'dash' | 'ash', script: string): string {
   const { text, exit } = runShell(shell, ['s'], { '/tmp/s': script });

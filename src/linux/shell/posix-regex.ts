@@ -2,9 +2,9 @@
  * Translates POSIX regular expressions to JavaScript. Models the parsers in glibc's `regcomp.c` and gnulib's
  * `dfa.c`, and musl's for BusyBox. They disagree on operators that have no operand.
  */
-import { LinearRegExp, wordTable } from '../../lib/base';
-import { CLASSES } from './exec/pattern';
-import { RegexFault } from './posix-regex-fault';
+import { LinearRegExp, wordTable } from '../../lib/base/index.ts';
+import { CLASSES } from './exec/pattern.ts';
+import { RegexFault } from './posix-regex-fault.ts';
 
 interface Rules {
   /** `bare` lists the operators written without a backslash; `escaped` lists those that need one. */

@@ -2,8 +2,8 @@
  * Raw bytes from escapes (`\377`) inside Unicode strings. A byte above 127 is stored as a lone surrogate,
  * like Python's surrogateescape, and turns back into that byte when the string is written.
  */
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { append } from './lists';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { append } from './lists.ts';
 
 const BASE = 0xdc00;
 

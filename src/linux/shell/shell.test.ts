@@ -1,6 +1,6 @@
 /** Runs scripts on the actual simulated kernel and checks their output and exit codes. */
 import { expect, test } from 'vitest';
-import { runShell } from './testdata/machine';
+import { runShell } from './testdata/machine.ts';
 
 function check(
   shell: 'bash' | 'dash' | 'ash' | 'sh',

@@ -1,6 +1,6 @@
 /** strftime(3) in the C locale, in UTC or at a fixed offset from it. */
-import { DAYS, MONTHS, wordTable } from '../../lib/base';
-import { checkedLength } from './memory';
+import { DAYS, MONTHS, wordTable } from '../../lib/base/index.ts';
+import { checkedLength } from './memory.ts';
 
 /** A time zone at one instant: its name and its offset east of UTC. */
 export interface Zone {

@@ -3,7 +3,7 @@
  * stderr combined.
  */
 import { expect, test } from 'vitest';
-import { runShell } from '../shell/testdata/machine';
+import { runShell } from '../shell/testdata/machine.ts';
 
 type Case = readonly [shell: 'bash' | 'dash' | 'ash', script: string, answer: string];
 

@@ -2,7 +2,7 @@
  * CPU accounting for loops in a tool's own language (awk, sed, jq). Such loops may never end or make a system
  * call, so they are charged CPU time periodically. That lets ^C reach them and other processes run.
  */
-import { sys, type Sys } from '../kernel';
+import { sys, type Sys } from '../kernel/index.ts';
 
 /** Simulated CPU time for one step of a tool's computation. Only the order of magnitude is realistic. */
 const STEP_US = 1;

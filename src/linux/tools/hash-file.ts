@@ -1,8 +1,8 @@
 /** The digest of a file, computed as it is read. */
-import { CLONE } from '../../lib/base';
-import { SysError, type Sys } from '../kernel';
-import { foldFile } from './stream';
-import type { Context } from './tool';
+import { CLONE } from '../../lib/base/index.ts';
+import { SysError, type Sys } from '../kernel/index.ts';
+import { foldFile } from './stream.ts';
+import type { Context } from './tool.ts';
 
 /** The incremental interface of @noble's hashes. */
 export interface Hasher {

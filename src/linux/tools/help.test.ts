@@ -1,7 +1,7 @@
 /** Tests for the generated help: it lists what the tools parse, and has none of the real programs' prose. */
 import { expect, test } from 'vitest';
-import { runShell } from '../shell/testdata/machine';
-import { HOST_TOOLS, PACKAGED_TOOLS, TOOLS, type Tool } from './catalog';
+import { runShell } from '../shell/testdata/machine.ts';
+import { HOST_TOOLS, PACKAGED_TOOLS, TOOLS, type Tool } from './catalog.ts';
 
 const NOTICE = "This is Drydock's short help.";
 

@@ -1,6 +1,6 @@
 /** Entry point for the simulated command-line tools of nodes and containers. */
-export * from './programs';
-export { relay } from './net/relay';
+export * from './programs.ts';
+export { relay } from './net/relay.ts';
 export {
   frame,
   FrameReader,
@@ -9,7 +9,7 @@ export {
   type Frame,
   type Kind,
   type SshRequest,
-} from './net/ssh/frames';
+} from './net/ssh/frames.ts';
 export {
   accountOf,
   isAdmitted,
@@ -17,8 +17,8 @@ export {
   SSHD_CONFIG,
   TRIES_MAX,
   type Account,
-} from './net/ssh/admission';
-export { APT_OF_IMAGES } from './system/docker-packages';
-export { commandsOfScript } from '../shell/syntax/script-commands';
-export { ABSENT as ABSENT_TOOLS } from './host-programs';
-export { shellProgram } from '../shell';
+} from './net/ssh/admission.ts';
+export { APT_OF_IMAGES } from './system/docker-packages.ts';
+export { commandsOfScript } from '../shell/syntax/script-commands.ts';
+export { ABSENT as ABSENT_TOOLS } from './host-programs.ts';
+export { shellProgram } from '../shell/index.ts';

@@ -1,6 +1,6 @@
 /** Parsing of integer option values. Models gnulib `xdectoint.c` and BusyBox `xatonum.c`. */
-import type { Sys } from '../kernel';
-import type { Context } from './tool';
+import type { Sys } from '../kernel/index.ts';
+import type { Context } from './tool.ts';
 
 const LARGEST = 2 ** 63;
 

@@ -3,9 +3,9 @@
  * simulator bug.
  */
 import { expect, test } from 'vitest';
-import { takeFaults } from '../../lib/base';
-import { runShell } from '../shell/testdata/machine';
-import { OddTexts } from './testdata/texts';
+import { takeFaults } from '../../lib/base/index.ts';
+import { runShell } from '../shell/testdata/machine.ts';
+import { OddTexts } from './testdata/texts.ts';
 
 const LINES = 12;
 

@@ -3,8 +3,8 @@
  * table. `debianTools` and `busyboxApplets` list the executable files that a root filesystem needs to start
  * those programs.
  */
-import { sys, type Program, type ProgramTable } from '../kernel';
-import { shellProgram, describeSignal } from '../shell';
+import { sys, type Program, type ProgramTable } from '../kernel/index.ts';
+import { shellProgram, describeSignal } from '../shell/index.ts';
 import {
   busyboxProgram,
   HOST_TOOLS,
@@ -12,7 +12,7 @@ import {
   TOOLS,
   toolProgram,
   type Tool,
-} from './catalog';
+} from './catalog.ts';
 
 const ash = shellProgram('ash');
 

@@ -1,8 +1,8 @@
 /** Tools on input of several chunks, which also replays them as clones, and on endless input. */
 import { expect, test } from 'vitest';
-import { SECOND_US, type Runtime } from '../../lib/base';
-import { sample } from '../../testing/sample';
-import { runShell, startShell } from '../shell/testdata/machine';
+import { SECOND_US, type Runtime } from '../../lib/base/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { runShell, startShell } from '../shell/testdata/machine.ts';
 
 const FILES = { '/tmp/f': Array.from({ length: 30_000 }, (_, i) => `${i + 1}\n`).join('') };
 

@@ -2,9 +2,9 @@
  * Input for tools that stream: they hold one chunk at a time, and so does the journal that clones them. Their work
  * takes CPU time, so an endless input keeps a CPU busy and becomes cheap to simulate (kernel/busy-loops.ts).
  */
-import { countLines } from '../../lib/base';
-import { SMALL_MEMORY_BYTES, sys, SysError, type Sys } from '../kernel';
-import type { Context } from './tool';
+import { countLines } from '../../lib/base/index.ts';
+import { SMALL_MEMORY_BYTES, sys, SysError, type Sys } from '../kernel/index.ts';
+import type { Context } from './tool.ts';
 
 /** CPU time in microseconds for each byte and line that a tool reads, and each byte that it prints. */
 export interface Cost {

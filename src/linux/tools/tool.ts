@@ -8,7 +8,7 @@ import {
   optionEntries,
   shortHelp,
   type OptionSpec,
-} from '../../lib/base';
+} from '../../lib/base/index.ts';
 import {
   errnoText,
   onDeepStack,
@@ -17,8 +17,15 @@ import {
   type ProcessStart,
   type Program,
   type Sys,
-} from '../kernel';
-import { append, asksForUtf8, bytesOf, inBytes, MemoryExhausted, readBytes } from '../shell';
+} from '../kernel/index.ts';
+import {
+  append,
+  asksForUtf8,
+  bytesOf,
+  inBytes,
+  MemoryExhausted,
+  readBytes,
+} from '../shell/index.ts';
 
 export type { OptionSpec };
 

@@ -1,10 +1,10 @@
 /** The app map of simulated clusters. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { modelOf } from '../cluster/model';
-import { inject, must } from '../cluster/testdata/swarm';
-import { appMapOf, type AppMap } from '.';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { modelOf } from '../cluster/model.ts';
+import { inject, must } from '../cluster/testdata/swarm.ts';
+import { appMapOf, type AppMap } from './index.ts';
 
 /** Returns a function that lets seconds pass, and lists the map. */
 function watch(cluster: InlineCluster) {

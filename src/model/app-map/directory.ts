@@ -2,10 +2,10 @@
  * The join of a call's two ends: the owner of the container that made it, and that of the address that it
  * dialed.
  */
-import type { CallEdge } from '../../api';
-import type { NodeFacts } from '../cluster/facts';
-import { groupBy } from '../cluster/groups';
-import type { Owner } from './owners';
+import type { CallEdge } from '../../api/index.ts';
+import type { NodeFacts } from '../cluster/facts.ts';
+import { groupBy } from '../cluster/groups.ts';
+import type { Owner } from './owners.ts';
 
 const isLoopback = (address: string) => /^(127\.|::1$|0\.0\.0\.0$)/.test(address);
 

@@ -1,11 +1,11 @@
 /** The edge between two boxes, and its marks, from the calls of all their containers and from `chaos traffic`. */
-import { BADGE_US, HANDFUL, TRAVEL_US, WAITING_US, isFailedCall } from '../../api';
-import type { CallEdge, CallOutcome, RequestOutcome, RequestReport } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { groupBy } from '../cluster/groups';
-import type { CallFailureReason, InFlightFacts } from '../cluster/wait-facts';
-import type { FailureBadge, RequestLife } from '../cluster/wait-facts';
-import type { AppEdge } from './facts';
+import { BADGE_US, HANDFUL, TRAVEL_US, WAITING_US, isFailedCall } from '../../api/index.ts';
+import type { CallEdge, CallOutcome, RequestOutcome, RequestReport } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { groupBy } from '../cluster/groups.ts';
+import type { CallFailureReason, InFlightFacts } from '../cluster/wait-facts.ts';
+import type { FailureBadge, RequestLife } from '../cluster/wait-facts.ts';
+import type { AppEdge } from './facts.ts';
 
 type Life = Pick<RequestLife, 'id' | 'sentAt' | 'deadline' | 'endedAt' | 'failure'>;
 

@@ -1,6 +1,6 @@
 /** The types of the app map: who calls whom. It is plain data, so a scene can hold it. */
-import type { ActiveFault } from '../../api';
-import type { CallFailureReason, InFlightFacts } from '../cluster/wait-facts';
+import type { ActiveFault } from '../../api/index.ts';
+import type { CallFailureReason, InFlightFacts } from '../cluster/wait-facts.ts';
 
 /** An object of the cluster, as the page selects it. */
 export type AppObject =

@@ -1,17 +1,17 @@
 /** The app map: a box for each service or container, and an edge wherever one has called another. */
-import { BADGE_US } from '../../api';
-import type { ClusterModel } from '../cluster/facts';
-import { groupBy } from '../cluster/groups';
-import { isSameList } from '../cluster/share';
-import type { InFlightFacts, RequestPlace } from '../cluster/wait-facts';
-import { Directory } from './directory';
-import { callsOf, edgeOf, trafficOf, type Calls } from './edges';
-import type { AppBox, AppEdge, AppMap } from './facts';
-import { ownersOf, type Owner } from './owners';
-import { troublesOf } from './troubles';
+import { BADGE_US } from '../../api/index.ts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import { groupBy } from '../cluster/groups.ts';
+import { isSameList } from '../cluster/share.ts';
+import type { InFlightFacts, RequestPlace } from '../cluster/wait-facts.ts';
+import { Directory } from './directory.ts';
+import { callsOf, edgeOf, trafficOf, type Calls } from './edges.ts';
+import type { AppBox, AppEdge, AppMap } from './facts.ts';
+import { ownersOf, type Owner } from './owners.ts';
+import { troublesOf } from './troubles.ts';
 
-export type * from './facts';
-export { isWait } from './troubles';
+export type * from './facts.ts';
+export { isWait } from './troubles.ts';
 
 export const CLIENTS = 'clients';
 const MAX_BOXES = 30;

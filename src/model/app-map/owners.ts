@@ -1,10 +1,10 @@
 /** The services and containers that make and get calls, each with the names and addresses that lead to it. */
-import { plainImage, type ContainerSummary } from '../../api';
-import { faultsOnContainer } from '../cluster/active-faults';
-import type { ClusterModel, ContainerFacts, ServiceFacts, TaskFacts } from '../cluster/facts';
-import { groupBy } from '../cluster/groups';
-import { isUp } from '../cluster/nodes';
-import type { AppBox, AppRow } from './facts';
+import { plainImage, type ContainerSummary } from '../../api/index.ts';
+import { faultsOnContainer } from '../cluster/active-faults.ts';
+import type { ClusterModel, ContainerFacts, ServiceFacts, TaskFacts } from '../cluster/facts.ts';
+import { groupBy } from '../cluster/groups.ts';
+import { isUp } from '../cluster/nodes.ts';
+import type { AppBox, AppRow } from './facts.ts';
 
 export interface Owner {
   readonly box: AppBox;

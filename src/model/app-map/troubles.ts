@@ -1,6 +1,6 @@
 /** The chains of waits and failures, each followed to the box at which it ends. */
-import { groupBy } from '../cluster/groups';
-import type { AppEdge, Trouble } from './facts';
+import { groupBy } from '../cluster/groups.ts';
+import type { AppEdge, Trouble } from './facts.ts';
 
 /** Whether the edge's callers spend their time waiting, rather than getting an error at once. */
 export const isWait = ({ state, reason }: AppEdge): boolean =>

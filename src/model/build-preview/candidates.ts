@@ -1,9 +1,9 @@
 /** Changes that might improve a Dockerfile. They are guesses until improve.ts has tried them. */
-import type { ImageFilesXray, InheritedConfig } from '../../api';
-import { baseOf } from '../../lib/go-compat';
-import type { Edit } from '../why/chain';
-import { resolvePath } from '../why/settings';
-import type { Preview, PreviewStep } from './preview';
+import type { ImageFilesXray, InheritedConfig } from '../../api/index.ts';
+import { baseOf } from '../../lib/go-compat/index.ts';
+import type { Edit } from '../why/chain.ts';
+import { resolvePath } from '../why/settings.ts';
+import type { Preview, PreviewStep } from './preview.ts';
 
 /** A built Dockerfile, with its image and its build context. */
 export interface Project extends Preview {

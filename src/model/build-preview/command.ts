@@ -1,9 +1,9 @@
 /** The command that a preview runs: the one that last built the Dockerfile, or a plain `docker build`. */
-import type { Evidence } from '../../api';
-import { baseOf, dirOf } from '../../lib/go-compat';
-import { shortTag } from '../cluster/names';
-import { commandLine, inFolder } from '../why/recreate';
-import { resolvePath } from '../why/settings';
+import type { Evidence } from '../../api/index.ts';
+import { baseOf, dirOf } from '../../lib/go-compat/index.ts';
+import { shortTag } from '../cluster/names.ts';
+import { commandLine, inFolder } from '../why/recreate.ts';
+import { resolvePath } from '../why/settings.ts';
 
 export interface BuildCommand {
   readonly text: string;

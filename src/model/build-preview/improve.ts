@@ -1,10 +1,21 @@
 /** Trials of changes to a Dockerfile. A change is offered only if it helps, and the image works as before. */
-import { notesOf, type FolderEntry, type ImageFilesXray, type InheritedConfig } from '../../api';
-import type { BackgroundCopy } from '../../host';
-import { decodeUtf8 } from '../../lib/base';
-import { baseOf } from '../../lib/go-compat';
-import { candidatesFor, edited, MIN_SAVED_BYTES, type Candidate, type Project } from './candidates';
-import { previewBuild, readJson, type Draft, type Preview } from './preview';
+import {
+  notesOf,
+  type FolderEntry,
+  type ImageFilesXray,
+  type InheritedConfig,
+} from '../../api/index.ts';
+import type { BackgroundCopy } from '../../host/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { baseOf } from '../../lib/go-compat/index.ts';
+import {
+  candidatesFor,
+  edited,
+  MIN_SAVED_BYTES,
+  type Candidate,
+  type Project,
+} from './candidates.ts';
+import { previewBuild, readJson, type Draft, type Preview } from './preview.ts';
 
 /** `rebuild` is the virtual time of a build after a change to the source code. */
 interface Gain {

@@ -1,12 +1,12 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { createHost } from '../../host/create';
-import { fetchFiles } from '../../host/node/file-fetch';
-import { encodeUtf8, RandomStream } from '../../lib/base';
-import { EXPRESS, FLASK, writeProject, type ProjectFiles } from '../../testing/preview-projects';
-import { sample } from '../../testing/sample';
-import { improve, marksOf, previewBuild, summaryOf } from '.';
-import { startingWith } from '../../host';
-import { versionNamed } from '../../api/versions';
+import { createHost } from '../../host/create.ts';
+import { fetchFiles } from '../../host/node/file-fetch.ts';
+import { encodeUtf8, RandomStream } from '../../lib/base/index.ts';
+import { EXPRESS, FLASK, writeProject, type ProjectFiles } from '../../testing/preview-projects.ts';
+import { sample } from '../../testing/sample.ts';
+import { improve, marksOf, previewBuild, summaryOf } from './index.ts';
+import { startingWith } from '../../host/index.ts';
+import { versionNamed } from '../../api/versions/index.ts';
 
 fetchFiles();
 

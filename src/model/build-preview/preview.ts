@@ -1,12 +1,17 @@
 /** A build of an unsaved Dockerfile on a copy of the cluster, and what it shows about each instruction. */
-import type { BuildStage, BuildStepPlan, BuildWarningRecord, CacheMissCause } from '../../api';
-import type { Evidence, ImageFilesXray } from '../../api';
-import type { BackgroundCopy, BackgroundStep } from '../../host';
-import { decodeUtf8 } from '../../lib/base';
-import { shortTag } from '../cluster/names';
-import { buildsOf, stepState, type BuildView, type StepState } from '../host/builds';
-import { commandFor, type BuildCommand } from './command';
-import { isSecretFileName } from '../secrets';
+import type {
+  BuildStage,
+  BuildStepPlan,
+  BuildWarningRecord,
+  CacheMissCause,
+} from '../../api/index.ts';
+import type { Evidence, ImageFilesXray } from '../../api/index.ts';
+import type { BackgroundCopy, BackgroundStep } from '../../host/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { shortTag } from '../cluster/names.ts';
+import { buildsOf, stepState, type BuildView, type StepState } from '../host/builds.ts';
+import { commandFor, type BuildCommand } from './command.ts';
+import { isSecretFileName } from '../secrets/index.ts';
 
 export interface Draft {
   readonly node: string;

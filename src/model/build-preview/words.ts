@@ -1,10 +1,10 @@
 /** The wording of build previews and of tried improvements. */
-import { formatList, formatNumber, t, translated } from '../../i18n';
-import { SECOND_US } from '../../lib/base';
-import { sizeText } from '../host/sizes';
-import { MIN_SAVED_BYTES } from './candidates';
-import type { Improvement } from './improve';
-import { MAX_LINES, type Preview, type PreviewStep } from './preview';
+import { formatList, formatNumber, t, translated } from '../../i18n/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { sizeText } from '../host/sizes.ts';
+import { MIN_SAVED_BYTES } from './candidates.ts';
+import type { Improvement } from './improve.ts';
+import { MAX_LINES, type Preview, type PreviewStep } from './preview.ts';
 
 export interface LineMark {
   readonly line: number;

@@ -1,7 +1,7 @@
 /** The cluster's active faults, and lookups by place. */
-import { isPartOf, workloadNames, type ActiveFault, type FaultDetail } from '../../api';
-import type { ClusterReport, LinkState } from '../../host';
-import type { ClusterModel, ContainerFacts } from './facts';
+import { isPartOf, workloadNames, type ActiveFault, type FaultDetail } from '../../api/index.ts';
+import type { ClusterReport, LinkState } from '../../host/index.ts';
+import type { ClusterModel, ContainerFacts } from './facts.ts';
 
 type Faults = Pick<ClusterModel, 'faults'>;
 

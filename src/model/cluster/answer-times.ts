@@ -1,6 +1,6 @@
 /** The clients' time to answer, second by second. */
-import { sumOfCounts, type RequestReport, type RequestSecond } from '../../api';
-import { SECOND_US, oncePer } from '../../lib/base';
+import { sumOfCounts, type RequestReport, type RequestSecond } from '../../api/index.ts';
+import { SECOND_US, oncePer } from '../../lib/base/index.ts';
 
 export interface AnswerSecond {
   readonly second: number;

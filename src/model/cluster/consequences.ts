@@ -1,6 +1,6 @@
 /** The Raft log entries that one action has caused so far. */
-import type { RaftLogEntry } from '../../api';
-import type { ManagerFacts } from './facts';
+import type { RaftLogEntry } from '../../api/index.ts';
+import type { ManagerFacts } from './facts.ts';
 
 export interface Consequences {
   /** Log entries, oldest first. */

@@ -1,6 +1,6 @@
 /** A large cluster as the page draws it: one dot for each node. */
-import { oncePer } from '../../lib/base';
-import type { ClusterModel, NodeFacts } from './facts';
+import { oncePer } from '../../lib/base/index.ts';
+import type { ClusterModel, NodeFacts } from './facts.ts';
 
 /**
  * The state of a node's dot. `unreachable`: the node has power, but it's frozen, stopped, cut off from the leader

@@ -15,9 +15,9 @@ import type {
   SystemInfo,
   Task,
   TaskState,
-} from '../../api';
-import type { Fault } from '../../sim/loop';
-import type { InFlightFacts, TimerFacts } from './wait-facts';
+} from '../../api/index.ts';
+import type { Fault } from '../../sim/loop/index.ts';
+import type { InFlightFacts, TimerFacts } from './wait-facts.ts';
 
 /** One manager's copy of the swarm's objects, as the Engine API returns them. */
 export type SwarmRecords = NonNullable<NodeScreen['cluster']>;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { faultsAt, withFaults } from './fault-history';
-import { modelOf } from './model';
+import { faultsAt, withFaults } from './fault-history.ts';
+import { modelOf } from './model.ts';
 
 const LINK = { from: 'node1', to: 'node2', cut: true, delayUs: 0, lossPermille: 0 };
 const HEALTHY = modelOf({ nodes: [], links: [], screens: {} });

@@ -1,7 +1,7 @@
 /** Past power states and cut links, so that a failed request is explained by the faults of its own time. */
-import { oncePer } from '../../lib/base';
-import type { ClusterModel, LinkFacts, NodeFacts } from './facts';
-import { isEqual } from './share';
+import { oncePer } from '../../lib/base/index.ts';
+import type { ClusterModel, LinkFacts, NodeFacts } from './facts.ts';
+import { isEqual } from './share.ts';
 
 export interface Faults {
   readonly nodes: readonly Pick<NodeFacts, 'name' | 'power'>[];

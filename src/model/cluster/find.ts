@@ -1,6 +1,6 @@
 /** Lookups in the cluster model. */
-import { oncePer } from '../../lib/base';
-import type { ClusterModel, ManagerFacts, NodeFacts, ServiceFacts, TaskFacts } from './facts';
+import { oncePer } from '../../lib/base/index.ts';
+import type { ClusterModel, ManagerFacts, NodeFacts, ServiceFacts, TaskFacts } from './facts.ts';
 
 const nodesByName = oncePer(
   (nodes: readonly NodeFacts[]) =>

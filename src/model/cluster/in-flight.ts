@@ -1,15 +1,21 @@
 /** The requests that are under way, and the latest failures, at the places that the pictures draw. */
-import { BADGE_US, HANDFUL, TRAVEL_US, addToStreak, waitingAmong } from '../../api';
-import type { FailureStreak, RequestPath, RequestSpot, SentRequest, SpotFailure } from '../../api';
-import type { ClusterReport } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import type { ClusterModel } from './facts';
-import { nodeNamed } from './find';
-import { groupBy } from './groups';
-import { containerName } from './names';
-import { ownRequestsOf, type OwnRequest } from './own-requests';
-import { keepEqual, share } from './share';
-import type { FailureBadge, InFlightFacts, RequestLife, RequestPlace } from './wait-facts';
+import { BADGE_US, HANDFUL, TRAVEL_US, addToStreak, waitingAmong } from '../../api/index.ts';
+import type {
+  FailureStreak,
+  RequestPath,
+  RequestSpot,
+  SentRequest,
+  SpotFailure,
+} from '../../api/index.ts';
+import type { ClusterReport } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ClusterModel } from './facts.ts';
+import { nodeNamed } from './find.ts';
+import { groupBy } from './groups.ts';
+import { containerName } from './names.ts';
+import { ownRequestsOf, type OwnRequest } from './own-requests.ts';
+import { keepEqual, share } from './share.ts';
+import type { FailureBadge, InFlightFacts, RequestLife, RequestPlace } from './wait-facts.ts';
 
 export const NOTHING_IN_FLIGHT: InFlightFacts = { lives: [], waiting: [], failures: [] };
 

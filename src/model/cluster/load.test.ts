@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { modelOf, totalLoad, type ClusterModel } from '..';
-import { follow as listen, textOf } from '../story/testdata/audience';
-import { inject, must } from './testdata/swarm';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { modelOf, totalLoad, type ClusterModel } from '../index.ts';
+import { follow as listen, textOf } from '../story/testdata/audience.ts';
+import { inject, must } from './testdata/swarm.ts';
 
 let idle: InlineCluster;
 beforeAll(() => {

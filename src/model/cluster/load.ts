@@ -1,10 +1,15 @@
 /** The load of containers, and the services and containers whose load deserves attention. */
-import { LOAD_SECONDS, type ContainerLoad, type LoadScreen, type RequestLoad } from '../../api';
-import type { ClusterReport } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import type { ClusterModel, ContainerFacts, LoadFacts } from './facts';
-import { groupBy } from './groups';
-import { isEqual, share } from './share';
+import {
+  LOAD_SECONDS,
+  type ContainerLoad,
+  type LoadScreen,
+  type RequestLoad,
+} from '../../api/index.ts';
+import type { ClusterReport } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ClusterModel, ContainerFacts, LoadFacts } from './facts.ts';
+import { groupBy } from './groups.ts';
+import { isEqual, share } from './share.ts';
 
 /** A name stays strained for this long afterwards, and for as long as clients send requests. */
 const STRAINED_US = 30 * SECOND_US;

@@ -1,8 +1,8 @@
 /** The managers of a cluster: their Raft state, and the swarms that they form. */
-import type { RaftMember, RaftScreen } from '../../api';
-import type { ClusterReport } from '../../host';
-import type { ManagerFacts } from './facts';
-import { groupsOf } from './groups';
+import type { RaftMember, RaftScreen } from '../../api/index.ts';
+import type { ClusterReport } from '../../host/index.ts';
+import type { ManagerFacts } from './facts.ts';
+import { groupsOf } from './groups.ts';
 
 export type Manager = Pick<ManagerFacts, 'name' | 'state' | 'raft' | 'records'>;
 

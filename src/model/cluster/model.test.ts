@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { ClusterReport } from '../../host';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { partitionsOf, summarize } from '../../ui/views/raft/model';
-import { managerNamed, modelOf, nodeNamed, openPorts, type ClusterModel } from '..';
-import { sceneOf } from '../scene/scene';
-import { inject, must, swarmWith } from './testdata/swarm';
+import type { ClusterReport } from '../../host/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { partitionsOf, summarize } from '../../ui/views/raft/model.ts';
+import { managerNamed, modelOf, nodeNamed, openPorts, type ClusterModel } from '../index.ts';
+import { sceneOf } from '../scene/scene.ts';
+import { inject, must, swarmWith } from './testdata/swarm.ts';
 
 let three: InlineCluster;
 beforeAll(() => void (three = swarmWith(3, 1)));

@@ -1,9 +1,9 @@
 /** Derivation of the cluster model from a host's report. A part is derived again only if its inputs changed. */
-import { sumOfCounts, type RaftScreen, type RequestReport } from '../../api';
-import type { ClusterReport } from '../../host';
-import { oncePer } from '../../lib/base';
-import { leaderOf } from '../../sim/conditions/view';
-import { activeFaultsOf } from './active-faults';
+import { sumOfCounts, type RaftScreen, type RequestReport } from '../../api/index.ts';
+import type { ClusterReport } from '../../host/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
+import { leaderOf } from '../../sim/conditions/view.ts';
+import { activeFaultsOf } from './active-faults.ts';
 import type {
   ClusterModel,
   ManagerFacts,
@@ -11,17 +11,17 @@ import type {
   NodeFacts,
   RequestFacts,
   SwarmFacts,
-} from './facts';
-import { groupBy } from './groups';
-import { inFlightOf } from './in-flight';
-import { loadOf } from './load';
-import { isRunningManager, managersBySwarm } from './managers';
-import { networkOf } from './network';
-import { hostsOf, isUp, type Host } from './nodes';
-import { judgeManagers, sidesOf } from './quorum';
-import { servicesOf } from './services';
-import { isSameList, share, shareAll, rederive, keepList } from './share';
-import { timersOf } from './timers';
+} from './facts.ts';
+import { groupBy } from './groups.ts';
+import { inFlightOf } from './in-flight.ts';
+import { loadOf } from './load.ts';
+import { isRunningManager, managersBySwarm } from './managers.ts';
+import { networkOf } from './network.ts';
+import { hostsOf, isUp, type Host } from './nodes.ts';
+import { judgeManagers, sidesOf } from './quorum.ts';
+import { servicesOf } from './services.ts';
+import { isSameList, share, shareAll, rederive, keepList } from './share.ts';
+import { timersOf } from './timers.ts';
 
 /** A manager's Raft state and records, and the time at which it last ran. */
 interface LastSeen {

@@ -1,5 +1,5 @@
 /** Short names of images and containers. */
-import { plainImage, withoutDigest, type ImageSummary } from '../../api';
+import { plainImage, withoutDigest, type ImageSummary } from '../../api/index.ts';
 
 /** The name of a build: "app" if its first tag is "docker.io/library/app:latest". */
 export function shortTag([tag]: readonly string[]): string | undefined {

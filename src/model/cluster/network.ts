@@ -1,8 +1,8 @@
 /** Reachability between nodes, and partitions. */
-import type { LinkState } from '../../host';
-import { oncePer } from '../../lib/base';
-import type { LinkFacts, NetworkFacts } from './facts';
-import { groupsOf } from './groups';
+import type { LinkState } from '../../host/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
+import type { LinkFacts, NetworkFacts } from './facts.ts';
+import { groupsOf } from './groups.ts';
 
 /** A link with at least this delay counts as slow. The default delay is 0.2 ms. */
 const SLOW_US = 5000;

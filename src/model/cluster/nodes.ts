@@ -5,14 +5,14 @@ import {
   type ObservedContainer,
   type Node,
   type NodeScreen,
-} from '../../api';
-import type { ClusterReport, NodeState } from '../../host';
-import { oncePer } from '../../lib/base';
-import type { ClusterModel, ContainerFacts, EngineFacts, NodeFacts, SwarmFacts } from './facts';
-import { groupBy } from './groups';
-import { containerName } from './names';
-import { areLinked } from './network';
-import { rederive } from './share';
+} from '../../api/index.ts';
+import type { ClusterReport, NodeState } from '../../host/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
+import type { ClusterModel, ContainerFacts, EngineFacts, NodeFacts, SwarmFacts } from './facts.ts';
+import { groupBy } from './groups.ts';
+import { containerName } from './names.ts';
+import { areLinked } from './network.ts';
+import { rederive } from './share.ts';
 
 /** A node before its tasks are known, which depend on it. */
 export type Host = Omit<NodeFacts, 'tasks' | 'otherContainers'>;

@@ -2,7 +2,7 @@
  * The scheduler's reasons for leaving a task pending. The Engine API has them only in the task's error.
  * Untranslated: the strings are Docker's.
  */
-import type { FilterName } from '../../api';
+import type { FilterName } from '../../api/index.ts';
 
 export interface Obstacle {
   readonly kind: FilterName;

@@ -1,14 +1,14 @@
 /** The requests that start inside the cluster, such as a user's `curl`, assembled from their hops. */
-import { spotAlong, wasReset } from '../../api';
-import type { CommandCall, HopRecord, RequestSpot, SentRequest } from '../../api';
-import type { ClusterReport, XrayEvent } from '../../host';
-import { oncePer } from '../../lib/base';
-import type { ClusterModel } from './facts';
-import { nodeNamed } from './find';
-import { groupBy } from './groups';
-import { containerName } from './names';
-import { areLinked } from './network';
-import type { RequestLife } from './wait-facts';
+import { spotAlong, wasReset } from '../../api/index.ts';
+import type { CommandCall, HopRecord, RequestSpot, SentRequest } from '../../api/index.ts';
+import type { ClusterReport, XrayEvent } from '../../host/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
+import type { ClusterModel } from './facts.ts';
+import { nodeNamed } from './find.ts';
+import { groupBy } from './groups.ts';
+import { containerName } from './names.ts';
+import { areLinked } from './network.ts';
+import type { RequestLife } from './wait-facts.ts';
 
 export interface OwnRequest extends SentRequest {
   readonly from: NonNullable<RequestLife['from']>;

@@ -1,12 +1,12 @@
 /** Shows that the runs of random-faults.test.ts would catch a mistake in the model. */
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { IS_GATE } from '../../testing/sample';
-import * as managers from './managers';
-import * as network from './network';
-import * as nodes from './nodes';
-import * as quorum from './quorum';
-import * as tasks from './tasks';
-import { closeCalls, disagreements, play, type Observation } from './testdata/random-faults';
+import { IS_GATE } from '../../testing/sample.ts';
+import * as managers from './managers.ts';
+import * as network from './network.ts';
+import * as nodes from './nodes.ts';
+import * as quorum from './quorum.ts';
+import * as tasks from './tasks.ts';
+import { closeCalls, disagreements, play, type Observation } from './testdata/random-faults.ts';
 
 let runs: Observation[][];
 

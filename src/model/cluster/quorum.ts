@@ -1,8 +1,8 @@
 /** Quorum: the managers that can get a write committed, and the sides that they form. */
-import type { ManagerFacts, NetworkFacts, Side, Standing } from './facts';
-import { groupsOf } from './groups';
-import { isRunningManager, lists, memberEntry, type Manager } from './managers';
-import { areLinked } from './network';
+import type { ManagerFacts, NetworkFacts, Side, Standing } from './facts.ts';
+import { groupsOf } from './groups.ts';
+import { isRunningManager, lists, memberEntry, type Manager } from './managers.ts';
+import { areLinked } from './network.ts';
 
 export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
 

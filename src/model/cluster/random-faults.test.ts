@@ -1,7 +1,7 @@
 /** Compares the model with what a copy of the cluster really does, after random faults. */
 import { expect, test } from 'vitest';
-import { IS_GATE } from '../../testing/sample';
-import { closeCalls, disagreements, play } from './testdata/random-faults';
+import { IS_GATE } from '../../testing/sample.ts';
+import { closeCalls, disagreements, play } from './testdata/random-faults.ts';
 
 const MORE_SEEDS = Array.from({ length: 24 }, (_, i) => i + 4);
 

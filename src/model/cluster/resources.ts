@@ -1,7 +1,7 @@
 /** Overlay networks, secrets and configs, with their users. */
-import type { Service } from '../../api';
-import type { ClusterModel, SwarmRecords } from './facts';
-import { oldestFirst } from './services';
+import type { Service } from '../../api/index.ts';
+import type { ClusterModel, SwarmRecords } from './facts.ts';
+import { oldestFirst } from './services.ts';
 
 export interface ResourceFacts {
   readonly type: 'network' | 'secret' | 'config';

@@ -1,11 +1,11 @@
 /** Services: their tasks, replica counts, versions and the outcome of their last update. */
-import { tcpPortsOf, withoutDigest, type Service, type Task } from '../../api';
-import { oncePer } from '../../lib/base';
-import type { ServiceFacts, SwarmFacts, TaskFacts, UpdateFacts } from './facts';
-import { groupBy } from './groups';
-import type { Host } from './nodes';
-import { rederive, keepList } from './share';
-import { hasEnded, shownTasks, slotOf, taskOf, type TaskSource } from './tasks';
+import { tcpPortsOf, withoutDigest, type Service, type Task } from '../../api/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
+import type { ServiceFacts, SwarmFacts, TaskFacts, UpdateFacts } from './facts.ts';
+import { groupBy } from './groups.ts';
+import type { Host } from './nodes.ts';
+import { rederive, keepList } from './share.ts';
+import { hasEnded, shownTasks, slotOf, taskOf, type TaskSource } from './tasks.ts';
 
 const createdAt = oncePer(({ CreatedAt }: { CreatedAt: string }) => Date.parse(CreatedAt));
 

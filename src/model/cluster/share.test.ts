@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isEqual } from './share';
+import { isEqual } from './share.ts';
 
 test('maps are compared by their entries', () => {
   const files = (size: number) => ({ stats: new Map([['/a', { size }]]) });

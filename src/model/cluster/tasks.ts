@@ -1,10 +1,10 @@
 /** Tasks, as their nodes have them and as the leader believes them. */
-import { withoutDigest, type Service, type Task, type TaskState } from '../../api';
-import type { TaskFacts, TaskPhase } from './facts';
-import { tagOf } from './names';
-import { isUp, type Host } from './nodes';
-import { isEqual } from './share';
-import { isRunningNode } from './find';
+import { withoutDigest, type Service, type Task, type TaskState } from '../../api/index.ts';
+import type { TaskFacts, TaskPhase } from './facts.ts';
+import { tagOf } from './names.ts';
+import { isUp, type Host } from './nodes.ts';
+import { isEqual } from './share.ts';
+import { isRunningNode } from './find.ts';
 
 export interface TaskSource {
   readonly service: Service;

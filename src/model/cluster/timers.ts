@@ -1,13 +1,13 @@
 /** The timers that are running for broken or changing objects. A healthy, idle cluster has none. */
-import { BALANCER_MISSES, isLarge } from '../../api';
-import type { AilingContainer, NodeDeadline, TimersScreen } from '../../api';
-import type { ClusterReport } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import type { ClusterModel, ContainerFacts, NodeFacts } from './facts';
-import { isRunningNode, managerNamed, nodeNamed, serviceWithId, taskWithId } from './find';
-import { areLinked } from './network';
-import { keepEqual } from './share';
-import type { Countdown, TimerFacts, TimerTarget } from './wait-facts';
+import { BALANCER_MISSES, isLarge } from '../../api/index.ts';
+import type { AilingContainer, NodeDeadline, TimersScreen } from '../../api/index.ts';
+import type { ClusterReport } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ClusterModel, ContainerFacts, NodeFacts } from './facts.ts';
+import { isRunningNode, managerNamed, nodeNamed, serviceWithId, taskWithId } from './find.ts';
+import { areLinked } from './network.ts';
+import { keepEqual } from './share.ts';
+import type { Countdown, TimerFacts, TimerTarget } from './wait-facts.ts';
 
 export const NO_TIMERS: readonly TimerFacts[] = [];
 

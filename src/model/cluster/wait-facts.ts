@@ -2,7 +2,7 @@
  * The types of the facts about time: requests under way, and the timers that decide what happens next. Times are
  * virtual microseconds since the run began. Scenes hold the same types.
  */
-import type { FailureReason } from '../../api';
+import type { FailureReason } from '../../api/index.ts';
 
 /** Only the app map tells a name that doesn't resolve, or a missing route, from a timeout. */
 export type CallFailureReason = FailureReason | 'unresolved' | 'unreachable';

@@ -1,13 +1,13 @@
 /** Requests under way and timers, compared with what the cluster really does. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { HANDFUL } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { modelOf, type ClusterModel } from '..';
-import { sceneOf, stillOf } from '../scene/scene';
-import { Audit, busySwarm, move, play } from './testdata/random-waits';
-import { inject, must } from './testdata/swarm';
-import { Watcher } from './testdata/watcher';
+import { HANDFUL } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { modelOf, type ClusterModel } from '../index.ts';
+import { sceneOf, stillOf } from '../scene/scene.ts';
+import { Audit, busySwarm, move, play } from './testdata/random-waits.ts';
+import { inject, must } from './testdata/swarm.ts';
+import { Watcher } from './testdata/watcher.ts';
 
 const SLOW = { tags: ['slow'] };
 

@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { sample } from '../../testing/sample';
-import { entryChange, isClientWrite } from './entries';
-import { entryNames } from './entry-words';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { entryChange, isClientWrite } from './entries.ts';
+import { entryNames } from './entry-words.ts';
 
 let base: InlineCluster;
 beforeAll(() => {

@@ -1,6 +1,6 @@
 /** The contents of Raft log entries. */
-import type { EntryChange, RaftLogEntry } from '../../api';
-import { changeOfOlderEntry } from '../../host';
+import type { EntryChange, RaftLogEntry } from '../../api/index.ts';
+import { changeOfOlderEntry } from '../../host/index.ts';
 
 export const entryChange = (entry: RaftLogEntry): EntryChange =>
   entry.change ?? changeOfOlderEntry(entry);

@@ -1,8 +1,8 @@
 /** Labels for Raft log entries. */
-import { kindText, roleWord, stateWord } from './terms';
-import { inContext, t } from '../../i18n';
-import type { EntryChange } from '../../api';
-import { word, type Wording } from '../../lib/base';
+import { kindText, roleWord, stateWord } from './terms.ts';
+import { inContext, t } from '../../i18n/index.ts';
+import type { EntryChange } from '../../api/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
 
 const ENTRY_WORDS: Wording<EntryChange, readonly string[]> = {
   create: ({ object, name }) => [

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { commandFacts } from './facts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { commandFacts } from './facts.ts';
 
 let base: InlineCluster;
 beforeAll(() => {

@@ -8,9 +8,9 @@ import type {
   HopRecord,
   PushedLayers,
   TracedEvent,
-} from '../../api';
-import { wasReset } from '../../api';
-import { oncePer } from '../../lib/base';
+} from '../../api/index.ts';
+import { wasReset } from '../../api/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
 
 interface Located {
   readonly at: number;

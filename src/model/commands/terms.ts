@@ -1,5 +1,5 @@
 /** Kinds of objects, roles and states in the active language. */
-import { inContext, localized, t } from '../../i18n';
+import { inContext, localized, t } from '../../i18n/index.ts';
 
 type Words = Readonly<Record<string, string>>;
 

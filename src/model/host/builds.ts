@@ -1,6 +1,11 @@
 /** Builds assembled from their records (api/build-xray.ts), newest first. */
-import type { BuildEndRecord, BuildRecord, BuildStepPlan, BuildStepRecord } from '../../api';
-import type { XrayEvent } from '../../host';
+import type {
+  BuildEndRecord,
+  BuildRecord,
+  BuildStepPlan,
+  BuildStepRecord,
+} from '../../api/index.ts';
+import type { XrayEvent } from '../../host/index.ts';
 
 export interface BuildView {
   readonly node: string;

@@ -1,8 +1,8 @@
 /** The effects of the last command on a host, from the state before it and the engine's events since. */
-import { CHECK_LABEL, registryHost } from '../../api';
-import type { CommandFacts } from '../commands/facts';
-import { isAlive } from './container-state';
-import { BUILT_IN_NETWORKS, groupsOf } from './contents';
+import { CHECK_LABEL, registryHost } from '../../api/index.ts';
+import type { CommandFacts } from '../commands/facts.ts';
+import { isAlive } from './container-state.ts';
+import { BUILT_IN_NETWORKS, groupsOf } from './contents.ts';
 import type {
   Details,
   Effect,
@@ -14,8 +14,8 @@ import type {
   Item,
   Motion,
   Transfer,
-} from './objects';
-import { oneOffIn, withMountsOf } from './one-off';
+} from './objects.ts';
+import { oneOffIn, withMountsOf } from './one-off.ts';
 
 interface EventLine {
   readonly Type: string;

@@ -1,10 +1,17 @@
 /** The model of a host after real commands. */
 import { expect, test } from 'vitest';
-import { jsonRequest } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { decodeUtf8 } from '../../lib/base';
-import { commandFacts, modelOf } from '..';
-import { NO_DETAILS, contentsOf, failedConnections, hasProblem, readDetails, withChanges } from '.';
+import { jsonRequest } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { commandFacts, modelOf } from '../index.ts';
+import {
+  NO_DETAILS,
+  contentsOf,
+  failedConnections,
+  hasProblem,
+  readDetails,
+  withChanges,
+} from './index.ts';
 
 function start() {
   const cluster = new InlineCluster({ nodes: 1 });

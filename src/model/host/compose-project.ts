@@ -6,8 +6,8 @@ import {
   type ProjectXray,
   type ServiceNeed,
   type ServicePreview,
-} from '../../api';
-import { containerOf } from '../cluster/nodes';
+} from '../../api/index.ts';
+import { containerOf } from '../cluster/nodes.ts';
 import {
   gateOf,
   statusOf,
@@ -15,8 +15,8 @@ import {
   type Member,
   type ComposeService,
   type ServiceStatus,
-} from './compose-status';
-import type { Tone } from './objects';
+} from './compose-status.ts';
+import type { Tone } from './objects.ts';
 
 export interface Need extends ServiceNeed {
   /** Undefined if the condition is met, or nothing waits for it. */

@@ -1,7 +1,7 @@
 /** The status of a Compose service, including why it hasn't started. */
-import type { ServiceNeed } from '../../api';
-import { STOPPED_CODES } from './container-state';
-import type { Tone } from './objects';
+import type { ServiceNeed } from '../../api/index.ts';
+import { STOPPED_CODES } from './container-state.ts';
+import type { Tone } from './objects.ts';
 
 export interface Health {
   readonly status: string;

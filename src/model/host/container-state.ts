@@ -1,7 +1,7 @@
 /** A container's state, including the failures that `docker ps` doesn't show. */
-import type { ContainerDetails } from '../../api';
-import type { ContainerFacts } from '../cluster/facts';
-import type { HostContainer, Trouble } from './objects';
+import type { ContainerDetails } from '../../api/index.ts';
+import type { ContainerFacts } from '../cluster/facts.ts';
+import type { HostContainer, Trouble } from './objects.ts';
 
 /** Success, SIGINT, SIGKILL and SIGTERM: it finished or somebody stopped it, so it isn't broken. */
 export const STOPPED_CODES = [0, 130, 137, 143];

@@ -1,9 +1,9 @@
 /** The objects on a host, from its engine's state. */
-import { withoutDigest, type ImageSummary } from '../../api';
-import type { ContainerFacts, EngineFacts, SwarmRecords } from '../cluster/facts';
-import { imageName } from '../cluster/names';
-import { PROJECT_LABEL, type ProjectView } from './compose-project';
-import { stateOf } from './container-state';
+import { withoutDigest, type ImageSummary } from '../../api/index.ts';
+import type { ContainerFacts, EngineFacts, SwarmRecords } from '../cluster/facts.ts';
+import { imageName } from '../cluster/names.ts';
+import { PROJECT_LABEL, type ProjectView } from './compose-project.ts';
+import { stateOf } from './container-state.ts';
 import {
   commonLayers,
   containerKey,
@@ -15,9 +15,9 @@ import {
   type HostMount,
   type HostNetwork,
   type HostPort,
-} from './objects';
-import { withProjects } from './projects';
-import { SECRETS_DIRECTORY } from './settings';
+} from './objects.ts';
+import { withProjects } from './projects.ts';
+import { SECRETS_DIRECTORY } from './settings.ts';
 
 type Swarm = SwarmRecords | undefined;
 

@@ -1,12 +1,17 @@
 /** Reading of the details of a host that the cluster model lacks. */
-import type { ContainerDetails, ContainerSummary, Evidence, ProjectsXray } from '../../api';
-import type { ContainerFacts, EngineFacts } from '../cluster/facts';
-import { isFromRealShell, type CommandFacts } from '../commands/facts';
-import { eventsIn } from './changes';
-import { PROJECT_LABEL } from './compose-project';
-import { troubleOf } from './container-state';
-import { listedImages } from './contents';
-import type { Details } from './objects';
+import type {
+  ContainerDetails,
+  ContainerSummary,
+  Evidence,
+  ProjectsXray,
+} from '../../api/index.ts';
+import type { ContainerFacts, EngineFacts } from '../cluster/facts.ts';
+import { isFromRealShell, type CommandFacts } from '../commands/facts.ts';
+import { eventsIn } from './changes.ts';
+import { PROJECT_LABEL } from './compose-project.ts';
+import { troubleOf } from './container-state.ts';
+import { listedImages } from './contents.ts';
+import type { Details } from './objects.ts';
 
 export interface HostReader {
   /** Undefined if the node doesn't have the route or the object. */

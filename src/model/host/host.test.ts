@@ -7,10 +7,10 @@ import {
   network,
   service,
   type Objects,
-} from '../../testing/host-fixtures';
-import type { DockerCall, NodeFacts } from '..';
-import { NO_DETAILS, contentsOf, requestOf, withChanges } from '.';
-import { eventsIn } from './changes';
+} from '../../testing/host-fixtures.ts';
+import type { DockerCall, NodeFacts } from '../index.ts';
+import { NO_DETAILS, contentsOf, requestOf, withChanges } from './index.ts';
+import { eventsIn } from './changes.ts';
 
 type Flow = Parameters<typeof requestOf>[0];
 

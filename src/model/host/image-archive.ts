@@ -2,8 +2,8 @@
  * The contents of a `docker save` archive, for display. Only archives from an engine are read, so entries after a
  * corrupt one are skipped.
  */
-import { countedBytes, decodeUtf8 } from '../../lib/base';
-import { ArchiveError, TarReader, type ReadEntry } from '../../lib/go-compat';
+import { countedBytes, decodeUtf8 } from '../../lib/base/index.ts';
+import { ArchiveError, TarReader, type ReadEntry } from '../../lib/go-compat/index.ts';
 
 /** The most of a file that is shown. */
 export const MAX_TEXT_BYTES = 60_000;

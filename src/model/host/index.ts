@@ -1,13 +1,13 @@
 /** Facts about one Docker host: its objects, their latest changes, its requests, projects and builds. */
-export * from './builds';
-export { withChanges } from './changes';
-export * from './compose-project';
-export * from './compose-status';
-export { hasProblem, isAlive, stateOf, troubleOf } from './container-state';
-export { BUILT_IN_NETWORKS, contentsOf } from './contents';
-export { readDetails, type HostReader } from './details';
-export * from './objects';
-export * from './read-settings';
-export * from './requests';
-export { SECRETS_DIRECTORY, type Setting } from './settings';
-export { sizeText } from './sizes';
+export * from './builds.ts';
+export { withChanges } from './changes.ts';
+export * from './compose-project.ts';
+export * from './compose-status.ts';
+export { hasProblem, isAlive, stateOf, troubleOf } from './container-state.ts';
+export { BUILT_IN_NETWORKS, contentsOf } from './contents.ts';
+export { readDetails, type HostReader } from './details.ts';
+export * from './objects.ts';
+export * from './read-settings.ts';
+export * from './requests.ts';
+export { SECRETS_DIRECTORY, type Setting } from './settings.ts';
+export { sizeText } from './sizes.ts';

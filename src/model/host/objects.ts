@@ -1,6 +1,6 @@
 /** The objects on one Docker host. */
-import type { ContainerDetails, Evidence, TaskState } from '../../api';
-import type { Setting } from './settings';
+import type { ContainerDetails, Evidence, TaskState } from '../../api/index.ts';
+import type { Setting } from './settings.ts';
 
 export const containerKey = (id: string) => `container:${id}`;
 

@@ -1,7 +1,7 @@
 /** The last container that a command both created and removed, as `docker run --rm` does. */
-import { plainImage } from '../../api';
-import { STOPPED_CODES } from './container-state';
-import type { Details, Effect, HostContainer, HostModel, HostMount } from './objects';
+import { plainImage } from '../../api/index.ts';
+import { STOPPED_CODES } from './container-state.ts';
+import type { Details, Effect, HostContainer, HostModel, HostMount } from './objects.ts';
 
 function endOf(id: string, { events, removed }: Details) {
   const last = (action: string) =>

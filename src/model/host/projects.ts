@@ -1,13 +1,13 @@
 /** Compose projects on a host: dependencies, waiting services, and services without a container. */
-import type { ContainerSummary } from '../../api';
+import type { ContainerSummary } from '../../api/index.ts';
 import {
   PROJECT_LABEL,
   locationsOf,
   viewOf,
   type ProjectView,
   type ServiceView,
-} from './compose-project';
-import type { Dependency, HostContainer } from './objects';
+} from './compose-project.ts';
+import type { Dependency, HostContainer } from './objects.ts';
 
 /** A service's first container, or its outline. */
 const keyOf = ({ name, members: [first] }: ServiceView) =>

@@ -1,10 +1,10 @@
 /** Reading of the settings in focus on a host. Nothing is read while none is the subject. */
-import type { ContainerDetails, InheritedConfig } from '../../api';
-import type { SwarmRecords } from '../cluster/facts';
-import type { HostReader } from './details';
-import { isOneOff, isRemoved, type Details, type HostModel } from './objects';
-import { containerSettings, type Setting } from './settings';
-import { isNamedIn, type Focus, type Topic } from './topics';
+import type { ContainerDetails, InheritedConfig } from '../../api/index.ts';
+import type { SwarmRecords } from '../cluster/facts.ts';
+import type { HostReader } from './details.ts';
+import { isOneOff, isRemoved, type Details, type HostModel } from './objects.ts';
+import { containerSettings, type Setting } from './settings.ts';
+import { isNamedIn, type Focus, type Topic } from './topics.ts';
 
 export interface HostSettings {
   /** The topics that were read. */

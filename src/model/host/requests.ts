@@ -1,8 +1,8 @@
 /** The connections on a host that explain the last command, or a container's failure. */
-import type { Dial, Evidence, EvidenceOf, HopRecord, RequestOutcome } from '../../api';
-import { wasReset } from '../../api';
-import type { ContainerFacts, NodeFacts } from '../cluster/facts';
-import { containerKey, isOneOff, type HostContainer, type HostModel } from './objects';
+import type { Dial, Evidence, EvidenceOf, HopRecord, RequestOutcome } from '../../api/index.ts';
+import { wasReset } from '../../api/index.ts';
+import type { ContainerFacts, NodeFacts } from '../cluster/facts.ts';
+import { containerKey, isOneOff, type HostContainer, type HostModel } from './objects.ts';
 
 interface Connection {
   readonly flow: string;

@@ -1,8 +1,8 @@
 /** The settings of a container or task that are drawn while they are the subject. None holds a password. */
-import type { ContainerDetails, HealthConfig, TaskSpec } from '../../api';
-import type { ClusterModel, TaskFacts } from '../cluster/facts';
-import { isSecretName, replaceByFormat } from '../secrets';
-import { isNamedIn, type Focus, type Topic } from './topics';
+import type { ContainerDetails, HealthConfig, TaskSpec } from '../../api/index.ts';
+import type { ClusterModel, TaskFacts } from '../cluster/facts.ts';
+import { isSecretName, replaceByFormat } from '../secrets/index.ts';
+import { isNamedIn, type Focus, type Topic } from './topics.ts';
 
 export type Setting =
   /** `isDefault`: the image has the same value. */

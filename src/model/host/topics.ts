@@ -2,7 +2,7 @@
  * The kinds of container settings that the picture can draw, and the commands that make one the subject.
  * Untranslated: the strings are commands and lab syntax.
  */
-import type { DockerLine } from '../../api';
+import type { DockerLine } from '../../api/index.ts';
 
 export const TOPICS = [
   'variables',

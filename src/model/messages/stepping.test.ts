@@ -1,11 +1,11 @@
 /** Stepping through a paused swarm's messages, and the commands that act on one message or timer. */
 import { afterEach, expect, test } from 'vitest';
-import type { Protocol } from '../../api';
-import type { Flight, SimulatedHost } from '../../host';
-import { createHost } from '../../host/create';
+import type { Protocol } from '../../api/index.ts';
+import type { Flight, SimulatedHost } from '../../host/index.ts';
+import { createHost } from '../../host/create.ts';
 // Loading the simulator here keeps it out of the first test's time limit.
-import '../../host/inline';
-import { messageWords } from './words';
+import '../../host/inline/index.ts';
+import { messageWords } from './words.ts';
 
 const hosts: SimulatedHost[] = [];
 afterEach(() => Promise.all(hosts.splice(0).map((host) => host.stop())));

@@ -1,7 +1,7 @@
 /** Raft and gossip messages in words. */
-import type { MemberUpdate, MessageContent } from '../../api';
-import { t } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
+import type { MemberUpdate, MessageContent } from '../../api/index.ts';
+import { t } from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
 
 type Words = readonly [label: string, detail: string];
 interface Ends {

@@ -1,4 +1,4 @@
 /** The Raft and gossip puzzles in words. */
-export { goalText, puzzleWords, seriesWords } from './levels';
-export { debriefText, endingText, errorText, hintText, moveLabel, stepText } from './moves';
-export { positionWords } from './position';
+export { goalText, puzzleWords, seriesWords } from './levels.ts';
+export { debriefText, endingText, errorText, hintText, moveLabel, stepText } from './moves.ts';
+export { positionWords } from './position.ts';

@@ -1,7 +1,7 @@
 /** The puzzles' titles, introductions, goals and lessons. */
-import type { Protocol } from '../../api';
-import { t } from '../../i18n';
-import type { Goal, Puzzle, PuzzleName } from '../../sim/experiments/puzzles';
+import type { Protocol } from '../../api/index.ts';
+import { t } from '../../i18n/index.ts';
+import type { Goal, Puzzle, PuzzleName } from '../../sim/experiments/puzzles/index.ts';
 
 interface LevelWords {
   readonly title: string;

@@ -1,6 +1,6 @@
 /** A puzzle's moves and their results in words. */
-import { form, inContext, plural, t } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
+import { form, inContext, plural, t } from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
 import type {
   Debrief,
   Ending,
@@ -10,8 +10,8 @@ import type {
   PuzzleEvent,
   PuzzleMessage,
   Step,
-} from '../../sim/experiments/puzzles';
-import { messageWords } from '../messages/words';
+} from '../../sim/experiments/puzzles/index.ts';
+import { messageWords } from '../messages/words.ts';
 
 /** The report is left out if the move's events always say it. */
 type MoveWords = readonly [button: string, instruction: string, report?: string];

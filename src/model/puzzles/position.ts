@@ -1,14 +1,14 @@
 /** A puzzle's position with the labels that the Raft and gossip drawings show. */
-import { t, formatNumber } from '../../i18n';
-import { SECOND_US } from '../../lib/base';
+import { t, formatNumber } from '../../i18n/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
 import type {
   GossipPuzzleNode,
   Position,
   PuzzleBelief,
   PuzzleMessage,
   RaftPuzzleNode,
-} from '../../sim/experiments/puzzles';
-import { messageWords } from '../messages/words';
+} from '../../sim/experiments/puzzles/index.ts';
+import { messageWords } from '../messages/words.ts';
 
 const secondsOf = (us: number) => formatNumber(us / SECOND_US);
 

@@ -1,8 +1,8 @@
 /** The puzzles' words, on played games. */
 import { expect, it } from 'vitest';
-import { debriefText, hintText, positionWords, puzzleWords, stepText } from '.';
-import { suspicionTimeoutUs } from '../../cluster/gossip';
-import { RandomStream, SECOND_US } from '../../lib/base';
+import { debriefText, hintText, positionWords, puzzleWords, stepText } from './index.ts';
+import { suspicionTimeoutUs } from '../../cluster/gossip/index.ts';
+import { RandomStream, SECOND_US } from '../../lib/base/index.ts';
 import {
   debrief,
   formatMoves,
@@ -10,7 +10,7 @@ import {
   play,
   puzzleNamed,
   PUZZLES,
-} from '../../sim/experiments/puzzles';
+} from '../../sim/experiments/puzzles/index.ts';
 
 it.each(PUZZLES)(
   'words every move of $name, and labels the messages of a link differently',

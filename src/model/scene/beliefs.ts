@@ -1,7 +1,7 @@
 /** Each node's opinion of the one member that gossip had the most doubts about, over the frames of a what-if. */
-import type { GossipScreen } from '../../api';
-import type { ClusterModel } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
+import type { GossipScreen } from '../../api/index.ts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
 
 export interface Beliefs {
   readonly subject: string;

@@ -1,5 +1,5 @@
 /** The application that a what-if compares. */
-import type { ClusterModel } from '../cluster/facts';
+import type { ClusterModel } from '../cluster/facts.ts';
 
 /**
  * The name of the service or container that gets the requests, or else of the first one that `script` names.

@@ -2,12 +2,12 @@
  * Scenes: the facts that the stage draws. A scene is plain data, and omits details such as addresses so that
  * it is readable on a projector.
  */
-import type { ContainerLoad, EntryChange, GossipScreen } from '../../api';
-import type { AppMap } from '../app-map';
-import type { AnswerTimes } from '../cluster/answer-times';
-import type { Dot } from '../cluster/dots';
-import type { Side, UpdateFacts } from '../cluster/facts';
-import type { InFlightFacts, TimerFacts } from '../cluster/wait-facts';
+import type { ContainerLoad, EntryChange, GossipScreen } from '../../api/index.ts';
+import type { AppMap } from '../app-map/index.ts';
+import type { AnswerTimes } from '../cluster/answer-times.ts';
+import type { Dot } from '../cluster/dots.ts';
+import type { Side, UpdateFacts } from '../cluster/facts.ts';
+import type { InFlightFacts, TimerFacts } from '../cluster/wait-facts.ts';
 
 /** A short label on a node, a task, a service or the network. */
 export type SceneNote =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { forkReader } from './fork';
-import older from './testdata/older-frames.json';
+import { forkReader } from './fork.ts';
+import older from './testdata/older-frames.json' with { type: 'json' };
 
 test("an earlier build's what-if gets today's verdict on its quorum", () => {
   const [healthy, deaf] = forkReader()({ frames: older, commands: [], forkMs: 0 }).frames;

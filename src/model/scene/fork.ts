@@ -1,14 +1,14 @@
 /** One side of a what-if as a series of scenes. */
-import type { AnswerTime } from '../../api';
-import type { ForkRecording } from '../../host';
-import type { ClusterModel, ContainerFacts } from '../cluster/facts';
-import { modelOf } from '../cluster/model';
-import { beliefsOf, type Beliefs } from './beliefs';
-import { comparedApp } from './compared-app';
-import { layersOf } from './layers';
-import { fromOlderScene, type OlderScene } from './older';
-import { requestsOf, sceneOf, withLoad } from './scene';
-import type { Scene } from './facts';
+import type { AnswerTime } from '../../api/index.ts';
+import type { ForkRecording } from '../../host/index.ts';
+import type { ClusterModel, ContainerFacts } from '../cluster/facts.ts';
+import { modelOf } from '../cluster/model.ts';
+import { beliefsOf, type Beliefs } from './beliefs.ts';
+import { comparedApp } from './compared-app.ts';
+import { layersOf } from './layers.ts';
+import { fromOlderScene, type OlderScene } from './older.ts';
+import { requestsOf, sceneOf, withLoad } from './scene.ts';
+import type { Scene } from './facts.ts';
 
 export interface Fork extends Pick<ForkRecording, 'commands' | 'builds' | 'forkMs'> {
   /** One scene for every `FRAME_US` of virtual time. */

@@ -1,7 +1,7 @@
 /** The gossip facts of a scene. */
-import type { ClusterModel } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import type { SceneGossip } from './facts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import type { SceneGossip } from './facts.ts';
 
 /** `prober` is the node whose probe to show, if any. */
 export function gossipOf(model: ClusterModel, prober: string | undefined): SceneGossip {

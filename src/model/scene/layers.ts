@@ -1,9 +1,9 @@
 /** The layers in a scene. Sizes aren't part of the model, so they are read from the node. */
-import { jsonRequest, withoutDigest, type DiskXray, type LookAnswer } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import type { ClusterModel } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import type { SceneLayers } from './facts';
+import { jsonRequest, withoutDigest, type DiskXray, type LookAnswer } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import type { SceneLayers } from './facts.ts';
 
 export const DISK_LOOK = { node: 'node1', request: jsonRequest('GET', '/xray/disk') };
 const MAX_CONTAINERS = 4;

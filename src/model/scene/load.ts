@@ -1,9 +1,9 @@
 /** The load in a scene: that of each task and container, and the clients' time to answer. */
-import type { ContainerLoad } from '../../api';
-import { answerTimesOf } from '../cluster/answer-times';
-import type { ClusterModel } from '../cluster/facts';
-import { IDLE, loadName } from '../cluster/load';
-import type { SceneLoad } from './facts';
+import type { ContainerLoad } from '../../api/index.ts';
+import { answerTimesOf } from '../cluster/answer-times.ts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import { IDLE, loadName } from '../cluster/load.ts';
+import type { SceneLoad } from './facts.ts';
 
 /** A demo draws the load in all its beats or in none, so that its picture keeps one layout. */
 export const isAboutLoad = (beats: readonly { readonly highlight: string }[]): boolean =>

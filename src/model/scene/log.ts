@@ -1,8 +1,8 @@
 /** The Raft log positions that a scene draws, and each manager's entries at them. */
-import type { RaftLogEntry } from '../../api';
-import type { ManagerFacts } from '../cluster/facts';
-import { entryChange, isClientWrite } from '../commands/entries';
-import type { SceneWrite } from './facts';
+import type { RaftLogEntry } from '../../api/index.ts';
+import type { ManagerFacts } from '../cluster/facts.ts';
+import { entryChange, isClientWrite } from '../commands/entries.ts';
+import type { SceneWrite } from './facts.ts';
 
 const ROWS = 2;
 

@@ -1,9 +1,9 @@
 /** The scenes that the simulator build of 7d17cb3f sends for a what-if. They have worded labels, and no quorum. */
-import type { NodeScreen, RaftScreen } from '../../api';
-import type { ClusterReport } from '../../host';
-import { modelOf } from '../cluster/model';
-import { quorumsOf } from './scene';
-import type { Scene, SceneNode, SceneNote, SceneService, SceneTask } from './facts';
+import type { NodeScreen, RaftScreen } from '../../api/index.ts';
+import type { ClusterReport } from '../../host/index.ts';
+import { modelOf } from '../cluster/model.ts';
+import { quorumsOf } from './scene.ts';
+import type { Scene, SceneNode, SceneNote, SceneService, SceneTask } from './facts.ts';
 
 type Task = Pick<SceneTask, 'id' | 'state'> & { readonly label: string };
 type Node = Omit<SceneNode, 'note' | 'tasks' | 'writes'> & {

@@ -1,8 +1,8 @@
 /** The cause of the difference between the two sides of a comparison, as far as their frames establish one. */
-import { FRAME_US } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import { isEqual } from '../cluster/share';
-import type { Scene, SceneTask } from './facts';
+import { FRAME_US } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { isEqual } from '../cluster/share.ts';
+import type { Scene, SceneTask } from './facts.ts';
 
 /** What can interrupt an application, and then what can interrupt the managers. The first that fits is named. */
 const APP_CAUSES = ['no-container', 'lost-tasks', 'short-of-cpu'] as const;

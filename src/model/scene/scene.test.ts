@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { modelOf } from '..';
-import { sceneOf } from './scene';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { modelOf } from '../index.ts';
+import { sceneOf } from './scene.ts';
 
 test('a scene shows the named service, or else the newest', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1 });

@@ -1,21 +1,21 @@
 /** The selection of facts that makes a scene. */
-import { HANDFUL, isLarge, sumOfCounts } from '../../api';
-import { dotsOf } from '../cluster/dots';
+import { HANDFUL, isLarge, sumOfCounts } from '../../api/index.ts';
+import { dotsOf } from '../cluster/dots.ts';
 import type {
   ClusterModel,
   ManagerFacts,
   NetworkFacts,
   NodeFacts,
   RequestFacts,
-} from '../cluster/facts';
-import { managerNamed, nodeNamed } from '../cluster/find';
-import { quorumOf } from '../cluster/quorum';
-import { gossipOf } from './gossip';
-import { sceneLoadOf } from './load';
-import { hasLog, writesOf } from './log';
-import { storedOn } from './stored';
-import { serviceOf, tasksOn } from './tasks';
-import type { Scene, SceneNode, SceneNote } from './facts';
+} from '../cluster/facts.ts';
+import { managerNamed, nodeNamed } from '../cluster/find.ts';
+import { quorumOf } from '../cluster/quorum.ts';
+import { gossipOf } from './gossip.ts';
+import { sceneLoadOf } from './load.ts';
+import { hasLog, writesOf } from './log.ts';
+import { storedOn } from './stored.ts';
+import { serviceOf, tasksOn } from './tasks.ts';
+import type { Scene, SceneNode, SceneNote } from './facts.ts';
 
 const STRIP_SECONDS = 40;
 const RECENT_PATHS = 3;

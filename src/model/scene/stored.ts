@@ -1,7 +1,7 @@
 /** The things that a node stores for the newest service, and that don't move with its tasks. */
-import { plainImage } from '../../api';
-import type { ClusterModel, NodeFacts } from '../cluster/facts';
-import type { SceneNote } from './facts';
+import { plainImage } from '../../api/index.ts';
+import type { ClusterModel, NodeFacts } from '../cluster/facts.ts';
+import type { SceneNote } from './facts.ts';
 
 export function storedOn(
   node: NodeFacts,

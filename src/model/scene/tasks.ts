@@ -1,7 +1,7 @@
 /** The service and the tasks of a scene. */
-import type { ClusterModel, ServiceFacts, TaskFacts, TaskPhase } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import type { SceneNote, SceneService, SceneTask } from './facts';
+import type { ClusterModel, ServiceFacts, TaskFacts, TaskPhase } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import type { SceneNote, SceneService, SceneTask } from './facts.ts';
 
 const STATES: Readonly<Record<TaskPhase, SceneTask['state'] | undefined>> = {
   pending: 'pending',

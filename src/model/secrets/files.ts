@@ -1,5 +1,5 @@
 /** Private keys and other files of secrets, recognized by their names and by their contents. */
-import { baseOf } from '../../lib/go-compat';
+import { baseOf } from '../../lib/go-compat/index.ts';
 
 const KEY_NAME =
   /^id_(rsa|dsa|ecdsa|ed25519)(_sk)?$|\.(key|p8|p12|pfx|ppk|jks|keystore)$|key\.(pem|der)$/i;

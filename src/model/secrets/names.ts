@@ -1,5 +1,5 @@
 /** The names of secrets, and the values that are no secret even under such a name. */
-import { looksRandom } from './random';
+import { looksRandom } from './random.ts';
 
 const SECRET_WORD =
   /(?<!BY|COM)PASS(?!IVE|_?THROUGH|_?HOST)|SECRET|TOKEN|CREDENTIAL|KEYS?$|KEY_BASE$|(^|_)(PWD?|PAT|PIN|P?SK|MNEMONIC|SALT|PEPPER|COOKIE|SIGNATURE|AUTHORIZATION|(BASIC|MASTER)?AUTH)$/;

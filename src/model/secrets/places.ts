@@ -1,8 +1,8 @@
 /**
  * The secrets in a text, known by a name before them, by their place in a URL or a command, or by their format.
  */
-import { KEY_BEGINS } from './files';
-import { isSecretName } from './names';
+import { KEY_BEGINS } from './files.ts';
+import { isSecretName } from './names.ts';
 
 /** Gives the text that replaces a secret. `name` is its variable, flag or option, or '' if it has none. */
 export type Replace = (secret: string, name: string) => string;

@@ -1,5 +1,5 @@
 /** Random-looking text, such as a token, a key or a hash. When in doubt, text is random. */
-import { COMMON_PAIRS, ENDING, KNOWN_WORDS } from './vocabulary';
+import { COMMON_PAIRS, ENDING, KNOWN_WORDS } from './vocabulary.ts';
 
 /** Whether a text is public anyway, which makes it an ordinary word however it looks. */
 export type IsPublic = (text: string) => boolean;

@@ -1,11 +1,11 @@
 /** A swarm that a stack fits on: the number of nodes, and their roles, names, labels and size. */
-import { labelsOf } from '../../docker/cli/stack/loader';
-import { DEFAULT_SCENARIO, nodeName } from '../../sim/loop/scenario';
-import type { StackFacts } from './facts';
-import type { PlannedService, StackInput, StackPlan } from './plan';
-import { StackRefusal, STACK_LIMITS } from './refusal';
-import { unique } from './service';
-import type { StackAssumption } from './words';
+import { labelsOf } from '../../docker/cli/stack/loader.ts';
+import { DEFAULT_SCENARIO, nodeName } from '../../sim/loop/scenario.ts';
+import type { StackFacts } from './facts.ts';
+import type { PlannedService, StackInput, StackPlan } from './plan.ts';
+import { StackRefusal, STACK_LIMITS } from './refusal.ts';
+import { unique } from './service.ts';
+import type { StackAssumption } from './words.ts';
 
 const GIB = 2 ** 30;
 const LABEL = /^(node|engine)\.labels\./;

@@ -1,5 +1,5 @@
 /** The differences between Compose and Swarm that a conversion dealt with, and their sentences. */
-import { formatList, t } from '../../i18n';
+import { formatList, t } from '../../i18n/index.ts';
 
 const SENTENCES = {
   build: (names: string) =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { planOf, trickyStack } from '../../testing/stack-trials';
-import { composeText, readStack } from '.';
+import { planOf, trickyStack } from '../../testing/stack-trials.ts';
+import { composeText, readStack } from './index.ts';
 
 function conversionOf(text: string) {
   const reading = readStack({ main: 'compose.yaml', files: { 'compose.yaml': text } });

@@ -1,11 +1,11 @@
 /** Conversion of a file for `docker compose` into one that `docker stack deploy` accepts. */
-import { isDict, labelsOf, strings, type Dict } from '../../docker/cli/stack/loader';
-import type { ComposeChange } from './compose-words';
-import { editStack, toYaml } from './edit';
-import { parseStack } from './load';
-import type { Conversion, EditValue, StackEdit } from './plan';
-import { unique } from './service';
-import { dict } from './variables';
+import { isDict, labelsOf, strings, type Dict } from '../../docker/cli/stack/loader.ts';
+import type { ComposeChange } from './compose-words.ts';
+import { editStack, toYaml } from './edit.ts';
+import { parseStack } from './load.ts';
+import type { Conversion, EditValue, StackEdit } from './plan.ts';
+import { unique } from './service.ts';
+import { dict } from './variables.ts';
 
 /** Settings of a service that Swarm refuses or ignores, and has no equivalent for. */
 // untranslated: Compose's keys

@@ -1,13 +1,13 @@
 /** The mounts in which a service keeps data, as opposed to code, settings and parts of the host. */
-import type { Mount } from '../../api';
-import { cleanPath } from '../../lib/go-compat';
-import { databaseFiles } from './embedded';
-import { isSimulated, POSTGRES_HOME, shortImage } from './images';
-import { userPath } from './load';
-import { STACK_FOLDER } from './paths';
-import type { DataMount } from './plan';
-import type { Service } from './service';
-import type { StackAssumption } from './words';
+import type { Mount } from '../../api/index.ts';
+import { cleanPath } from '../../lib/go-compat/index.ts';
+import { databaseFiles } from './embedded.ts';
+import { isSimulated, POSTGRES_HOME, shortImage } from './images.ts';
+import { userPath } from './load.ts';
+import { STACK_FOLDER } from './paths.ts';
+import type { DataMount } from './plan.ts';
+import type { Service } from './service.ts';
+import type { StackAssumption } from './words.ts';
 
 export const isSystemPath = (path: string): boolean =>
   /^\/($|(proc|sys|dev|run|var\/run)(\/|$)|var\/lib\/docker(\/(volumes|containers))?\/?$|etc\/(localtime|timezone|hostname)$)/.test(

@@ -1,10 +1,10 @@
 /** The calls between services, and the ports that they imply, as far as the settings show. */
-import { strings } from '../../docker/cli/stack/loader';
-import type { Dependency } from './plan';
-import { ownPorts } from './ports';
-import { traefikRoutes } from './proxies';
-import { isPort, publishedPorts, textOf, unique, type Service } from './service';
-import type { StackAssumption } from './words';
+import { strings } from '../../docker/cli/stack/loader.ts';
+import type { Dependency } from './plan.ts';
+import { ownPorts } from './ports.ts';
+import { traefikRoutes } from './proxies.ts';
+import { isPort, publishedPorts, textOf, unique, type Service } from './service.ts';
+import type { StackAssumption } from './words.ts';
 
 interface Address {
   readonly host: string;

@@ -2,20 +2,20 @@
  * The files and commands that deploy a stack on the simulated swarm. They use a copy of the stack file that has
  * its variables filled in and needs nothing from the user's hosts. The contents of secrets are never copied.
  */
-import { COMPOSE_VERSIONS, STACK_DEPLOY_HINT, valueIn } from '../../api/versions';
-import { isUserDefined, strings, type Dict } from '../../docker/cli/stack/loader';
-import { singleQuote } from '../../lib/base';
-import { nodeName } from '../../sim/loop/scenario';
-import type { Swarm } from './cluster';
-import { isSystemPath, looksLikeFile } from './data';
-import { toYaml } from './edit';
-import { userPath, type LoadedStack } from './load';
-import { DEPLOYED_FILE, STACK_FOLDER } from './paths';
-import type { StackPlan } from './plan';
-import { configsOf } from './proxies';
-import { sourceOf, unique, type Attachment } from './service';
-import type { KnownService } from './targets';
-import { dict } from './variables';
+import { COMPOSE_VERSIONS, STACK_DEPLOY_HINT, valueIn } from '../../api/versions/index.ts';
+import { isUserDefined, strings, type Dict } from '../../docker/cli/stack/loader.ts';
+import { singleQuote } from '../../lib/base/index.ts';
+import { nodeName } from '../../sim/loop/scenario.ts';
+import type { Swarm } from './cluster.ts';
+import { isSystemPath, looksLikeFile } from './data.ts';
+import { toYaml } from './edit.ts';
+import { userPath, type LoadedStack } from './load.ts';
+import { DEPLOYED_FILE, STACK_FOLDER } from './paths.ts';
+import type { StackPlan } from './plan.ts';
+import { configsOf } from './proxies.ts';
+import { sourceOf, unique, type Attachment } from './service.ts';
+import type { KnownService } from './targets.ts';
+import { dict } from './variables.ts';
 
 const DUMMY_FILE = `${STACK_FOLDER}/dummy.txt`;
 const MANAGER = nodeName(1);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changedLines, editStack, type EditValue } from '.';
+import { changedLines, editStack, type EditValue } from './index.ts';
 
 test.each<[string, string, string, EditValue | undefined, string]>([
   ['a scalar', 'a:\n  b: 1 # why\n', 'a.b', 2, 'a:\n  b: 2 # why\n'],

@@ -11,10 +11,10 @@ import {
   type ParsedNode,
   type YAMLMap,
 } from 'yaml';
-import { isDict, type Dict } from '../../docker/cli/stack/loader';
-import { differences } from '../../lib/base';
-import type { StackEdit } from './plan';
-import type { KeyPath } from './refusal';
+import { isDict, type Dict } from '../../docker/cli/stack/loader.ts';
+import { differences } from '../../lib/base/index.ts';
+import type { StackEdit } from './plan.ts';
+import type { KeyPath } from './refusal.ts';
 
 type Entry = Pair<ParsedNode, ParsedNode | null>;
 type Change = Omit<StackEdit, 'value'> & { readonly value: unknown };

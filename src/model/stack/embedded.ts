@@ -1,6 +1,6 @@
 /** The files of embedded databases, such as SQLite, that an app's settings name. */
-import { cleanPath, joinPath } from '../../lib/go-compat';
-import type { Service } from './service';
+import { cleanPath, joinPath } from '../../lib/go-compat/index.ts';
+import type { Service } from './service.ts';
 
 interface DatabaseFile {
   /** As the setting has it, so it may be relative. */

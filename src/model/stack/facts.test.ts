@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { serviceFacts, stackFacts } from './facts';
-import type { StackInput } from './plan';
+import { serviceFacts, stackFacts } from './facts.ts';
+import type { StackInput } from './plan.ts';
 
 test('numbers and Booleans may be in quotes', () => {
   const web = { 'x-drydock': { port: '8000', job: 'false' } };

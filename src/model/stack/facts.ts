@@ -1,11 +1,11 @@
 /** The `x-drydock` settings, with which a stack file corrects Drydock's assumptions. Docker ignores them. */
-import { SIGTERM_BEHAVIORS } from '../../api';
-import { isDict, type Dict } from '../../docker/cli/stack/loader';
-import { parseDuration, parseRamSize } from '../../lib/go-compat';
-import type { ServiceFacts, StackInput } from './plan';
-import { StackRefusal, STACK_LIMITS, type KeyPath } from './refusal';
-import { dict } from './variables';
-import { WARNING_KINDS, type WarningKind } from './warnings/warning';
+import { SIGTERM_BEHAVIORS } from '../../api/index.ts';
+import { isDict, type Dict } from '../../docker/cli/stack/loader.ts';
+import { parseDuration, parseRamSize } from '../../lib/go-compat/index.ts';
+import type { ServiceFacts, StackInput } from './plan.ts';
+import { StackRefusal, STACK_LIMITS, type KeyPath } from './refusal.ts';
+import { dict } from './variables.ts';
+import { WARNING_KINDS, type WarningKind } from './warnings/warning.ts';
 
 const KEY = 'x-drydock';
 

@@ -1,14 +1,14 @@
 /** Collection of the files that a stack file refers to, from a disk, a dropped folder or a web server. */
-import { decodeTextFile } from '../../host/platform/text-file';
-import { dirOf, joinPath } from '../../lib/go-compat';
-import { looksLikeFile } from './data';
-import { userPath } from './load';
-import { STACK_FOLDER } from './paths';
-import type { StackInput } from './plan';
-import { configsOf } from './proxies';
-import { asStackFile, loadServices } from './read';
-import { StackRefusal, STACK_LIMITS } from './refusal';
-import { unique } from './service';
+import { decodeTextFile } from '../../host/platform/text-file.ts';
+import { dirOf, joinPath } from '../../lib/go-compat/index.ts';
+import { looksLikeFile } from './data.ts';
+import { userPath } from './load.ts';
+import { STACK_FOLDER } from './paths.ts';
+import type { StackInput } from './plan.ts';
+import { configsOf } from './proxies.ts';
+import { asStackFile, loadServices } from './read.ts';
+import { StackRefusal, STACK_LIMITS } from './refusal.ts';
+import { unique } from './service.ts';
 
 /** The files to look for in a configuration folder that can't be listed. */
 // untranslated: file names

@@ -1,5 +1,5 @@
 /** Well-known server images: their role, default port and data folder. */
-import { familiarImage } from '../../api';
+import { familiarImage } from '../../api/index.ts';
 
 export interface Product {
   /** A `monitor` observes or manages other services, and no request depends on it. */

@@ -5,11 +5,11 @@ import {
   type FileReference,
   type ServiceSpec,
   type UpdateConfig,
-} from '../../api';
-import { isDict, labelsOf, type Dict } from '../../docker/cli/stack/loader';
-import { formatDuration } from '../../lib/go-compat';
-import { toYaml } from './edit';
-import { StackRefusal } from './refusal';
+} from '../../api/index.ts';
+import { isDict, labelsOf, type Dict } from '../../docker/cli/stack/loader.ts';
+import { formatDuration } from '../../lib/go-compat/index.ts';
+import { toYaml } from './edit.ts';
+import { StackRefusal } from './refusal.ts';
 
 const NAMESPACE = 'com.docker.stack.namespace';
 

@@ -1,6 +1,6 @@
 /** Loading of a stack file with Docker's own loader, so that its settings and errors are those of a deployment. */
-import type { ServiceSpec } from '../../api';
-import { NEWEST, SERVICE_NEEDS_IMAGE, valueIn, type Release } from '../../api/versions';
+import type { ServiceSpec } from '../../api/index.ts';
+import { NEWEST, SERVICE_NEEDS_IMAGE, valueIn, type Release } from '../../api/versions/index.ts';
 import {
   absolute,
   CliError,
@@ -16,15 +16,15 @@ import {
   yamlText,
   type Compose,
   type Dict,
-} from '../../docker/cli/stack/loader';
-import { encodeUtf8 } from '../../lib/base';
-import { dirOf, joinPath } from '../../lib/go-compat';
-import { syntaxErrorLine } from './edit';
-import { STACK_FOLDER } from './paths';
-import type { StackInput } from './plan';
-import { StackRefusal, STACK_LIMITS, type KeyPath } from './refusal';
-import { dict, dummiesFor, guessVariables, readDotenv, variableUses } from './variables';
-import { problemText, type StackAssumption } from './words';
+} from '../../docker/cli/stack/loader.ts';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { dirOf, joinPath } from '../../lib/go-compat/index.ts';
+import { syntaxErrorLine } from './edit.ts';
+import { STACK_FOLDER } from './paths.ts';
+import type { StackInput } from './plan.ts';
+import { StackRefusal, STACK_LIMITS, type KeyPath } from './refusal.ts';
+import { dict, dummiesFor, guessVariables, readDotenv, variableUses } from './variables.ts';
+import { problemText, type StackAssumption } from './words.ts';
 
 export interface LoadedStack {
   readonly engine: Release;

@@ -1,15 +1,15 @@
 /** Masking of a stack's secrets and variables, for sharing. Settings that servers need to start are kept. */
-import { isDict, labelsOf, type Dict } from '../../docker/cli/stack/loader';
-import { isSecretName } from '../secrets';
-import { toYaml } from './edit';
-import { databasePathIn } from './embedded';
-import { nodePath, parseStack } from './load';
-import { DEPLOYED_FILE } from './paths';
-import type { StackInput, StackPlan } from './plan';
-import { loadServices, readStack } from './read';
-import { StackRefusal } from './refusal';
-import { MASK, Secrets } from './secrets';
-import { dict, readDotenv, variableUses } from './variables';
+import { isDict, labelsOf, type Dict } from '../../docker/cli/stack/loader.ts';
+import { isSecretName } from '../secrets/index.ts';
+import { toYaml } from './edit.ts';
+import { databasePathIn } from './embedded.ts';
+import { nodePath, parseStack } from './load.ts';
+import { DEPLOYED_FILE } from './paths.ts';
+import type { StackInput, StackPlan } from './plan.ts';
+import { loadServices, readStack } from './read.ts';
+import { StackRefusal } from './refusal.ts';
+import { MASK, Secrets } from './secrets.ts';
+import { dict, readDotenv, variableUses } from './variables.ts';
 
 /** `values` also masks the variables that don't have a secret's name. */
 export type Masking = 'secrets' | 'values';

@@ -1,12 +1,12 @@
 /** The choice between a simulated server and a placeholder. A server runs only if all that it needs is known. */
-import { strings } from '../../docker/cli/stack/loader';
-import { addressesOf, type CallGraph } from './dependencies';
-import { isSimulated } from './images';
-import { userPath, type LoadedStack } from './load';
-import { configsOf, nginxRoutes, traefikFlags } from './proxies';
-import { publishedPorts, textOf, type Service } from './service';
-import { dict, variableUses } from './variables';
-import type { StackQuestion } from './words';
+import { strings } from '../../docker/cli/stack/loader.ts';
+import { addressesOf, type CallGraph } from './dependencies.ts';
+import { isSimulated } from './images.ts';
+import { userPath, type LoadedStack } from './load.ts';
+import { configsOf, nginxRoutes, traefikFlags } from './proxies.ts';
+import { publishedPorts, textOf, type Service } from './service.ts';
+import { dict, variableUses } from './variables.ts';
+import type { StackQuestion } from './words.ts';
 
 const CLUSTERED =
   /replset|replicaof|slaveof|sentinel|cluster-enabled|wsrep|shardsvr|configsvr|\.sh\b|ssl|tls/i;

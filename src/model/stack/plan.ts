@@ -1,9 +1,9 @@
 /** Types for a user's stack, and for the plan that deploys it on a simulated swarm. All are plain data. */
-import type { AppBehavior, ServiceSpec } from '../../api';
-import type { Release } from '../../api/versions';
-import type { ComposeChange } from './compose-words';
-import type { StackWarning, WarningKind } from './warnings/warning';
-import type { StackAssumption, StackQuestion } from './words';
+import type { AppBehavior, ServiceSpec } from '../../api/index.ts';
+import type { Release } from '../../api/versions/index.ts';
+import type { ComposeChange } from './compose-words.ts';
+import type { StackWarning, WarningKind } from './warnings/warning.ts';
+import type { StackAssumption, StackQuestion } from './words.ts';
 
 /** Facts about a service that Drydock can't read from Docker's settings. They are the keys of `x-drydock`. */
 export interface ServiceFacts {

@@ -1,8 +1,8 @@
 /** The ports that a service's own settings name, and the choice of its main one. */
-import { strings } from '../../docker/cli/stack/loader';
-import { proxiedPort } from './proxies';
-import { isPort, publishedPorts, textOf, unique, type Service } from './service';
-import { dict } from './variables';
+import { strings } from '../../docker/cli/stack/loader.ts';
+import { proxiedPort } from './proxies.ts';
+import { isPort, publishedPorts, textOf, unique, type Service } from './service.ts';
+import { dict } from './variables.ts';
 
 /** Debuggers, JMX, SSH, live reload and metrics, which users don't come to. */
 const AUXILIARY = new Set([

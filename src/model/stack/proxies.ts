@@ -1,8 +1,8 @@
 /** Routes to a stack's services, from proxy labels and nginx configurations. */
-import { isDict, strings } from '../../docker/cli/stack/loader';
-import { parseStack } from './load';
-import { StackRefusal } from './refusal';
-import { isPort, textOf, type Attachment, type Service } from './service';
+import { isDict, strings } from '../../docker/cli/stack/loader.ts';
+import { parseStack } from './load.ts';
+import { StackRefusal } from './refusal.ts';
+import { isPort, textOf, type Attachment, type Service } from './service.ts';
 
 export interface Route {
   readonly host: string | undefined;

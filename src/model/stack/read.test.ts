@@ -13,9 +13,9 @@ import {
   withFile,
   type StackInput,
   type StackPlan,
-} from '.';
-import type { ServiceSpec } from '../../api';
-import { encodeUtf8, RandomStream } from '../../lib/base';
+} from './index.ts';
+import type { ServiceSpec } from '../../api/index.ts';
+import { encodeUtf8, RandomStream } from '../../lib/base/index.ts';
 
 const SHOP = `# The old password was hunter1.
 services:

@@ -1,23 +1,23 @@
 /** The stages that turn a user's files into a plan, a list of questions, or an error. */
-import type { ServiceSpec } from '../../api';
-import { encodeUtf8 } from '../../lib/base';
-import { swarmFor } from './cluster';
-import { convertCompose } from './compose';
-import { dataOf } from './data';
-import { addressesOf, CallGraph, protocolOf } from './dependencies';
-import { deploymentOf } from './deployment';
-import { lineFinder } from './edit';
-import { serviceFacts, STACK_NAME, stackFacts } from './facts';
-import { isMonitor, shortImage } from './images';
-import { inspectToStack, stackFileOf } from './inspect';
-import { loadStack, parseStack, type LoadedStack } from './load';
-import { isLocalName } from './official';
-import { needsPlaceholder, proxyQuestions } from './placeholders';
-import type { Conversion, PlannedService, StackInput, StackPlan, StackReading } from './plan';
-import { StackRefusal, STACK_LIMITS } from './refusal';
-import { describeService, type Service } from './service';
-import { targetsOf } from './targets';
-import { warningsOf } from './warnings';
+import type { ServiceSpec } from '../../api/index.ts';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { swarmFor } from './cluster.ts';
+import { convertCompose } from './compose.ts';
+import { dataOf } from './data.ts';
+import { addressesOf, CallGraph, protocolOf } from './dependencies.ts';
+import { deploymentOf } from './deployment.ts';
+import { lineFinder } from './edit.ts';
+import { serviceFacts, STACK_NAME, stackFacts } from './facts.ts';
+import { isMonitor, shortImage } from './images.ts';
+import { inspectToStack, stackFileOf } from './inspect.ts';
+import { loadStack, parseStack, type LoadedStack } from './load.ts';
+import { isLocalName } from './official.ts';
+import { needsPlaceholder, proxyQuestions } from './placeholders.ts';
+import type { Conversion, PlannedService, StackInput, StackPlan, StackReading } from './plan.ts';
+import { StackRefusal, STACK_LIMITS } from './refusal.ts';
+import { describeService, type Service } from './service.ts';
+import { targetsOf } from './targets.ts';
+import { warningsOf } from './warnings/index.ts';
 
 const DEFAULT_NAME = 'stack';
 /** Settings that matter under Compose, and that `docker stack deploy` passes over with one line of output. */

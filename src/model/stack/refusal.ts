@@ -1,5 +1,5 @@
 /** Limits on a stack, and the exception that ends the reading of one. */
-import { problemText, type StackProblem } from './words';
+import { problemText, type StackProblem } from './words.ts';
 
 export const STACK_LIMITS = {
   /** For each file. */

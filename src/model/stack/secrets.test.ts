@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { isSecretName } from '../secrets';
-import { Secrets } from './secrets';
+import { isSecretName } from '../secrets/index.ts';
+import { Secrets } from './secrets.ts';
 
 /** In each text, § stands for a secret. */
 const COMMANDS = [

@@ -1,6 +1,6 @@
 /** Masking of the secrets in commands, labels, options and configuration files, and of their repeats. */
-import { isDict } from '../../docker/cli/stack/loader';
-import { isFlag, isSecretName, isSetting, replaceSecrets } from '../secrets';
+import { isDict } from '../../docker/cli/stack/loader.ts';
+import { isFlag, isSecretName, isSetting, replaceSecrets } from '../secrets/index.ts';
 
 export const MASK = 'masked';
 

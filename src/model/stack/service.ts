@@ -1,9 +1,9 @@
 /** The settings of one service, collected for the rules that guess its behavior. */
-import type { ContainerSpec, ServiceSpec } from '../../api';
-import { labelsOf, strings, type Dict } from '../../docker/cli/stack/loader';
-import { productOf, repositoryOf, type Product } from './images';
-import { nodePath, type LoadedStack } from './load';
-import type { ServiceFacts } from './plan';
+import type { ContainerSpec, ServiceSpec } from '../../api/index.ts';
+import { labelsOf, strings, type Dict } from '../../docker/cli/stack/loader.ts';
+import { productOf, repositoryOf, type Product } from './images.ts';
+import { nodePath, type LoadedStack } from './load.ts';
+import type { ServiceFacts } from './plan.ts';
 
 /** A config, secret or host path in a container. */
 export interface Attachment {

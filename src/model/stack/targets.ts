@@ -1,9 +1,9 @@
 /** The destinations of a stack's test traffic: published ports, routes through a proxy, and internal services. */
-import type { PortConfig } from '../../api';
-import type { PlannedService, StackTarget } from './plan';
-import { nginxRoutes, proxiedPort, traefikEntries, traefikRoutes } from './proxies';
-import { publishedPorts, type Service } from './service';
-import type { StackAssumption } from './words';
+import type { PortConfig } from '../../api/index.ts';
+import type { PlannedService, StackTarget } from './plan.ts';
+import { nginxRoutes, proxiedPort, traefikEntries, traefikRoutes } from './proxies.ts';
+import { publishedPorts, type Service } from './service.ts';
+import type { StackAssumption } from './words.ts';
 
 /** A service's settings, together with what was concluded from them. */
 export type KnownService = Service & PlannedService;

@@ -1,6 +1,6 @@
 /** Values for the variables that a stack file uses but that nobody has set. */
-import { isDict, pairs, type Dict } from '../../docker/cli/stack/loader';
-import { isSecret } from './secrets';
+import { isDict, pairs, type Dict } from '../../docker/cli/stack/loader.ts';
+import { isSecret } from './secrets.ts';
 
 export const dict = (value: unknown): Dict => (isDict(value) ? value : {});
 

@@ -1,6 +1,6 @@
 /** Assumptions, questions and errors about a stack, and their sentences. */
-import { english, form, formatList, plural, t, translated } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
+import { english, form, formatList, plural, t, translated } from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
 
 type Names = readonly string[];
 type OfService<Kind, Values = unknown> = { kind: Kind; service: string } & Values;

@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { commandFacts, modelOf, withEvents, type ClusterEvent, type CommandFacts } from '..';
-import { InlineCluster } from '../../host/inline';
-import { beatsOf, statementText } from '.';
+import {
+  commandFacts,
+  modelOf,
+  withEvents,
+  type ClusterEvent,
+  type CommandFacts,
+} from '../index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { beatsOf, statementText } from './index.ts';
 
 const STEP_US = 250_000;
 

@@ -1,11 +1,11 @@
 /** A command's story: its most important events in order, and then its outcome. */
-import { groupBy } from '../cluster/groups';
-import type { Subject } from '../why/chain';
-import { withCommandEvents } from './command-events';
-import type { Beat, ClusterEvent, Ending, Statement, StoryFact } from './facts';
-import { objectsOf, rankOf, toneOf, weightOf } from './kinds';
-import { outcomeOf } from './outcome';
-import { eventsAfter, type StorySource } from './scope';
+import { groupBy } from '../cluster/groups.ts';
+import type { Subject } from '../why/chain.ts';
+import { withCommandEvents } from './command-events.ts';
+import type { Beat, ClusterEvent, Ending, Statement, StoryFact } from './facts.ts';
+import { objectsOf, rankOf, toneOf, weightOf } from './kinds.ts';
+import { outcomeOf } from './outcome.ts';
+import { eventsAfter, type StorySource } from './scope.ts';
 
 export const MAX_BEATS = 5;
 /** The beats that a long outcome leaves for the events. */

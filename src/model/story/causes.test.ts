@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { sample } from '../../testing/sample';
-import { nodeNamed } from '..';
-import { InlineCluster } from '../../host/inline';
-import { follow, textOf } from './testdata/audience';
+import { sample } from '../../testing/sample.ts';
+import { nodeNamed } from '../index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { follow, textOf } from './testdata/audience.ts';
 
 /** node1 leads node2 and node3, and each of the five nodes runs one task. */
 const base = new InlineCluster({ seed: 1, nodes: 5, managers: 3 });

@@ -3,8 +3,8 @@
  * follows from an earlier event. The simulator's cause IDs can't say this: a timeout has none,
  * and a batch has one.
  */
-import { oncePer } from '../../lib/base';
-import type { ClusterEvent, Happening, Trigger } from './facts';
+import { oncePer } from '../../lib/base/index.ts';
+import type { ClusterEvent, Happening, Trigger } from './facts.ts';
 
 type Kind = Happening['kind'];
 

@@ -1,13 +1,13 @@
 /**
  * Events that a command's own trace shows, but two models don't: builds, transfers, requests and brief containers.
  */
-import { familiarImage } from '../../api';
-import { nodeNamed } from '../cluster/find';
-import { groupBy } from '../cluster/groups';
-import { containerName, instructionOf } from '../cluster/names';
-import type { ApiWrite, CommandFacts } from '../commands/facts';
-import type { ClusterEvent, Happening } from './facts';
-import { refersTo, untracedCalls, type StorySource } from './scope';
+import { familiarImage } from '../../api/index.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import { groupBy } from '../cluster/groups.ts';
+import { containerName, instructionOf } from '../cluster/names.ts';
+import type { ApiWrite, CommandFacts } from '../commands/facts.ts';
+import type { ClusterEvent, Happening } from './facts.ts';
+import { refersTo, untracedCalls, type StorySource } from './scope.ts';
 
 /** A seek stops just before the events of its instant, so an event is visible a microsecond later. */
 const event = (

@@ -1,7 +1,7 @@
 /** The sentences that say why a task ended. */
-import { form, plural } from '../../i18n';
-import type { Wording } from '../../lib/base';
-import type { Happening } from './facts';
+import { form, plural } from '../../i18n/index.ts';
+import type { Wording } from '../../lib/base/index.ts';
+import type { Happening } from './facts.ts';
 
 type Values = Extract<Happening, { kind: 'task-rejected' | 'task-exited' }> &
   Readonly<{ who: string; where: string; n: number }>;

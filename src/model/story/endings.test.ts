@@ -1,10 +1,10 @@
 /** A task is ended in each way that Swarm knows, and the story has to say which. */
 import { expect, test } from 'vitest';
-import { statementText, withoutReason } from '.';
-import type { Beat } from '..';
-import { InlineCluster } from '../../host/inline';
-import { sample } from '../../testing/sample';
-import { follow, textOf } from './testdata/audience';
+import { statementText, withoutReason } from './index.ts';
+import type { Beat } from '../index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { follow, textOf } from './testdata/audience.ts';
 
 const base = new InlineCluster({ seed: 1, nodes: 2, managers: 1 });
 base.runFor(5_000_000);

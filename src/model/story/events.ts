@@ -1,9 +1,9 @@
 /** Events: the differences between two consecutive models of a cluster. */
-import type { ClusterModel } from '../cluster/facts';
-import type { Change, ClusterEvent } from './facts';
-import { loadChanges } from './load-changes';
-import { linkChanges, nodeChanges } from './node-changes';
-import { managerChanges, swarmChanges } from './swarm-changes';
+import type { ClusterModel } from '../cluster/facts.ts';
+import type { Change, ClusterEvent } from './facts.ts';
+import { loadChanges } from './load-changes.ts';
+import { linkChanges, nodeChanges } from './node-changes.ts';
+import { managerChanges, swarmChanges } from './swarm-changes.ts';
 
 const KEPT = 1200;
 const SECOND_US = 1_000_000;

@@ -1,6 +1,6 @@
 /** The types of events and of the story that is told from them. */
-import type { EntryChange, ProtocolStep } from '../../api';
-import type { Subject } from '../why/chain';
+import type { EntryChange, ProtocolStep } from '../../api/index.ts';
+import type { Subject } from '../why/chain.ts';
 
 /** The exit code doesn't tell an out-of-memory kill from any other. */
 type Exit = { code: number | undefined; isOom?: true };

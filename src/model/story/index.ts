@@ -1,4 +1,4 @@
 /** Stories and their wording. The page loads them after the first command. */
-export { beatsOf, withoutReason } from './beats';
-export { statementText, timeText } from './words';
-export { protocolBeats } from './protocol-beats';
+export { beatsOf, withoutReason } from './beats.ts';
+export { statementText, timeText } from './words.ts';
+export { protocolBeats } from './protocol-beats.ts';

@@ -1,6 +1,6 @@
 /** The part that each kind of fact plays in a story. */
-import { taggedImage } from '../../api';
-import type { Statement, StoryFact, Tone } from './facts';
+import { taggedImage } from '../../api/index.ts';
+import type { Statement, StoryFact, Tone } from './facts.ts';
 
 /** The heaviest facts become beats. `of` is the type of the objects that the fact names. */
 type Role = readonly [

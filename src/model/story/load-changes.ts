@@ -1,7 +1,7 @@
 /** The moments at which a service or container falls behind its requests, or catches up. */
-import type { ClusterModel } from '../cluster/facts';
-import { loadName } from '../cluster/load';
-import type { Change, Ending } from './facts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import { loadName } from '../cluster/load.ts';
+import type { Change, Ending } from './facts.ts';
 
 const namesBehind = ({ load }: ClusterModel) => load.behind.map(({ name }) => name);
 

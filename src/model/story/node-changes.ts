@@ -6,10 +6,10 @@ import type {
   LinkFacts,
   NetworkFacts,
   NodeFacts,
-} from '../cluster/facts';
-import { groupBy } from '../cluster/groups';
-import type { Change, Happening, ResourceType } from './facts';
-import { changedPairs, missingFrom } from './pairs';
+} from '../cluster/facts.ts';
+import { groupBy } from '../cluster/groups.ts';
+import type { Change, Happening, ResourceType } from './facts.ts';
+import { changedPairs, missingFrom } from './pairs.ts';
 
 export function* linkChanges(
   before: NetworkFacts,

@@ -1,12 +1,12 @@
 /** Overlaps updates, scaling and faults at random, and compares every outcome with the model's facts. */
 import { expect, test } from 'vitest';
-import { statementText } from '.';
-import type { Beat, ClusterModel } from '..';
-import { InlineCluster } from '../../host/inline';
-import { RandomStream } from '../../lib/base';
-import { sample } from '../../testing/sample';
-import { follow } from './testdata/audience';
-import { faultsOf, problemsOf, type Involved } from './testdata/truth';
+import { statementText } from './index.ts';
+import type { Beat, ClusterModel } from '../index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { RandomStream } from '../../lib/base/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { follow } from './testdata/audience.ts';
+import { faultsOf, problemsOf, type Involved } from './testdata/truth.ts';
 
 const SERVICES = ['web', 'api'];
 const INPUTS = 10;

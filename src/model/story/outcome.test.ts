@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Beat } from '..';
-import { InlineCluster } from '../../host/inline';
-import { follow, textOf } from './testdata/audience';
+import type { Beat } from '../index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { follow, textOf } from './testdata/audience.ts';
 
 const base = new InlineCluster({ seed: 1, nodes: 5, managers: 3 });
 base.startExec('node1', 'docker service create -q --name web -p 80:80 --replicas 6 nginx:1.28');

@@ -2,17 +2,17 @@
  * The outcome of a command: the present state of the objects that it involves. One rule decides it. Everything
  * that is still wrong with them is told, whichever input caused it, and good news is told only if nothing is.
  */
-import type { ClusterModel, ServiceFacts, TaskFacts } from '../cluster/facts';
-import { groupBy } from '../cluster/groups';
-import { isEqual } from '../cluster/share';
-import { isClientWrite } from '../commands/entries';
-import { failureOf, type CommandFacts } from '../commands/facts';
-import type { ClusterEvent, Ending, StoryFact } from './facts';
-import { toneOf } from './kinds';
-import { loadStates } from './load-changes';
-import { isClusterWide, type StorySource } from './scope';
-import { isWritten, serviceStates } from './service-states';
-import { swarmStates } from './swarm-states';
+import type { ClusterModel, ServiceFacts, TaskFacts } from '../cluster/facts.ts';
+import { groupBy } from '../cluster/groups.ts';
+import { isEqual } from '../cluster/share.ts';
+import { isClientWrite } from '../commands/entries.ts';
+import { failureOf, type CommandFacts } from '../commands/facts.ts';
+import type { ClusterEvent, Ending, StoryFact } from './facts.ts';
+import { toneOf } from './kinds.ts';
+import { loadStates } from './load-changes.ts';
+import { isClusterWide, type StorySource } from './scope.ts';
+import { isWritten, serviceStates } from './service-states.ts';
+import { swarmStates } from './swarm-states.ts';
 
 const SEVERITY = ['broken', 'pending', 'plain'];
 

@@ -1,9 +1,9 @@
 /** The stories of the Raft and Gossip views. Each case plays commands, and tells the story of the last one. */
 import { expect, test } from 'vitest';
-import type { Protocol } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { sample } from '../../testing/sample';
-import { follow, textOf } from './testdata/audience';
+import type { Protocol } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { follow, textOf } from './testdata/audience.ts';
 
 const WRITE = 'docker node update --label-add x=1 node1';
 const SPLIT = 'chaos partition node1,node4';

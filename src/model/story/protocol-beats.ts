@@ -1,11 +1,11 @@
 /** A command's story in the Raft or Gossip view, told from the steps that the nodes recorded. */
-import type { Protocol, ProtocolStep } from '../../api';
-import { groupBy } from '../cluster/groups';
-import { beatOf, beatsOf, MAX_BEATS } from './beats';
-import { FAULTS, HALTS, REPAIRS } from './causes';
-import type { Beat, ClusterEvent } from './facts';
-import { weightOf } from './kinds';
-import { isClusterWide, SILENCE_US, type StorySource } from './scope';
+import type { Protocol, ProtocolStep } from '../../api/index.ts';
+import { groupBy } from '../cluster/groups.ts';
+import { beatOf, beatsOf, MAX_BEATS } from './beats.ts';
+import { FAULTS, HALTS, REPAIRS } from './causes.ts';
+import type { Beat, ClusterEvent } from './facts.ts';
+import { weightOf } from './kinds.ts';
+import { isClusterWide, SILENCE_US, type StorySource } from './scope.ts';
 
 type Step = ClusterEvent & { readonly fact: ProtocolStep; readonly cause: number };
 

@@ -1,7 +1,7 @@
 /** The sentences of the steps of Raft and gossip. */
-import type { ProtocolStep } from '../../api';
-import { form, formatList, plural, t } from '../../i18n';
-import type { Wording } from '../../lib/base';
+import type { ProtocolStep } from '../../api/index.ts';
+import { form, formatList, plural, t } from '../../i18n/index.ts';
+import type { Wording } from '../../lib/base/index.ts';
 
 type Values = ProtocolStep & Readonly<{ who: string; n: number }>;
 

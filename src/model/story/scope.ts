@@ -1,11 +1,11 @@
 /** Selection of the events that belong to a command, as opposed to those that only happened at the same time. */
-import type { XrayEvent } from '../../host';
-import type { ClusterModel } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import { flagValues, isFromRealShell } from '../commands/facts';
-import type { ApiWrite, CommandFacts, CommandFault } from '../commands/facts';
-import { causesOf, FAULTS, HALTS, isBoot, perObject, REPAIRS } from './causes';
-import type { ClusterEvent, Happening } from './facts';
+import type { XrayEvent } from '../../host/index.ts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import { flagValues, isFromRealShell } from '../commands/facts.ts';
+import type { ApiWrite, CommandFacts, CommandFault } from '../commands/facts.ts';
+import { causesOf, FAULTS, HALTS, isBoot, perObject, REPAIRS } from './causes.ts';
+import type { ClusterEvent, Happening } from './facts.ts';
 
 export interface StorySource {
   /** `facts` is undefined on an earlier simulator build, and for a node that was added or deleted. */

@@ -1,12 +1,12 @@
 /** The present state of a service, whichever input caused it: its update, its replicas and its surplus tasks. */
-import type { ServiceFacts, TaskFacts } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import { isEqual } from '../cluster/share';
-import { hasFailed } from '../cluster/tasks';
-import type { Ending, StoryFact } from './facts';
-import { toneOf } from './kinds';
-import type { StorySource } from './scope';
-import { slotsOf } from './triggers';
+import type { ServiceFacts, TaskFacts } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import { isEqual } from '../cluster/share.ts';
+import { hasFailed } from '../cluster/tasks.ts';
+import type { Ending, StoryFact } from './facts.ts';
+import { toneOf } from './kinds.ts';
+import type { StorySource } from './scope.ts';
+import { slotsOf } from './triggers.ts';
 
 /** A restart loop that began this long before a command is still news. */
 const LOOP_US = 30_000_000;

@@ -5,17 +5,17 @@ import type {
   ServiceFacts,
   SwarmRecords,
   TaskFacts,
-} from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import { groupBy } from '../cluster/groups';
-import { isRunningManager } from '../cluster/managers';
-import { isEqual } from '../cluster/share';
-import { endedUnhealthy } from '../cluster/tasks';
-import { entryChange, isClientWrite } from '../commands/entries';
-import type { Change, Happening, Pace } from './facts';
-import { resourceChanges } from './node-changes';
-import { changedPairs } from './pairs';
-import { electionTriggers, taskTriggers } from './triggers';
+} from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import { groupBy } from '../cluster/groups.ts';
+import { isRunningManager } from '../cluster/managers.ts';
+import { isEqual } from '../cluster/share.ts';
+import { endedUnhealthy } from '../cluster/tasks.ts';
+import { entryChange, isClientWrite } from '../commands/entries.ts';
+import type { Change, Happening, Pace } from './facts.ts';
+import { resourceChanges } from './node-changes.ts';
+import { changedPairs } from './pairs.ts';
+import { electionTriggers, taskTriggers } from './triggers.ts';
 
 /** An election takes milliseconds, so one update can hold all of it. */
 const ELECTION: readonly Happening['kind'][] = [

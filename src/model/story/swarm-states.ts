@@ -1,8 +1,8 @@
 /** The present state of a swarm's managers, and of the nodes that a story names. */
-import type { ClusterModel, ManagerFacts, NodeFacts } from '../cluster/facts';
-import { managerNamed } from '../cluster/find';
-import { REPAIRS } from './causes';
-import type { ClusterEvent, Ending, StoryFact } from './facts';
+import type { ClusterModel, ManagerFacts, NodeFacts } from '../cluster/facts.ts';
+import { managerNamed } from '../cluster/find.ts';
+import { REPAIRS } from './causes.ts';
+import type { ClusterEvent, Ending, StoryFact } from './facts.ts';
 
 export function* swarmStates(
   model: ClusterModel,

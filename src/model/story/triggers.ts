@@ -1,10 +1,10 @@
 /** The possible causes of an election or a task's change, judged from the state in which it happened. */
-import { oncePer } from '../../lib/base';
-import type { ClusterModel, ServiceFacts, TaskFacts } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import { groupBy } from '../cluster/groups';
-import { hasEnded } from '../cluster/tasks';
-import type { Happening, Trigger } from './facts';
+import { oncePer } from '../../lib/base/index.ts';
+import type { ClusterModel, ServiceFacts, TaskFacts } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import { groupBy } from '../cluster/groups.ts';
+import { hasEnded } from '../cluster/tasks.ts';
+import type { Happening, Trigger } from './facts.ts';
 
 export const electionTriggers = ({ managers }: ClusterModel): Trigger[] =>
   managers.flatMap(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { statementText } from './words';
+import { statementText } from './words.ts';
 
 test('tasks and their nodes are listed in the same order', () => {
   const names = ['web.7', 'web.6'];

@@ -1,10 +1,18 @@
 /** The sentences of events and outcomes. */
-import { form, formatList, formatNumber, inContext, plural, t, translated } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
-import { entryNames } from '../commands/entry-words';
-import { ENDING_WORDING, oomText } from './ending-words';
-import type { Beat, Statement, StoryFact } from './facts';
-import { PROTOCOL_WORDING } from './protocol-words';
+import {
+  form,
+  formatList,
+  formatNumber,
+  inContext,
+  plural,
+  t,
+  translated,
+} from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
+import { entryNames } from '../commands/entry-words.ts';
+import { ENDING_WORDING, oomText } from './ending-words.ts';
+import type { Beat, Statement, StoryFact } from './facts.ts';
+import { PROTOCOL_WORDING } from './protocol-words.ts';
 
 /** `who` lists the named objects, `where` lists their nodes, and `n` counts the objects. */
 type Values = StoryFact & Readonly<{ who: string; first: string; where: string; n: number }>;

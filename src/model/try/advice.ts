@@ -1,17 +1,17 @@
 /** The search for a change that helps against a finding, and for what that change makes worse. */
-import { isEqual } from '../cluster/share';
-import { editStack, readStack } from '../stack';
-import type { StackEdit, StackPlan } from '../stack/plan';
-import type { Baseline } from './baseline';
-import { candidatesFor, LABS, type Candidate } from './changes';
-import { neededBy } from './effects';
-import { failuresOf, idOf } from './failures';
-import { effectOn, findingOf, ranked } from './findings';
-import { Refused } from './recording';
-import type { Advice, Effect, Failure, Finding, Fix, Report, Run } from './report';
-import { playRun, runsOf, SLOW, type Stage } from './runs';
-import type { Stages } from './stages';
-import { isWorse, worstOf, type Verdict } from './verdict';
+import { isEqual } from '../cluster/share.ts';
+import { editStack, readStack } from '../stack/index.ts';
+import type { StackEdit, StackPlan } from '../stack/plan.ts';
+import type { Baseline } from './baseline.ts';
+import { candidatesFor, LABS, type Candidate } from './changes.ts';
+import { neededBy } from './effects.ts';
+import { failuresOf, idOf } from './failures.ts';
+import { effectOn, findingOf, ranked } from './findings.ts';
+import { Refused } from './recording.ts';
+import type { Advice, Effect, Failure, Finding, Fix, Report, Run } from './report.ts';
+import { playRun, runsOf, SLOW, type Stage } from './runs.ts';
+import type { Stages } from './stages.ts';
+import { isWorse, worstOf, type Verdict } from './verdict.ts';
 
 interface Search {
   readonly stages: Stages;

@@ -1,12 +1,12 @@
 /** The working stack with steady traffic, as a snapshot that every run starts from. */
-import { ALLOW_APPS, appLine, trafficLine } from '../../api';
-import type { Sandbox } from '../../host';
-import type { PlannedService, StackPlan, StackTarget } from '../stack/plan';
-import { whyDown } from './causes';
-import { Recording, stepOrThrow } from './recording';
-import type { Cause, Note, Variant } from './report';
-import { lastEnded, type ServiceState } from './service-state';
-import { APP_START_US, CONTAINER_START_MS, healthOf, startUsOf } from './timing';
+import { ALLOW_APPS, appLine, trafficLine } from '../../api/index.ts';
+import type { Sandbox } from '../../host/index.ts';
+import type { PlannedService, StackPlan, StackTarget } from '../stack/plan.ts';
+import { whyDown } from './causes.ts';
+import { Recording, stepOrThrow } from './recording.ts';
+import type { Cause, Note, Variant } from './report.ts';
+import { lastEnded, type ServiceState } from './service-state.ts';
+import { APP_START_US, CONTAINER_START_MS, healthOf, startUsOf } from './timing.ts';
 
 export const FAST: Variant = { start: 'fast', sigterm: 'graceful' };
 

@@ -1,10 +1,10 @@
 /** The causes of what a run did to one service, from the states of its tasks. */
-import { slotOf } from '../cluster/tasks';
-import type { Recording } from './recording';
-import type { Cause, Failure } from './report';
-import { isBrokenRelease, lastEnded, type ServiceState } from './service-state';
-import { healthOf } from './timing';
-import type { Verdict } from './verdict';
+import { slotOf } from '../cluster/tasks.ts';
+import type { Recording } from './recording.ts';
+import type { Cause, Failure } from './report.ts';
+import { isBrokenRelease, lastEnded, type ServiceState } from './service-state.ts';
+import { healthOf } from './timing.ts';
+import type { Verdict } from './verdict.ts';
 
 /** One service's part in a run. */
 export interface Course {

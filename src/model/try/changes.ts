@@ -1,10 +1,10 @@
 /** The small changes to a stack file that may help against each cause, and their edits. */
-import { traefikLabelPrefix } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { looksLikeFile } from '../stack/data';
-import type { EditValue, PlannedService, StackEdit, StackPlan } from '../stack/plan';
-import type { Cause, Change } from './report';
-import { healthOf, startUsOf } from './timing';
+import { traefikLabelPrefix } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { looksLikeFile } from '../stack/data.ts';
+import type { EditValue, PlannedService, StackEdit, StackPlan } from '../stack/plan.ts';
+import type { Cause, Change } from './report.ts';
+import { healthOf, startUsOf } from './timing.ts';
 
 type Kind = Change['kind'];
 

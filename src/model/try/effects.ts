@@ -1,10 +1,10 @@
 /** The verdict on each service after a run. */
-import { SECOND_US } from '../../lib/base';
-import type { PlannedService } from '../stack/plan';
-import type { Baseline } from './baseline';
-import { dataLoss, harmlessCause, lastingDamage, passingCause, type Course } from './causes';
-import type { Recording } from './recording';
-import type { Cause, Effect, Failure, Strip } from './report';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { PlannedService } from '../stack/plan.ts';
+import type { Baseline } from './baseline.ts';
+import { dataLoss, harmlessCause, lastingDamage, passingCause, type Course } from './causes.ts';
+import type { Recording } from './recording.ts';
+import type { Cause, Effect, Failure, Strip } from './report.ts';
 import {
   endsInBadLuck,
   isWorse,
@@ -13,7 +13,7 @@ import {
   severityOf,
   worstOf,
   type RequestResult,
-} from './verdict';
+} from './verdict.ts';
 
 const STRIP_BARS = 30;
 /** The bars that show how a run ends. */

@@ -1,8 +1,8 @@
 /** The verdicts that depend on the Docker release. The other tests of trials run on the default one. */
 import { expect, it } from 'vitest';
-import { RELEASES, type Release } from '../../api/versions';
-import { inlinePool, planOf } from '../../testing/stack-trials';
-import { StackTrial } from '.';
+import { RELEASES, type Release } from '../../api/versions/index.ts';
+import { inlinePool, planOf } from '../../testing/stack-trials.ts';
+import { StackTrial } from './index.ts';
 
 const stackOf = (services: object) =>
   JSON.stringify({ version: '3.8', services, volumes: { data: {} } });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { IS_GATE } from '../../testing/sample';
-import { exampleStack, inlinePool, planOf } from '../../testing/stack-trials';
-import { isWorse, StackTrial } from '.';
+import { IS_GATE } from '../../testing/sample.ts';
+import { exampleStack, inlinePool, planOf } from '../../testing/stack-trials.ts';
+import { isWorse, StackTrial } from './index.ts';
 
 /** Each example's first finding, and the changes that remove it. */
 const EXAMPLES = [

@@ -1,10 +1,10 @@
 /** The failures of a stack, and how each one is played. Untranslated: its strings are commands. */
-import { imageVersion, type AppVersion } from '../../api';
-import { SECOND_US, singleQuote } from '../../lib/base';
-import { nodeNamed } from '../cluster/find';
-import type { Baseline } from './baseline';
-import type { Recording } from './recording';
-import type { Failure, NodeFailureKind, ServiceFailureKind } from './report';
+import { imageVersion, type AppVersion } from '../../api/index.ts';
+import { SECOND_US, singleQuote } from '../../lib/base/index.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import type { Baseline } from './baseline.ts';
+import type { Recording } from './recording.ts';
+import type { Failure, NodeFailureKind, ServiceFailureKind } from './report.ts';
 
 const REBOOT_US = 30 * SECOND_US;
 /** The duration of a partition or a registry outage. It ends sooner if the stack has recovered anyway. */

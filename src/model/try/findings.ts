@@ -1,9 +1,9 @@
 /** Findings: the runs of one failure, summed up as a verdict with ranges. */
-import type { PlannedService } from '../stack/plan';
-import { FAST, type Baseline } from './baseline';
-import { idOf } from './failures';
-import type { Cause, Effect, Failure, Finding, Range, Run, Variant } from './report';
-import { isWorse, severityOf } from './verdict';
+import type { PlannedService } from '../stack/plan.ts';
+import { FAST, type Baseline } from './baseline.ts';
+import { idOf } from './failures.ts';
+import type { Cause, Effect, Failure, Finding, Range, Run, Variant } from './report.ts';
+import { isWorse, severityOf } from './verdict.ts';
 
 /** Among findings with the same verdict, the plainest failure comes first. */
 const ORDER: readonly Failure['kind'][] = [

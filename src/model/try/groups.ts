@@ -1,10 +1,10 @@
 /** The findings of a report as its readers get them: each cause once, with all the services that it hits. */
-import { formatList, t } from '../../i18n';
-import { assumptionLines, type StackPlan } from '../stack';
-import { isVague, neededBy } from './effects';
-import { findingOf, ranked } from './findings';
-import type { Finding, Report, Strip } from './report';
-import { isWorse } from './verdict';
+import { formatList, t } from '../../i18n/index.ts';
+import { assumptionLines, type StackPlan } from '../stack/index.ts';
+import { isVague, neededBy } from './effects.ts';
+import { findingOf, ranked } from './findings.ts';
+import type { Finding, Report, Strip } from './report.ts';
+import { isWorse } from './verdict.ts';
 import {
   alsoText,
   causeText,
@@ -13,7 +13,7 @@ import {
   findingLabel,
   noteText,
   rangeText,
-} from './words';
+} from './words.ts';
 
 /** The findings with one cause. The first is the worst one, unless that concerns only monitoring. */
 export type Group = readonly [Finding, ...Finding[]];

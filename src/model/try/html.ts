@@ -1,16 +1,16 @@
 /** A stack's report as one HTML page, without scripts or external files. */
-import { language, t } from '../../i18n';
-import { oncePer } from '../../lib/base';
+import { language, t } from '../../i18n/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
 import {
   changedLines,
   quoteMasker,
   warningGroups,
   type ChangedLine,
   type StackPlan,
-} from '../stack';
-import { assumptionsOf, groupLines, groupsOf, toneOf, type Group } from './groups';
-import type { Advice, Change, Finding, Patch, Report } from './report';
-import { todoOf } from './todo';
+} from '../stack/index.ts';
+import { assumptionsOf, groupLines, groupsOf, toneOf, type Group } from './groups.ts';
+import type { Advice, Change, Finding, Patch, Report } from './report.ts';
+import { todoOf } from './todo.ts';
 import {
   adviceLines,
   changeText,
@@ -21,7 +21,7 @@ import {
   patchLines,
   rangeText,
   warningsIn,
-} from './words';
+} from './words.ts';
 
 // untranslated: CSS
 const STYLE = `

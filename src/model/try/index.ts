@@ -7,12 +7,12 @@ export {
   otherServicesText,
   toneOf,
   type Group,
-} from './groups';
-export { reportHtml } from './html';
-export { workerPool, workersFor } from './pool';
-export type * from './report';
-export { APP_START_US } from './timing';
-export { todoOf } from './todo';
-export { StackTrial } from './trial';
-export { isWorse, VERDICTS } from './verdict';
-export * from './words';
+} from './groups.ts';
+export { reportHtml } from './html.ts';
+export { workerPool, workersFor } from './pool.ts';
+export type * from './report.ts';
+export { APP_START_US } from './timing.ts';
+export { todoOf } from './todo.ts';
+export { StackTrial } from './trial.ts';
+export { isWorse, VERDICTS } from './verdict.ts';
+export * from './words.ts';

@@ -1,10 +1,10 @@
 /** All the fixes for a stack as one patch, and what that patch makes worse. */
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
-import { isEqual } from '../cluster/share';
-import type { StackEdit, StackPlan } from '../stack/plan';
-import { earlierRuns, replanned, worseEffect } from './advice';
-import { findingOf } from './findings';
-import type { Advice, Change, Patch, Report } from './report';
+import { isEqual } from '../cluster/share.ts';
+import type { StackEdit, StackPlan } from '../stack/plan.ts';
+import { earlierRuns, replanned, worseEffect } from './advice.ts';
+import { findingOf } from './findings.ts';
+import type { Advice, Change, Patch, Report } from './report.ts';
 
 const CONTEXT_LINES = 2;
 

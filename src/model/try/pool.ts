@@ -1,8 +1,8 @@
 /** A pool with one worker for each cluster. In Node.js, call `installWorkers` first. */
-import { createHost } from '../../host/create';
-import { scenarioWith } from '../../sim/loop/scenario';
-import type { StackPlan } from '../stack/plan';
-import type { Pool } from './report';
+import { createHost } from '../../host/create.ts';
+import { scenarioWith } from '../../sim/loop/scenario.ts';
+import type { StackPlan } from '../stack/plan.ts';
+import type { Pool } from './report.ts';
 
 const MIB = 2 ** 20;
 

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { sample } from '../../testing/sample';
-import { exampleStack, inlinePool, planOf, trickyStack } from '../../testing/stack-trials';
-import { editStack } from '../stack';
+import { sample } from '../../testing/sample.ts';
+import { exampleStack, inlinePool, planOf, trickyStack } from '../../testing/stack-trials.ts';
+import { editStack } from '../stack/index.ts';
 import {
   assumptionsOf,
   causeText,
@@ -15,12 +15,12 @@ import {
   StackTrial,
   todoOf,
   workersFor,
-} from '.';
-import { findingLabel } from './words';
-import { idOf } from './failures';
-import { groupLines } from './groups';
-import { unifiedDiff } from './patch';
-import type { Failure } from './report';
+} from './index.ts';
+import { findingLabel } from './words.ts';
+import { idOf } from './failures.ts';
+import { groupLines } from './groups.ts';
+import { unifiedDiff } from './patch.ts';
+import type { Failure } from './report.ts';
 
 async function play(text: string, ids: RegExp) {
   const trial = new StackTrial(planOf(text), inlinePool());

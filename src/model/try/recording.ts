@@ -1,14 +1,14 @@
 /** One run in a sandbox: the states and requests so far, and the decision that the cluster has settled. */
-import { sumOfCounts, type RequestSecond } from '../../api';
-import type { Sandbox, SandboxStep } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import type { ClusterModel, TaskFacts } from '../cluster/facts';
-import { modelOf } from '../cluster/model';
-import type { PlannedService, StackTarget } from '../stack/plan';
-import type { Variant } from './report';
-import { isBrokenRelease, stateOf, type Damage, type ServiceState } from './service-state';
-import { delaysOf, startUsOf } from './timing';
-import { RECOVERED_US, type RequestResult } from './verdict';
+import { sumOfCounts, type RequestSecond } from '../../api/index.ts';
+import type { Sandbox, SandboxStep } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ClusterModel, TaskFacts } from '../cluster/facts.ts';
+import { modelOf } from '../cluster/model.ts';
+import type { PlannedService, StackTarget } from '../stack/plan.ts';
+import type { Variant } from './report.ts';
+import { isBrokenRelease, stateOf, type Damage, type ServiceState } from './service-state.ts';
+import { delaysOf, startUsOf } from './timing.ts';
+import { RECOVERED_US, type RequestResult } from './verdict.ts';
 
 const POLL_US = 2 * SECOND_US;
 const DEFAULT_TIMEOUT_US = 2 * SECOND_US;

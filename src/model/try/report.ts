@@ -1,9 +1,9 @@
 /** Types for the results of playing failures on a stack. All but `Pool` and `Watch` are plain data. */
-import type { Sandbox } from '../../host';
-import type { Scenario } from '../../sim/loop';
-import type { StackEdit, StackPlan } from '../stack/plan';
-import type { Subject } from '../why/chain';
-import type { Verdict } from './verdict';
+import type { Sandbox } from '../../host/index.ts';
+import type { Scenario } from '../../sim/loop/index.ts';
+import type { StackEdit, StackPlan } from '../stack/plan.ts';
+import type { Subject } from '../why/chain.ts';
+import type { Verdict } from './verdict.ts';
 
 /** The clusters that runs are spread over. */
 export interface Pool {

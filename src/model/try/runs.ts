@@ -1,10 +1,10 @@
 /** The runs of one failure, under each assumption that can make a difference. */
-import type { Sandbox } from '../../host';
-import { variantLines, type Baseline } from './baseline';
-import { effectsOf } from './effects';
-import { inflict } from './failures';
-import { Recording } from './recording';
-import type { Failure, Run, Variant } from './report';
+import type { Sandbox } from '../../host/index.ts';
+import { variantLines, type Baseline } from './baseline.ts';
+import { effectsOf } from './effects.ts';
+import { inflict } from './failures.ts';
+import { Recording } from './recording.ts';
+import type { Failure, Run, Variant } from './report.ts';
 
 export const SLOW: Variant = { start: 'slow', sigterm: 'graceful' };
 

@@ -1,9 +1,9 @@
 /** The state of one service at one moment of a run. */
-import { splitVersion } from '../../api';
-import type { ClusterModel, ServiceFacts, TaskFacts } from '../cluster/facts';
-import { hasEnded } from '../cluster/tasks';
-import type { PlannedService } from '../stack/plan';
-import { healthOf } from './timing';
+import { splitVersion } from '../../api/index.ts';
+import type { ClusterModel, ServiceFacts, TaskFacts } from '../cluster/facts.ts';
+import { hasEnded } from '../cluster/tasks.ts';
+import type { PlannedService } from '../stack/plan.ts';
+import { healthOf } from './timing.ts';
 
 /** The damage that the managers' records don't show. */
 export interface Damage {

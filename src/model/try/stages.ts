@@ -1,10 +1,10 @@
 /** The clusters of a pool, lent to one job at a time. Each deploys a plan once, and keeps it as a snapshot. */
-import { versionNamed } from '../../api/versions';
-import type { Sandbox } from '../../host';
-import type { StackPlan } from '../stack/plan';
-import { deploy, takeBaseline, type Baseline } from './baseline';
-import type { Pool } from './report';
-import type { Stage } from './runs';
+import { versionNamed } from '../../api/versions/index.ts';
+import type { Sandbox } from '../../host/index.ts';
+import type { StackPlan } from '../stack/plan.ts';
+import { deploy, takeBaseline, type Baseline } from './baseline.ts';
+import type { Pool } from './report.ts';
+import type { Stage } from './runs.ts';
 
 /** The snapshots of the user's file, and of its latest edited version. */
 const ORIGINAL = 1;

@@ -1,16 +1,16 @@
 /** The test behind a lab's "survives" goal, on a copy of the learner's own cluster. */
-import { ALLOW_APPS } from '../../api';
-import type { Sandbox } from '../../host';
-import { modelOf } from '../cluster/model';
-import { planRunning } from '../stack';
-import { takeBaseline } from './baseline';
-import { failuresOf } from './failures';
-import { deployFindings, findingOf } from './findings';
-import type { Failure, Finding } from './report';
-import { runsOf } from './runs';
-import { isWorse, type Verdict } from './verdict';
+import { ALLOW_APPS } from '../../api/index.ts';
+import type { Sandbox } from '../../host/index.ts';
+import { modelOf } from '../cluster/model.ts';
+import { planRunning } from '../stack/index.ts';
+import { takeBaseline } from './baseline.ts';
+import { failuresOf } from './failures.ts';
+import { deployFindings, findingOf } from './findings.ts';
+import type { Failure, Finding } from './report.ts';
+import { runsOf } from './runs.ts';
+import { isWorse, type Verdict } from './verdict.ts';
 
-export { Refused } from './recording';
+export { Refused } from './recording.ts';
 
 export interface Survival {
   readonly scope: 'stack' | 'service';

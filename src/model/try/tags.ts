@@ -1,7 +1,7 @@
 /** Image tags that the registry lacks. The runs can't show them, because there every image exists. */
-import type { Sandbox } from '../../host';
-import { singleQuote } from '../../lib/base';
-import type { StackPlan } from '../stack/plan';
+import type { Sandbox } from '../../host/index.ts';
+import { singleQuote } from '../../lib/base/index.ts';
+import type { StackPlan } from '../stack/plan.ts';
 
 const ASK = "curl -so /dev/null -w '%{http_code} ' --unix-socket /var/run/docker.sock";
 

@@ -1,8 +1,8 @@
 /** The assumed start times, and the delays that a service's settings allow. */
-import type { ServiceSpec } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import type { PlannedService } from '../stack/plan';
-import type { Variant } from './report';
+import type { ServiceSpec } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { PlannedService } from '../stack/plan.ts';
+import type { Variant } from './report.ts';
 
 /** Real engines took this long to start a container, on an idle host and on a busy one. */
 export const CONTAINER_START_MS = { fast: 400, slow: 1900 } as const;

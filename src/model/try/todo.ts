@@ -1,11 +1,11 @@
 /** The few things that a stack's owner should do first, from its warnings and its worst causes. */
-import { formatList, t } from '../../i18n';
-import { warningGroups } from '../stack';
-import { remediesFor } from './changes';
-import { groupsOf, hurts, worstByService } from './groups';
-import type { Change, Finding, Report } from './report';
-import { healthOf } from './timing';
-import { changeTitle, warningsIn } from './words';
+import { formatList, t } from '../../i18n/index.ts';
+import { warningGroups } from '../stack/index.ts';
+import { remediesFor } from './changes.ts';
+import { groupsOf, hurts, worstByService } from './groups.ts';
+import type { Change, Finding, Report } from './report.ts';
+import { healthOf } from './timing.ts';
+import { changeTitle, warningsIn } from './words.ts';
 
 const MAX_ITEMS = 3;
 

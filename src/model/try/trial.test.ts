@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { parseRun } from '../../host';
-import { InlineCluster } from '../../host/inline';
-import { sample } from '../../testing/sample';
-import { exampleStack, inlinePool, planOf } from '../../testing/stack-trials';
-import { adviceLines, findingLabel, findingLines, groupsOf, StackTrial, todoOf } from '.';
-import { idOf } from './failures';
-import type { Pool } from './report';
+import { parseRun } from '../../host/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { exampleStack, inlinePool, planOf } from '../../testing/stack-trials.ts';
+import { adviceLines, findingLabel, findingLines, groupsOf, StackTrial, todoOf } from './index.ts';
+import { idOf } from './failures.ts';
+import type { Pool } from './report.ts';
 
 const web = (...settings: string[]) =>
   ['services:\n  web:', 'image: example/web:1', 'ports: ["80:3000"]', ...settings].join('\n    ');

@@ -1,11 +1,11 @@
 /** The failure test of one stack: its report, advice and replays. Results don't depend on the pool's size. */
-import type { StackPlan } from '../stack/plan';
-import type { Subject } from '../why/chain';
-import { searchAdvice } from './advice';
-import { failuresOf } from './failures';
-import { deployFindings, effectOn, findingOf, ranked, withLuck } from './findings';
-import { combine, worseAfter } from './patch';
-import { Refused } from './recording';
+import type { StackPlan } from '../stack/plan.ts';
+import type { Subject } from '../why/chain.ts';
+import { searchAdvice } from './advice.ts';
+import { failuresOf } from './failures.ts';
+import { deployFindings, effectOn, findingOf, ranked, withLuck } from './findings.ts';
+import { combine, worseAfter } from './patch.ts';
+import { Refused } from './recording.ts';
 import type {
   Advice,
   Cause,
@@ -17,10 +17,10 @@ import type {
   Report,
   Run,
   Watch,
-} from './report';
-import { playRun, runsOf } from './runs';
-import { Stages } from './stages';
-import { missingTags } from './tags';
+} from './report.ts';
+import { playRun, runsOf } from './runs.ts';
+import { Stages } from './stages.ts';
+import { missingTags } from './tags.ts';
 
 /** The causes that a service's tasks explain better than its requests do. */
 const IN_TASKS: ReadonlySet<Cause['kind']> = new Set([

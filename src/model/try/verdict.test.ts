@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { endsInBadLuck, judgeRequests } from './verdict';
+import { endsInBadLuck, judgeRequests } from './verdict.ts';
 
 /** Two requests per second, where `x` fails. */
 const series = (text: string) =>

@@ -1,5 +1,5 @@
 /** Verdicts, and the verdict on a series of requests. */
-import { SECOND_US } from '../../lib/base';
+import { SECOND_US } from '../../lib/base/index.ts';
 
 /** Worst first. */
 export const VERDICTS = [

@@ -1,6 +1,6 @@
 /** The wording of a stack's report and its advice. */
-import { english, form, localized, plural, t, translated } from '../../i18n';
-import { SECOND_US, word, type Wording } from '../../lib/base';
+import { english, form, localized, plural, t, translated } from '../../i18n/index.ts';
+import { SECOND_US, word, type Wording } from '../../lib/base/index.ts';
 import type {
   Advice,
   Cause,
@@ -12,9 +12,9 @@ import type {
   Patch,
   Range,
   Report,
-} from './report';
-import { APP_START_US, CONTAINER_START_MS } from './timing';
-import { isWorse, type Verdict } from './verdict';
+} from './report.ts';
+import { APP_START_US, CONTAINER_START_MS } from './timing.ts';
+import { isWorse, type Verdict } from './verdict.ts';
 
 const VERDICT_WORDS: Readonly<Record<Verdict, string>> = localized(() => ({
   'data-left-behind': t`Data left behind`,

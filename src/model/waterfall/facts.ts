@@ -1,5 +1,5 @@
 /** The types of a waterfall. Times are virtual microseconds since the run began. */
-import type { CallOutcome, CallRecord, ClientCall } from '../../api';
+import type { CallOutcome, CallRecord, ClientCall } from '../../api/index.ts';
 
 /** A task or container, or a node that a command runs on. */
 export interface Party {

@@ -1,13 +1,13 @@
 /** The nodes' records of calls, joined into rows that have both ends. */
-import { CALLS_MAX, CLIENT_FLOWS, flowOfCall } from '../../api';
-import type { CallLogScreen, CallOutcome, CallRecord, ClientCall } from '../../api';
-import type { FailureReason, ServedRecord } from '../../api';
-import type { ClusterReport, XrayEvent } from '../../host';
-import { oncePer } from '../../lib/base';
-import type { ClusterModel } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import { groupBy } from '../cluster/groups';
-import type { CallRow, Party } from './facts';
+import { CALLS_MAX, CLIENT_FLOWS, flowOfCall } from '../../api/index.ts';
+import type { CallLogScreen, CallOutcome, CallRecord, ClientCall } from '../../api/index.ts';
+import type { FailureReason, ServedRecord } from '../../api/index.ts';
+import type { ClusterReport, XrayEvent } from '../../host/index.ts';
+import { oncePer } from '../../lib/base/index.ts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import { groupBy } from '../cluster/groups.ts';
+import type { CallRow, Party } from './facts.ts';
 
 type Cluster = Pick<ClusterModel, 'nodes' | 'services'>;
 type OnNode<T> = T & { readonly node: string };

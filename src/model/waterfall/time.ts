@@ -1,7 +1,7 @@
 /** The division of a request's time among its calls. */
-import { groupBy } from '../cluster/groups';
-import type { CallRow, LongestWait } from './facts';
-import { inOrder } from './records';
+import { groupBy } from '../cluster/groups.ts';
+import type { CallRow, LongestWait } from './facts.ts';
+import { inOrder } from './records.ts';
 
 interface Span {
   readonly startedAt: number;

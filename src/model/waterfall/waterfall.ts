@@ -1,9 +1,9 @@
 /** The tree of a request's calls. Nodes drop old records, so a waterfall remembers those that it has shown. */
-import { flowOfCall } from '../../api';
-import { groupBy } from '../cluster/groups';
-import type { CallRow, NestedRow, Waterfall } from './facts';
-import { inOrder, type CallRecords } from './records';
-import { longestWait } from './time';
+import { flowOfCall } from '../../api/index.ts';
+import { groupBy } from '../cluster/groups.ts';
+import type { CallRow, NestedRow, Waterfall } from './facts.ts';
+import { inOrder, type CallRecords } from './records.ts';
+import { longestWait } from './time.ts';
 
 /** A chain of calls can loop, as when a proxy forwards to itself. */
 const MAX_DEPTH = 32;

@@ -1,11 +1,11 @@
 /** The user's own action that gave an error, in a form that a trial can repeat. */
-import { baseOf } from '../../lib/go-compat';
-import type { CommandFacts, DockerCall } from '../commands/facts';
-import type { Fix, Link, NodeCommand, Subject } from './chain';
-import { failedPart } from './host/commands';
-import type { Inquiry } from './inquiry';
-import { commandLine, inFolder } from './recreate';
-import { unattended, withArgument } from './retry';
+import { baseOf } from '../../lib/go-compat/index.ts';
+import type { CommandFacts, DockerCall } from '../commands/facts.ts';
+import type { Fix, Link, NodeCommand, Subject } from './chain.ts';
+import { failedPart } from './host/commands.ts';
+import type { Inquiry } from './inquiry.ts';
+import { commandLine, inFolder } from './recreate.ts';
+import { unattended, withArgument } from './retry.ts';
 
 /** The time after which a repeated action is stopped. */
 const LIMIT_SECONDS = 20;

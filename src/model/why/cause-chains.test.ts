@@ -1,5 +1,5 @@
 /** Chains of causes that cross containers, services and networks. */
-import { sampledWhyCases } from '../../testing/why-cases';
+import { sampledWhyCases } from '../../testing/why-cases.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const JOIN =

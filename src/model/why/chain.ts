@@ -1,5 +1,5 @@
 /** An explanation: the chain of facts from a symptom to its cause. */
-import type { Message } from '../../lib/base';
+import type { Message } from '../../lib/base/index.ts';
 
 export const SUBJECT_TYPES = [
   'container',

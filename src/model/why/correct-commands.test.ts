@@ -1,5 +1,5 @@
 /** Correct commands that resemble beginners' mistakes. */
-import { whyCases } from '../../testing/why-cases';
+import { whyCases } from '../../testing/why-cases.ts';
 
 const WEB = 'docker run -d --name web -p 80:80 nginx:alpine';
 const INIT = 'docker swarm init --advertise-addr eth0';

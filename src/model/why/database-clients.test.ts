@@ -1,7 +1,7 @@
 /** Database clients whose failure crosses several areas, and one that does not fail. */
-import { sample } from '../../testing/sample';
-import { whyCases, type WhyCase } from '../../testing/why-cases';
-import { compose } from '../../testing/why-rows';
+import { sample } from '../../testing/sample.ts';
+import { whyCases, type WhyCase } from '../../testing/why-cases.ts';
+import { compose } from '../../testing/why-rows.ts';
 
 const UP = 'docker compose up -d; sleep 10';
 

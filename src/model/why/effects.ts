@@ -1,14 +1,14 @@
 /** Commands that succeeded, but left something behind that doesn't work. */
-import { flagValues, type CommandFacts, type DockerCall } from '../commands/facts';
-import { explainLateFlag } from './host/arguments';
-import { siteOf } from './host/site';
-import type { Inquiry } from './inquiry';
-import { swappedPorts } from './net/container-ports';
-import { firstFor, type Answer } from './rule';
-import { withServerCause } from './server';
-import { leftAsManager, secondSwarm } from './swarm/membership';
-import { hasEnded, isSuperseded } from './swarm/tasks';
-import { servicesOf } from './swarm/waiting';
+import { flagValues, type CommandFacts, type DockerCall } from '../commands/facts.ts';
+import { explainLateFlag } from './host/arguments.ts';
+import { siteOf } from './host/site.ts';
+import type { Inquiry } from './inquiry.ts';
+import { swappedPorts } from './net/container-ports.ts';
+import { firstFor, type Answer } from './rule.ts';
+import { withServerCause } from './server/index.ts';
+import { leftAsManager, secondSwarm } from './swarm/membership.ts';
+import { hasEnded, isSuperseded } from './swarm/tasks.ts';
+import { servicesOf } from './swarm/waiting.ts';
 
 export function explainEffects(q: Inquiry, command: CommandFacts): Answer {
   const succeeded = command.docker.filter(({ status, isRemote }) => !status && !isRemote);

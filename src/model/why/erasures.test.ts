@@ -1,9 +1,9 @@
 /** A fix that erases something says so first, and comes after every fix that doesn't. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { sourceOf } from '../../testing/why-cases';
-import { harmTexts, tryFixes, warningOf, type Fix } from '.';
-import { safestFirst } from './erasures';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { sourceOf } from '../../testing/why-cases.ts';
+import { harmTexts, tryFixes, warningOf, type Fix } from './index.ts';
+import { safestFirst } from './erasures.ts';
 
 const node = 'node1';
 const cluster = new InlineCluster({ nodes: 1 });

@@ -1,8 +1,8 @@
 /** The things that a fix's commands erase. This needs no trial, so it also holds for an untried fix. */
-import { commandsOfScript, type ScriptCommand } from '../../linux/shell/syntax/script-commands';
-import type { ClusterModel, SwarmRecords } from '../cluster/facts';
-import { managerNamed, nodeNamed } from '../cluster/find';
-import type { Erasure, Fix } from './chain';
+import { commandsOfScript, type ScriptCommand } from '../../linux/shell/syntax/script-commands.ts';
+import type { ClusterModel, SwarmRecords } from '../cluster/facts.ts';
+import { managerNamed, nodeNamed } from '../cluster/find.ts';
+import type { Erasure, Fix } from './chain.ts';
 
 export const isEmpty = ({ services, secrets, configs }: SwarmRecords): boolean =>
   services.length + secrets.length + configs.length === 0;

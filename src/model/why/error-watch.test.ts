@@ -1,9 +1,9 @@
 /** Fixes that pass their own test, and that only the user's action or a new error shows to be wrong. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { sample } from '../../testing/sample';
-import { sourceOf } from '../../testing/why-cases';
-import { explain, tryFixes, type Fix } from '.';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { sourceOf } from '../../testing/why-cases.ts';
+import { explain, tryFixes, type Fix } from './index.ts';
 
 const node = 'node1';
 

@@ -2,14 +2,14 @@
  * The rule for every tried fix: the user's own action no longer gives the error, and no new error replaces it.
  * It goes by the copy's evidence, because a client may print an error and exit with 0, or start and then crash.
  */
-import type { ContainerSummary, Evidence, LookAnswer } from '../../api';
-import type { Sandbox } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import type { ServiceFacts } from '../cluster/facts';
-import { modelOf } from '../cluster/model';
-import type { Fix, NodeCommand } from './chain';
-import { isHandled } from './handled';
-import { Inquiry } from './inquiry';
+import type { ContainerSummary, Evidence, LookAnswer } from '../../api/index.ts';
+import type { Sandbox } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ServiceFacts } from '../cluster/facts.ts';
+import { modelOf } from '../cluster/model.ts';
+import type { Fix, NodeCommand } from './chain.ts';
+import { isHandled } from './handled.ts';
+import { Inquiry } from './inquiry.ts';
 
 /** The pause before each search for errors, in seconds. The second lets a client outlast its server's startup. */
 const PAUSES = [10, 30];

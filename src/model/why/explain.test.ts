@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { sourceOf } from '../../testing/why-cases';
-import { explain, parseSubject, type Source } from '.';
-import { Inquiry } from './inquiry';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { sourceOf } from '../../testing/why-cases.ts';
+import { explain, parseSubject, type Source } from './index.ts';
+import { Inquiry } from './inquiry.ts';
 
 async function kindsOf(source: Source, subject?: string) {
   const { links, verdict } = await explain(source, subject ? parseSubject(subject) : undefined);

@@ -1,20 +1,20 @@
 /** The entry point of explanations. */
-import { withErrors } from './action';
-import type { Chain, Subject } from './chain';
-import { safestFirst } from './erasures';
-import type { Finding } from './finding';
-import { withHistory } from './history';
-import { HOST_RULES } from './host';
-import { Inquiry, type Source } from './inquiry';
-import { NET_RULES } from './net';
-import { withPrices } from './prices';
-import { withRefusedSetting } from './refused-settings';
-import { withUsableCommand } from './removed';
-import { endsInQuote, hasOpenEnd } from './restatements';
-import { withServerCause } from './server';
-import { FOLDER_RULES } from './swarm/folder';
-import { UNRECORDED_RULES } from './unrecorded';
-import type { Fact } from './words';
+import { withErrors } from './action.ts';
+import type { Chain, Subject } from './chain.ts';
+import { safestFirst } from './erasures.ts';
+import type { Finding } from './finding.ts';
+import { withHistory } from './history/index.ts';
+import { HOST_RULES } from './host/index.ts';
+import { Inquiry, type Source } from './inquiry.ts';
+import { NET_RULES } from './net/index.ts';
+import { withPrices } from './prices.ts';
+import { withRefusedSetting } from './refused-settings.ts';
+import { withUsableCommand } from './removed.ts';
+import { endsInQuote, hasOpenEnd } from './restatements.ts';
+import { withServerCause } from './server/index.ts';
+import { FOLDER_RULES } from './swarm/folder.ts';
+import { UNRECORDED_RULES } from './unrecorded/index.ts';
+import type { Fact } from './words.ts';
 
 const AREAS = [
   // The others would take a node with a broken swarm folder for one that has left or was stopped.

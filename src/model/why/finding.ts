@@ -1,6 +1,6 @@
 /** Parts of an explanation, and how they are joined. */
-import type { Fix, Link, NodeCommand, Subject } from './chain';
-import type { Fact } from './words';
+import type { Fix, Link, NodeCommand, Subject } from './chain.ts';
+import type { Fact } from './words.ts';
 
 /** A chain without its subject. The first link is the symptom. */
 export interface Finding {

@@ -1,7 +1,7 @@
 /** The objects that stand out in the picture while an explanation is open. */
-import type { ClusterModel } from '../cluster/facts';
-import type { Chain } from './chain';
-import type { Fact } from './words';
+import type { ClusterModel } from '../cluster/facts.ts';
+import type { Chain } from './chain.ts';
+import type { Fact } from './words.ts';
 
 /** The values of facts that name further objects, and the types that those can have. */
 const NAMED: Readonly<Record<string, readonly string[]>> = {

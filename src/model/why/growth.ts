@@ -1,10 +1,10 @@
 /** The part of a trial that tells whether a higher memory limit lasts. */
-import type { ContainerDetails, ContainerXray } from '../../api';
-import type { Sandbox } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import { modelOf } from '../cluster/model';
-import type { Harm } from './harm';
-import { readAll } from './vitals';
+import type { ContainerDetails, ContainerXray } from '../../api/index.ts';
+import type { Sandbox } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { modelOf } from '../cluster/model.ts';
+import type { Harm } from './harm.ts';
+import { readAll } from './vitals.ts';
 
 const MEBIBYTE = 2 ** 20;
 /** The pause before each reading, in seconds. The first reading comes after the program's startup. */

@@ -1,8 +1,8 @@
 /** Failures that a program expects and handles by itself, such as those of a loop that waits for a server. */
-import type { ContainerXray, Evidence, EvidenceOf } from '../../api';
-import type { Inquiry } from './inquiry';
-import { isLoopback, peerOf } from './net/peers';
-import { isOvercome } from './net/requests';
+import type { ContainerXray, Evidence, EvidenceOf } from '../../api/index.ts';
+import type { Inquiry } from './inquiry.ts';
+import { isLoopback, peerOf } from './net/peers.ts';
+import { isOvercome } from './net/requests.ts';
 
 /** Docker's default for both the interval and the timeout of a health check. */
 const CHECK_NS = 30e9;

@@ -1,8 +1,8 @@
 /** Fixes that would cure one thing and damage another. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { whyCases, type WhyCase } from '../../testing/why-cases';
-import { harmBetween, harmTexts, readVitals, tryFixes, type Fix } from '.';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { whyCases, type WhyCase } from '../../testing/why-cases.ts';
+import { harmBetween, harmTexts, readVitals, tryFixes, type Fix } from './index.ts';
 
 const node = 'node1';
 const denied = (source: string, setup = 'true'): WhyCase => ({

@@ -1,11 +1,11 @@
 /** The harm that a change does: what no longer works after it, and the data that it loses. */
-import { t } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
-import type { Erasure, Fix } from './chain';
-import { names } from './net/values';
-import { PRICE_WORDS } from './prices';
-import { isAnonymous } from './recreate';
-import type { Store, Vitals, Working } from './vitals';
+import { t } from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
+import type { Erasure, Fix } from './chain.ts';
+import { names } from './net/values.ts';
+import { PRICE_WORDS } from './prices.ts';
+import { isAnonymous } from './recreate.ts';
+import type { Store, Vitals, Working } from './vitals.ts';
 
 type Damage = { readonly name: string; readonly node: string | undefined } & (
   | { readonly kind: 'breaks'; readonly type: Working['type'] }

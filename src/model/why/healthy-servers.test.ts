@@ -1,9 +1,9 @@
 /** Servers that run as their documentation says, and failures that a program handles by itself. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { sample } from '../../testing/sample';
-import { sourceOf, whyCases, type WhyCase } from '../../testing/why-cases';
-import { explain, linkText, type Subject } from '.';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { sample } from '../../testing/sample.ts';
+import { sourceOf, whyCases, type WhyCase } from '../../testing/why-cases.ts';
+import { explain, linkText, type Subject } from './index.ts';
 
 const SOCKET = '-v /var/run/docker.sock:/var/run/docker.sock';
 const SWARM = 'docker swarm init --advertise-addr eth0';

@@ -1,15 +1,20 @@
 /** One question's read-only access to a cluster. Each read is made at most once. */
-import { jsonRequest, type FolderEntry } from '../../api';
-import type { ApiRequest, ContainerDetails, ContainerSummary, LookAnswer } from '../../api';
-import type { Evidence, EvidenceFact, EvidenceOf, InheritedConfig } from '../../api';
-import type { OnlineLevel } from '../../host';
-import { decodeUtf8 } from '../../lib/base';
-import { joinPath } from '../../lib/go-compat';
-import type { ClusterModel } from '../cluster/facts';
-import type { CommandFacts, DockerCall } from '../commands/facts';
-import type { Subject } from './chain';
-import type { Finding } from './finding';
-import type { Answer } from './rule';
+import { jsonRequest, type FolderEntry } from '../../api/index.ts';
+import type {
+  ApiRequest,
+  ContainerDetails,
+  ContainerSummary,
+  LookAnswer,
+} from '../../api/index.ts';
+import type { Evidence, EvidenceFact, EvidenceOf, InheritedConfig } from '../../api/index.ts';
+import type { OnlineLevel } from '../../host/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { joinPath } from '../../lib/go-compat/index.ts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import type { CommandFacts, DockerCall } from '../commands/facts.ts';
+import type { Subject } from './chain.ts';
+import type { Finding } from './finding.ts';
+import type { Answer } from './rule.ts';
 
 /** What the nodes of a real-mode server reach outside it. */
 export type Reach = OnlineLevel | 'offline';

@@ -1,6 +1,6 @@
 /** The sentences about overload. */
-import { form, formatNumber, plural, t } from '../../i18n';
-import type { FactsOf, Values } from './net/values';
+import { form, formatNumber, plural, t } from '../../i18n/index.ts';
+import type { FactsOf, Values } from './net/values.ts';
 
 type Overload = Values<'name', 'tasks' | 'arriving' | 'answered' | 'wasted'>;
 

@@ -1,12 +1,12 @@
 /** Candidate fixes for an overload: more capacity, a limit for a neighbor, or a pause of the clients. */
-import type { ContainerLoad, RequestLoad } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import type { ServiceFacts } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import type { Fix, NodeCommand } from './chain';
-import type { Inquiry, Inspected } from './inquiry';
-import { serviceOf } from './net/peers';
-import { managerOf } from './swarm/nodes';
+import type { ContainerLoad, RequestLoad } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ServiceFacts } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import type { Fix, NodeCommand } from './chain.ts';
+import type { Inquiry, Inspected } from './inquiry.ts';
+import { serviceOf } from './net/peers.ts';
+import { managerOf } from './swarm/nodes.ts';
 
 /** An overloaded container. */
 export interface Server {

@@ -1,6 +1,6 @@
 /** Explanations of overload, and of outages that look like it. */
-import { IS_GATE } from '../../testing/sample';
-import { whyCases, type WhyCase } from '../../testing/why-cases';
+import { IS_GATE } from '../../testing/sample.ts';
+import { whyCases, type WhyCase } from '../../testing/why-cases.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const shop = (flags: string) => `docker run -d --name shop -p 80:80 ${flags} lab/shop; sleep 2`;

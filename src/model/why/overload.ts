@@ -1,16 +1,16 @@
 /** Overload: servers that work, but get more requests than they can answer. */
-import { isOverloaded, type ContainerLoad, type Dial, type LoadLimit } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import type { ServiceFacts } from '../cluster/facts';
-import { nodeNamed } from '../cluster/find';
-import { because, cause, follow, link, type Finding } from './finding';
-import { shortName } from './host/site';
-import type { Inquiry, Inspected } from './inquiry';
-import type { LoadFact } from './load-words';
-import { mappingsOf, serviceOf } from './net/peers';
-import { overloadFixes, type Server } from './overload-fixes';
-import { firstOf, rule, type Answer } from './rule';
-import { managerOf } from './swarm/nodes';
+import { isOverloaded, type ContainerLoad, type Dial, type LoadLimit } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { ServiceFacts } from '../cluster/facts.ts';
+import { nodeNamed } from '../cluster/find.ts';
+import { because, cause, follow, link, type Finding } from './finding.ts';
+import { shortName } from './host/site.ts';
+import type { Inquiry, Inspected } from './inquiry.ts';
+import type { LoadFact } from './load-words.ts';
+import { mappingsOf, serviceOf } from './net/peers.ts';
+import { overloadFixes, type Server } from './overload-fixes.ts';
+import { firstOf, rule, type Answer } from './rule.ts';
+import { managerOf } from './swarm/nodes.ts';
 
 /** The engine records a lasting overload every few seconds. */
 const RECORDED_WITHIN_US = 6 * SECOND_US;

@@ -1,9 +1,9 @@
 /** Causes that lie in an earlier change or in a setting that didn't apply, and the narrowest fix for each. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { sampledWhyCases, type WhyCase } from '../../testing/why-cases';
-import { warningOf, type Fix } from '.';
-import { withPrices } from './prices';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { sampledWhyCases, type WhyCase } from '../../testing/why-cases.ts';
+import { warningOf, type Fix } from './index.ts';
+import { withPrices } from './prices.ts';
 
 const options = { engineVersion: '29.7.2' };
 const INIT = 'docker swarm init --advertise-addr eth0';

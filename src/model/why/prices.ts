@@ -1,6 +1,6 @@
 /** The lasting costs of a fix. They need no trial, so an untried fix names them too. */
-import { t } from '../../i18n';
-import type { Fix, Price } from './chain';
+import { t } from '../../i18n/index.ts';
+import type { Fix, Price } from './chain.ts';
 
 /** For a price that a fix's text doesn't show, as when its commands repeat all of a container's flags. */
 export const priced = (fixes: readonly Fix[], type: Price['type'], name = ''): Fix[] =>

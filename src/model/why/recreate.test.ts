@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandLine } from './recreate';
+import { commandLine } from './recreate.ts';
 
 test.each([
   [['swarm', 'join', '--token', '$(cat token)', 'a b'], "swarm join --token $(cat token) 'a b'"],

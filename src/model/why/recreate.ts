@@ -1,10 +1,10 @@
 /** The commands that recreate a container, for fixes. */
-import { singleQuote } from '../../lib/base';
-import type { InheritedConfig, MountPoint } from '../../api';
-import { baseOf } from '../../lib/go-compat';
-import type { NodeCommand } from './chain';
-import type { Inquiry, Inspected } from './inquiry';
-import { joinHostPort } from './net/values';
+import { singleQuote } from '../../lib/base/index.ts';
+import type { InheritedConfig, MountPoint } from '../../api/index.ts';
+import { baseOf } from '../../lib/go-compat/index.ts';
+import type { NodeCommand } from './chain.ts';
+import type { Inquiry, Inspected } from './inquiry.ts';
+import { joinHostPort } from './net/values.ts';
 
 /** A real node reports a join token as it was typed, and quotes would stop its expansion. */
 const isUnexpandedToken = (text: string, previous: string | undefined) =>

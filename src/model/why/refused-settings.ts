@@ -1,11 +1,11 @@
 /** A late pass over a finding: the line of a Compose or stack file that has the value which the daemon refused. */
-import type { DockerCall } from '../commands/facts';
-import type { Subject } from './chain';
-import { follow, hasFact, type Finding } from './finding';
-import { deploymentOf } from './history/stack-file';
-import { loadsFiles } from './host/compose-files';
-import type { Inquiry } from './inquiry';
-import { endsInQuote } from './restatements';
+import type { DockerCall } from '../commands/facts.ts';
+import type { Subject } from './chain.ts';
+import { follow, hasFact, type Finding } from './finding.ts';
+import { deploymentOf } from './history/stack-file.ts';
+import { loadsFiles } from './host/compose-files.ts';
+import type { Inquiry } from './inquiry.ts';
+import { endsInQuote } from './restatements.ts';
 
 interface RefusedSetting {
   readonly call: DockerCall;
@@ -49,7 +49,7 @@ export async function withRefusedSetting(
   const site = { q, node: call.node, role: 'other', at: call.at, shows: '' } as const;
   const isQuote = !isCause || endsInQuote(finding) || hasFact(finding, 'task-refused');
   // The search brings both loaders with it, which few questions need.
-  const { explainObjection } = await import('./mistakes/explain');
+  const { explainObjection } = await import('./mistakes/explain.ts');
   const found = await explainObjection(site, call, reported, !isQuote);
   if (!found) return finding;
   // A mistake quotes the error itself.

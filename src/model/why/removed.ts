@@ -1,8 +1,8 @@
 /** Replacements for commands that need a container that no longer exists, or a journal that real nodes lack. */
-import type { Link } from './chain';
-import type { Inquiry, Inspected } from './inquiry';
-import { projectOf, rerunLine } from './recreate';
-import type { Fact } from './words';
+import type { Link } from './chain.ts';
+import type { Inquiry, Inspected } from './inquiry.ts';
+import { projectOf, rerunLine } from './recreate.ts';
+import type { Fact } from './words.ts';
 
 /** The forms in which the rules ask Docker about one container. The group is its name. */
 const READS_CONTAINER =

@@ -1,6 +1,6 @@
 /** Facts that only repeat an error. A chain that ends in one has the verdict `unknown`. */
-import type { Finding } from './finding';
-import type { Fact } from './words';
+import type { Finding } from './finding.ts';
+import type { Fact } from './words.ts';
 
 /** These say that something is missing or refused, and leave open why. An earlier change may explain them. */
 const OPEN_ENDS = new Set<Fact['kind']>([

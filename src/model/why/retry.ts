@@ -1,8 +1,8 @@
 /** Fixes that run a failed `docker` command again: corrected, on another node, or after other commands. */
-import { flagValues, type CommandFacts, type DockerCall } from '../commands/facts';
-import type { Fix } from './chain';
-import type { Inquiry } from './inquiry';
-import { commandLine, inFolder } from './recreate';
+import { flagValues, type CommandFacts, type DockerCall } from '../commands/facts.ts';
+import type { Fix } from './chain.ts';
+import type { Inquiry } from './inquiry.ts';
+import { commandLine, inFolder } from './recreate.ts';
 
 interface Correction {
   /** The words after `docker`. */

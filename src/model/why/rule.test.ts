@@ -1,8 +1,8 @@
 /** Every rule has a name, a proof and an example. `whyCases` checks that the rule answers its example. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { because, cause, link } from './finding';
-import { firstOf, rule } from './rule';
+import { because, cause, link } from './finding.ts';
+import { firstOf, rule } from './rule.ts';
 
 const files = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.ts') && !name.startsWith('rule.'))

@@ -2,7 +2,7 @@
  * Named rules. A rule draws one conclusion, and its comment says what it takes as proof. rule.test.ts checks
  * that each has an example.
  */
-import type { Finding } from './finding';
+import type { Finding } from './finding.ts';
 
 export type Answer = Promise<Finding | undefined>;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { savedFact, savedText } from './saved';
+import { savedFact, savedText } from './saved.ts';
 
 const fact = { kind: 'constraint-unmet', constraint: 'disk==ssd', nodes: ['node1'] };
 const saved = savedFact({ fact });

@@ -1,7 +1,7 @@
 /** Facts as they are saved: a kind with values, and the English text for a release that can't word them. */
-import { inEnglish, translatedSentence } from '../../i18n';
-import type { Link } from './chain';
-import { factText } from './words';
+import { inEnglish, translatedSentence } from '../../i18n/index.ts';
+import type { Link } from './chain.ts';
+import { factText } from './words.ts';
 
 export interface SavedFact {
   readonly kind: string;

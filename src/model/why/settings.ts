@@ -1,10 +1,10 @@
 /** The file and line that a container's setting comes from. */
-import type { EvidenceOf } from '../../api';
-import { YamlDocuments, YamlError, joinPath, type YamlNode } from '../../lib/go-compat';
-import { shortTag } from '../cluster/names';
-import type { Edit } from './chain';
-import type { Inquiry, Inspected } from './inquiry';
-import { commandLine, inFolder, projectOf } from './recreate';
+import type { EvidenceOf } from '../../api/index.ts';
+import { YamlDocuments, YamlError, joinPath, type YamlNode } from '../../lib/go-compat/index.ts';
+import { shortTag } from '../cluster/names.ts';
+import type { Edit } from './chain.ts';
+import type { Inquiry, Inspected } from './inquiry.ts';
+import { commandLine, inFolder, projectOf } from './recreate.ts';
 
 /** A line of a file on a node. */
 export interface Place {

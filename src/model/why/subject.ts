@@ -1,6 +1,6 @@
 /** The written form of a question's subject, and the wording of a chain that has no cause. */
-import { localized, t } from '../../i18n';
-import { SUBJECT_TYPES, type Chain, type Subject } from './chain';
+import { localized, t } from '../../i18n/index.ts';
+import { SUBJECT_TYPES, type Chain, type Subject } from './chain.ts';
 
 /** Reads `TYPE[:NAME][@NODE]`. */
 export function parseSubject(text: string): Subject | undefined {

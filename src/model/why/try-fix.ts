@@ -1,16 +1,16 @@
 /** Trials of fixes on a copy of the cluster. */
-import { MAX_COPIED_NODES } from '../../api';
-import type { Sandbox, SimulatedHost } from '../../host';
-import { SECOND_US, singleQuote } from '../../lib/base';
-import type { ClusterModel } from '../cluster/facts';
-import { totalLoad } from '../cluster/load';
-import { modelOf } from '../cluster/model';
-import type { Edit, Fix, NodeCommand } from './chain';
-import { isCertain } from './erasures';
-import { ErrorWatch } from './error-watch';
-import { growthOf } from './growth';
-import { harmBetween, isLoss, worksIn, type Harm } from './harm';
-import { readVitals, type Vitals } from './vitals';
+import { MAX_COPIED_NODES } from '../../api/index.ts';
+import type { Sandbox, SimulatedHost } from '../../host/index.ts';
+import { SECOND_US, singleQuote } from '../../lib/base/index.ts';
+import type { ClusterModel } from '../cluster/facts.ts';
+import { totalLoad } from '../cluster/load.ts';
+import { modelOf } from '../cluster/model.ts';
+import type { Edit, Fix, NodeCommand } from './chain.ts';
+import { isCertain } from './erasures.ts';
+import { ErrorWatch } from './error-watch.ts';
+import { growthOf } from './growth.ts';
+import { harmBetween, isLoss, worksIn, type Harm } from './harm.ts';
+import { readVitals, type Vitals } from './vitals.ts';
 
 /** The pause before each run of the probe, in seconds. The first lets a container that crashes at once do so. */
 const PAUSES = [3, 7, 20];

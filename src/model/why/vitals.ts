@@ -1,9 +1,9 @@
 /** A reading of a copy of the cluster: the things that work, and the places that hold data. */
-import type { FolderEntry, StorageXray } from '../../api';
-import type { Sandbox } from '../../host';
-import { decodeUtf8 } from '../../lib/base';
-import type { ClusterModel, NodeFacts } from '../cluster/facts';
-import { modelOf } from '../cluster/model';
+import type { FolderEntry, StorageXray } from '../../api/index.ts';
+import type { Sandbox } from '../../host/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import type { ClusterModel, NodeFacts } from '../cluster/facts.ts';
+import { modelOf } from '../cluster/model.ts';
 
 export interface Working {
   /** `port`: it is published. `http`: it also answers a request without an error. */

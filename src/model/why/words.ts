@@ -1,13 +1,13 @@
 /** The text of explanations. Names are in backticks. */
-import { localized, t } from '../../i18n';
-import { word, type Wording } from '../../lib/base';
-import type { Link } from './chain';
-import { HOST_WORDS, type HostFact } from './host/words';
-import { LOAD_WORDS, type LoadFact } from './load-words';
-import type { FactsOf } from './net/values';
-import { NET_WORDS, type NetFact } from './net/words';
-import { SERVER_WORDS, type ServerFact } from './server/words';
-import { FOLDER_WORDS } from './swarm/folder-words';
+import { localized, t } from '../../i18n/index.ts';
+import { word, type Wording } from '../../lib/base/index.ts';
+import type { Link } from './chain.ts';
+import { HOST_WORDS, type HostFact } from './host/words.ts';
+import { LOAD_WORDS, type LoadFact } from './load-words.ts';
+import type { FactsOf } from './net/values.ts';
+import { NET_WORDS, type NetFact } from './net/words.ts';
+import { SERVER_WORDS, type ServerFact } from './server/words.ts';
+import { FOLDER_WORDS } from './swarm/folder-words.ts';
 
 export type Fact = HostFact | NetFact | LoadFact | ServerFact | FactsOf<typeof FOLDER_WORDS>;
 

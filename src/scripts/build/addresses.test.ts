@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { addressesIn, bugFormOf, packageLinksOf } from './addresses';
+import { addressesIn, bugFormOf, packageLinksOf } from './addresses.ts';
 
 const REPOSITORY = 'https://git.example/school/drydock';
 

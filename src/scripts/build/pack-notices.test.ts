@@ -1,9 +1,9 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { BUILD_NAMES } from '../../host/node/releases';
-import { listsOfRelease } from '../simulator-builds/packing';
-import { LIST, PACKS, heldPacks, packagesIn } from '../packs/paths';
-import { packNotices } from './pack-notices';
+import { BUILD_NAMES } from '../../host/node/releases.ts';
+import { listsOfRelease } from '../simulator-builds/packing.ts';
+import { LIST, PACKS, heldPacks, packagesIn } from '../packs/paths.ts';
+import { packNotices } from './pack-notices.ts';
 
 const text = packNotices().join('\n');
 

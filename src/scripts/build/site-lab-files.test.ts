@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readCollection } from '../../labs/format/collection';
-import { unpackTexts } from '../../ui/guide/lab-editor/unpack';
-import { siteLabFiles } from './site-lab-files';
+import { readCollection } from '../../labs/format/collection.ts';
+import { unpackTexts } from '../../ui/guide/lab-editor/unpack.ts';
+import { siteLabFiles } from './site-lab-files.ts';
 
 const DEMO = readFileSync('src/sim/loop/demos/content/01-leader-crash.md', 'utf8');
 const labOf = (settings: string, more = '') =>

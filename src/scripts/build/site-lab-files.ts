@@ -5,9 +5,9 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
-import { inertFile } from '../../bin/inert-file';
-import { findLabs, isArticle, type FoundLab } from '../../bin/labs/find';
-import { isCourseTop, withoutBarePages, withPagesJoined } from '../../bin/labs/join-pages';
+import { inertFile } from '../../bin/inert-file.ts';
+import { findLabs, isArticle, type FoundLab } from '../../bin/labs/find.ts';
+import { isCourseTop, withoutBarePages, withPagesJoined } from '../../bin/labs/join-pages.ts';
 import {
   CATALOG_FILE,
   DEMOS_TITLE,
@@ -17,17 +17,17 @@ import {
   readCollection,
   writeCollection,
   type ListedLab,
-} from '../../labs/format/collection';
-import { readDemo } from '../../labs/demos/read-demo';
-import { decodeTextFile } from '../../labs/files';
-import { plainPath } from '../../labs/format/paths';
-import { LAB_FILE } from '../../labs/format/problems';
-import { readLab } from '../../labs/format/read-lab';
-import { usedFiles } from '../../labs/format/used-files';
-import { overlayOf } from '../../labs/translation/overlay';
-import { languageOfFile } from '../../labs/format/po-files';
-import { reviewTranslations } from '../../labs/translation/review';
-import { unpackTexts } from '../../ui/guide/lab-editor/unpack';
+} from '../../labs/format/collection.ts';
+import { readDemo } from '../../labs/demos/read-demo.ts';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import { plainPath } from '../../labs/format/paths.ts';
+import { LAB_FILE } from '../../labs/format/problems.ts';
+import { readLab } from '../../labs/format/read-lab.ts';
+import { usedFiles } from '../../labs/format/used-files.ts';
+import { overlayOf } from '../../labs/translation/overlay.ts';
+import { languageOfFile } from '../../labs/format/po-files.ts';
+import { reviewTranslations } from '../../labs/translation/review.ts';
+import { unpackTexts } from '../../ui/guide/lab-editor/unpack.ts';
 
 /** The characters that mean the same in every URL and on every file system. */
 const PLAIN_NAME = /^[\p{L}\p{M}\p{N} ._/()-]+$/u;

@@ -1,7 +1,7 @@
 /** The manual's table of Engine API endpoints, from the routers. */
-import { SWARM_ROUTES } from '../../cluster/swarm';
-import { ENGINE_ROUTES } from '../../docker/engine';
-import { generatedPage, type Files } from './generator';
+import { SWARM_ROUTES } from '../../cluster/swarm/index.ts';
+import { ENGINE_ROUTES } from '../../docker/engine/index.ts';
+import { generatedPage, type Files } from './generator.ts';
 
 const HEAD = `# Engine API endpoints
 

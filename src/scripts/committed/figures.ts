@@ -1,7 +1,7 @@
 /** The manual's page of benchmarks, from the results in `figures.json`. */
 import { readFileSync } from 'node:fs';
-import { FIGURES, type FigureName } from '../../testing/bench/figures';
-import { generatedPage, pathOf, type Files } from './generator';
+import { FIGURES, type FigureName } from '../../testing/bench/figures.ts';
+import { generatedPage, pathOf, type Files } from './generator.ts';
 
 export type Results = Partial<Record<FigureName, { value: string; machine: string }>>;
 

@@ -1,10 +1,10 @@
 /** Tests that generated files are current. The limits and the stills are checked with their other tests. */
 import { expect, test } from 'vitest';
-import { engineApiFiles } from './engine-api';
-import { figuresFiles, readResults } from './figures';
-import { staleMessages } from './generator';
-import { pipNamesFiles } from './pip-names';
-import { supportFiles } from './support';
+import { engineApiFiles } from './engine-api.ts';
+import { figuresFiles, readResults } from './figures.ts';
+import { staleMessages } from './generator.ts';
+import { pipNamesFiles } from './pip-names.ts';
+import { supportFiles } from './support.ts';
 
 test.each([
   ['gen:support', supportFiles],

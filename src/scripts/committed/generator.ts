@@ -1,7 +1,7 @@
 /** Generated files that are committed. An `npm run gen:NAME` script writes them, and a unit test checks them. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { replaceFileSync } from '../../host/node/write-file';
+import { replaceFileSync } from '../../host/node/write-file.ts';
 
 /** The text of each file, by its path from the repository's root. */
 export type Files = Readonly<Record<string, string>>;

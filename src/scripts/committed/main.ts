@@ -1,6 +1,6 @@
 /** The `gen:` scripts that write committed files. The first argument names the generator. */
-import { parseCommandLine } from '../../testing/usage';
-import { staleMessages, writeStale, type Files } from './generator';
+import { parseCommandLine } from '../../testing/usage.ts';
+import { staleMessages, writeStale, type Files } from './generator.ts';
 
 interface Generator {
   readonly description: string;
@@ -13,36 +13,36 @@ interface Generator {
 const GENERATORS: Readonly<Record<string, Generator>> = {
   limits: {
     description: 'Update docs/not-simulated.md and the list that `chaos limits` prints.',
-    generate: async () => (await import('./limits')).limitsFiles(),
+    generate: async () => (await import('./limits.ts')).limitsFiles(),
   },
   support: {
     description: 'Update docs/support.md from the option tests in e2e/support.',
-    generate: async () => (await import('./support')).supportFiles(),
+    generate: async () => (await import('./support.ts')).supportFiles(),
   },
   'engine-api': {
     description: 'Update docs/engine-api.md from the API routers.',
-    generate: async () => (await import('./engine-api')).engineApiFiles(),
+    generate: async () => (await import('./engine-api.ts')).engineApiFiles(),
   },
   'pip-names': {
     description: 'Update the list of bundled Python packages and their programs (own.json).',
-    generate: async () => (await import('./pip-names')).pipNamesFiles(),
+    generate: async () => (await import('./pip-names.ts')).pipNamesFiles(),
   },
   'package-sizes': {
     description: "Update package sizes and dependencies from Debian's index. Needs Debian's apt.",
-    generate: async () => (await import('./package-sizes')).packageSizesFiles(),
+    generate: async () => (await import('./package-sizes.ts')).packageSizesFiles(),
   },
   rehearsals: {
     description: 'Play built-in labs (all by default), and update what their commands do.',
     operands: '[LAB...]',
-    generate: async (ids) => (await import('./rehearsals')).rehearsalFiles(ids),
+    generate: async (ids) => (await import('./rehearsals.ts')).rehearsalFiles(ids),
   },
   stills: {
     description:
       'Play demos (all by default), and update the stills of the gallery and the first page.',
     operands: '[DEMO...]',
     generate: async (names) => ({
-      ...(await import('./stills')).stillsFiles(names),
-      ...(names.length === 0 && (await (await import('./opening-still')).openingFiles())),
+      ...(await import('./stills.ts')).stillsFiles(names),
+      ...(names.length === 0 && (await (await import('./opening-still.ts')).openingFiles())),
     }),
   },
 };

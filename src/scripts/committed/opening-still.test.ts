@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { staleMessages } from './generator';
-import { openingFiles } from './opening-still';
+import { staleMessages } from './generator.ts';
+import { openingFiles } from './opening-still.ts';
 
 test('the first page’s still is up to date', async () => {
   expect(staleMessages('gen:stills', await openingFiles())).toEqual([]);

@@ -1,9 +1,9 @@
 /** The model of the first page's swarm as it goes live. The page draws it while the simulator starts. */
-import { NEWEST_VERSION } from '../../api/versions';
-import { createHost } from '../../host/create';
-import { modelOf } from '../../model';
-import { CLUSTER, setUpSwarm } from '../../ui/app/welcome/swarm-setup';
-import type { Files } from './generator';
+import { NEWEST_VERSION } from '../../api/versions/index.ts';
+import { createHost } from '../../host/create.ts';
+import { modelOf } from '../../model/index.ts';
+import { CLUSTER, setUpSwarm } from '../../ui/app/welcome/swarm-setup.ts';
+import type { Files } from './generator.ts';
 
 export async function openingFiles(): Promise<Files> {
   const host = createHost('inline', { ...CLUSTER, hub: 'real', engineVersion: NEWEST_VERSION });

@@ -1,11 +1,11 @@
 /** The size tables of apt and pip, from Debian's package index. `guests/sizes/table.ts` describes the format. */
-import { debianPackages } from '../../api/debian-packages';
-import NEWEST from '../../guests/python/packages/newest.json';
-import OWN from '../../guests/python/packages/own.json';
-import { knownPackages } from '../../guests/servers/package-names';
-import { IMAGE_PACKAGES } from '../../guests/sizes/image-packages';
-import { debianIndex, relationsOf, type DebianIndex, type Fields } from './debian-index';
-import type { Files } from './generator';
+import { debianPackages } from '../../api/debian-packages.ts';
+import NEWEST from '../../guests/python/packages/newest.json' with { type: 'json' };
+import OWN from '../../guests/python/packages/own.json' with { type: 'json' };
+import { knownPackages } from '../../guests/servers/package-names.ts';
+import { IMAGE_PACKAGES } from '../../guests/sizes/image-packages.ts';
+import { debianIndex, relationsOf, type DebianIndex, type Fields } from './debian-index.ts';
+import type { Files } from './generator.ts';
 
 /** Common packages that package-names.ts accepts by a pattern, and so doesn't list. */
 const MORE = `

@@ -1,7 +1,7 @@
 /** The names and programs of the bundled Python packages, which pip needs before the Python runtime loads. */
-import { PACKAGES } from '../../guests/python/packages/catalog';
-import { isByName } from '../../guests/python/packages/index-of';
-import type { Files } from './generator';
+import { PACKAGES } from '../../guests/python/packages/catalog.ts';
+import { isByName } from '../../guests/python/packages/index-of.ts';
+import type { Files } from './generator.ts';
 
 export function pipNamesFiles(): Files {
   const lines = [...PACKAGES]

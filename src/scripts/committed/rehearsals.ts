@@ -1,9 +1,9 @@
 /** The stored rehearsals of the built-in labs (labs/effects/stored.ts). */
-import { needsRehearsal, playDigest } from '../../labs/effects/rehearsal';
-import { rehearse } from '../../labs/effects/rehearse';
-import { labCluster } from '../../testing/lab-cluster';
-import { ownLab, ownLabIds } from '../../testing/own-labs';
-import type { Files } from './generator';
+import { needsRehearsal, playDigest } from '../../labs/effects/rehearsal.ts';
+import { rehearse } from '../../labs/effects/rehearse.ts';
+import { labCluster } from '../../testing/lab-cluster.ts';
+import { ownLab, ownLabIds } from '../../testing/own-labs.ts';
+import type { Files } from './generator.ts';
 
 const rows = (items: readonly string[]) => `[\n${items.join(',\n')}\n]`;
 

@@ -1,14 +1,14 @@
 /** The scene after each beat of the built-in demos. The gallery draws these instead of starting a cluster. */
-import type { DemoBeat } from '../../api';
-import { playDemo } from '../../bin/labs/verify-demo';
-import type { InlineCluster } from '../../host/inline';
-import { DEMOS, demoNamed, type Demo } from '../../sim/loop';
-import { modelOf, type ClusterModel, type Scene } from '../../model';
-import { appMapOf, stillMap, type AppMap } from '../../model/app-map';
-import { DISK_LOOK, layersOf } from '../../model/scene/layers';
-import { isAboutLoad } from '../../model/scene/load';
-import { sceneOf, stillOf, withLoad } from '../../model/scene/scene';
-import type { Files } from './generator';
+import type { DemoBeat } from '../../api/index.ts';
+import { playDemo } from '../../bin/labs/verify-demo.ts';
+import type { InlineCluster } from '../../host/inline/index.ts';
+import { DEMOS, demoNamed, type Demo } from '../../sim/loop/index.ts';
+import { modelOf, type ClusterModel, type Scene } from '../../model/index.ts';
+import { appMapOf, stillMap, type AppMap } from '../../model/app-map/index.ts';
+import { DISK_LOOK, layersOf } from '../../model/scene/layers.ts';
+import { isAboutLoad } from '../../model/scene/load.ts';
+import { sceneOf, stillOf, withLoad } from '../../model/scene/scene.ts';
+import type { Files } from './generator.ts';
 
 const appStill = ({ inFlight: _inFlight, timers: _timers, ...scene }: Scene, map: AppMap) => ({
   ...scene,

@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parse } from 'acorn';
 import { expect, test } from 'vitest';
-import { filesOf, pathOf } from './guest-texts';
+import { filesOf, pathOf } from './guest-texts.ts';
 
 test('every .js file is valid JavaScript', () => {
   for (const file of filesOf('javascript')) {

@@ -1,11 +1,11 @@
 /** Tests that the list of what is not simulated matches the code. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { staleMessages } from '../committed/generator';
-import { limitsFiles } from '../committed/limits';
-import { limits } from './list';
-import { terminalText } from './render';
-import { WORDING } from './wording';
+import { staleMessages } from '../committed/generator.ts';
+import { limitsFiles } from '../committed/limits.ts';
+import { limits } from './list.ts';
+import { terminalText } from './render.ts';
+import { WORDING } from './wording.ts';
 
 const SOURCES = fileURLToPath(new URL('../..', import.meta.url));
 

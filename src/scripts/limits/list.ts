@@ -2,8 +2,8 @@
  * The single list of what is not simulated, grouped by subject. Generated from tables and from the "not
  * simulated" error messages in the source.
  */
-import { images, nginxDirectives, pythonModules, sqlNames } from './tables';
-import { refusalsOf, type NotSimulatedEntry } from './not-simulated';
+import { images, nginxDirectives, pythonModules, sqlNames } from './tables.ts';
+import { refusalsOf, type NotSimulatedEntry } from './not-simulated.ts';
 
 export interface Subject {
   readonly name: string;

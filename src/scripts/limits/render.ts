@@ -1,7 +1,7 @@
 /** Renders the list of what is not simulated, as plain text for `chaos limits` and as `docs/not-simulated.md`. */
-import type { Subject } from './list';
-import { GAP } from './not-simulated';
-import { WORDING } from './wording';
+import type { Subject } from './list.ts';
+import { GAP } from './not-simulated.ts';
+import { WORDING } from './wording.ts';
 
 const TERMINAL_WIDTH = 98;
 const DOCS_WIDTH = 120;

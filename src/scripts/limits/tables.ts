@@ -2,25 +2,25 @@
  * Lists the unsimulated features that can be derived from the simulator's own lookup tables: images, their
  * programs, packages, directives, functions and modules.
  */
-import { isLibraryModule } from '../../guests/python/importing';
-import '../../guests/python/modules';
-import { UNKNOWN_MODULES } from '../../guests/python/library-names';
-import { KNOWN_DIRECTIVES } from '../../guests/servers/nginx/known-directives';
-import { SIMULATED } from '../../guests/servers/nginx/directives';
-import { packagedPrograms } from '../../guests/servers/package-names';
-import { isAggregate } from '../../guests/servers/sql/aggregates';
-import { SqlError } from '../../guests/servers/sql/errors';
-import { functionNamed } from '../../guests/servers/sql/functions';
-import { FUNCTIONS, STATEMENTS } from '../../guests/servers/sql/keywords';
-import { parseStatement } from '../../guests/servers/sql/parser';
-import { isSetFunction } from '../../guests/servers/sql/set-functions';
-import { isWindowFunction } from '../../guests/servers/sql/windows';
-import type { Work } from '../../guests/servers/sql/work';
-import { offersByRule, offersIn, repositories } from '../../docker/hub/images';
-import { decodeUtf8 } from '../../lib/base';
-import type { CatalogImage } from '../../docker/hub/catalog';
-import type { LayerNode } from '../../docker/content';
-import { limitOfProgram } from '../../sim/node/limits/programs';
+import { isLibraryModule } from '../../guests/python/importing.ts';
+import '../../guests/python/modules/index.ts';
+import { UNKNOWN_MODULES } from '../../guests/python/library-names.ts';
+import { KNOWN_DIRECTIVES } from '../../guests/servers/nginx/known-directives.ts';
+import { SIMULATED } from '../../guests/servers/nginx/directives.ts';
+import { packagedPrograms } from '../../guests/servers/package-names.ts';
+import { isAggregate } from '../../guests/servers/sql/aggregates.ts';
+import { SqlError } from '../../guests/servers/sql/errors.ts';
+import { functionNamed } from '../../guests/servers/sql/functions.ts';
+import { FUNCTIONS, STATEMENTS } from '../../guests/servers/sql/keywords.ts';
+import { parseStatement } from '../../guests/servers/sql/parser.ts';
+import { isSetFunction } from '../../guests/servers/sql/set-functions.ts';
+import { isWindowFunction } from '../../guests/servers/sql/windows.ts';
+import type { Work } from '../../guests/servers/sql/work.ts';
+import { offersByRule, offersIn, repositories } from '../../docker/hub/images/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import type { CatalogImage } from '../../docker/hub/catalog.ts';
+import type { LayerNode } from '../../docker/content/index.ts';
+import { limitOfProgram } from '../../sim/node/limits/programs.ts';
 
 /**
  * Returns the nginx directives that aren't simulated. An nginx module that is missing entirely is listed by the

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { searchIn, type SearchEntry } from '../../ui/kit/reader/search';
-import { manualDocument, manualFiles } from './render';
+import { searchIn, type SearchEntry } from '../../ui/kit/reader/search.ts';
+import { manualDocument, manualFiles } from './render.ts';
 
 const README = '# Drydock\n\n## License\n';
 const CONTENTS = `# All pages

@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { SECTIONS } from '../../ui/kit/manual/links';
-import { manualFiles } from './render';
-import { CONTENTS, README, addressOf, navigationOf, readPages, targetOf } from './sources';
+import { SECTIONS } from '../../ui/kit/manual/links.ts';
+import { manualFiles } from './render.ts';
+import { CONTENTS, README, addressOf, navigationOf, readPages, targetOf } from './sources.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const WORDS_MAX = 2_500;

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { installPinned } from '../../testing/install-pinned.mjs';
 import { missingPackages, root } from '../install.mjs';
 import { listModules } from '../module-graph.mjs';
-import type { Outcome } from '../suite/reports';
-import { filesOf, PARTS, type Part } from './parts';
-import { scoreOf, type Report } from './score';
+import type { Outcome } from '../suite/reports.ts';
+import { filesOf, PARTS, type Part } from './parts.ts';
+import { scoreOf, type Report } from './score.ts';
 
 const MIN_PERCENT = 85;
 const FOLDER = '.cache/mutation';

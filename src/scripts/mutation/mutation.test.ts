@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listModules } from '../module-graph.mjs';
-import { filesOf, PARTS } from './parts';
-import { scoreOf } from './score';
+import { filesOf, PARTS } from './parts.ts';
+import { scoreOf } from './score.ts';
 
 const modules = listModules(['src/cluster', 'src/docker/engine/files']);
 const chosen = (path: string) => PARTS.flatMap((part) => filesOf(part, [path], modules));

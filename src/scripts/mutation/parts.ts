@@ -1,5 +1,5 @@
 /** The parts of the core that mutation testing measures, and the selection of files from the command line. */
-import { isTest } from '../import-rule';
+import { isTest } from '../import-rule.ts';
 
 export interface Part {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** Formats an image family's history as the lines that `src/docker/hub/official/table.ts` reads. */
-import { isDated, longestFirst, type Family, type Version } from './history';
+import { isDated, longestFirst, type Family, type Version } from './history.ts';
 
 interface Run {
   readonly head: string;

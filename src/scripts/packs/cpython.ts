@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
-import { CPYTHON_MODULES } from '../../guests/python/library-names';
-import type { TarEntry } from '../../lib/go-compat';
+import { CPYTHON_MODULES } from '../../guests/python/library-names.ts';
+import type { TarEntry } from '../../lib/go-compat/index.ts';
 
 export const CPYTHON_VERSION = '3.11.3';
 const NOTICE = `Unchanged files from Python ${CPYTHON_VERSION}.

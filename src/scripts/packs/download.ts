@@ -2,7 +2,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installLocked } from '../../testing/install-pinned.mjs';
-import { specOf, type Pinned } from './lock';
+import { specOf, type Pinned } from './lock.ts';
 
 /** By default, npm retries an unreachable registry for over a minute. */
 const FLAGS = '--fetch-retries=1 --fetch-retry-mintimeout=500 --fetch-timeout=60000';

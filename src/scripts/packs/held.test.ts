@@ -3,8 +3,8 @@
  * chooses.
  */
 import { expect, test } from 'vitest';
-import { choose } from '../../guests/javascript/npm/registry';
-import { heldPacks } from './paths';
+import { choose } from '../../guests/javascript/npm/registry.ts';
+import { heldPacks } from './paths.ts';
 
 test('the single-file page can install its embedded packages', () => {
   const held = new Set(heldPacks());

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { recipesOf, specOf } from './lock';
-import { LIST, LOCK, packagesIn, withoutDigest } from './paths';
+import { recipesOf, specOf } from './lock.ts';
+import { LIST, LOCK, packagesIn, withoutDigest } from './paths.ts';
 
 test('the lock file gives each pack the packages that the index lists', () => {
   const planned = [...recipesOf(readFileSync(LOCK, 'utf8'))]

@@ -1,8 +1,8 @@
 /** The lock file of the pinned packages, and the packages that each pack takes from it. */
-import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges';
+import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges.ts';
 import { nameAt } from '../../testing/install-pinned.mjs';
-import { CPYTHON_SOURCES } from './cpython';
-import { heldFirst, titleOf } from './paths';
+import { CPYTHON_SOURCES } from './cpython.ts';
+import { heldFirst, titleOf } from './paths.ts';
 
 /** A package's entry in npm's lock file. */
 export interface Locked {

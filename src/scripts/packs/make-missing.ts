@@ -1,11 +1,11 @@
 /** Makes as many of the packs in its arguments as the npm registry allows. generate/packs.ts runs this script. */
 import { readFileSync } from 'node:fs';
-import { replaceFileSync } from '../../host/node/write-file';
-import { BUILD_NAMES } from '../../host/node/releases';
-import { lockOfRelease, packsOfRelease, repack } from '../simulator-builds/packing';
-import { recipesOf } from './lock';
-import { LOCK, currentPacks, fileOf, heldPacks, isMissing, withoutDigest } from './paths';
-import { writePacks } from './write-packs';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { BUILD_NAMES } from '../../host/node/releases.ts';
+import { lockOfRelease, packsOfRelease, repack } from '../simulator-builds/packing.ts';
+import { recipesOf } from './lock.ts';
+import { LOCK, currentPacks, fileOf, heldPacks, isMissing, withoutDigest } from './paths.ts';
+import { writePacks } from './write-packs.ts';
 
 /** Releases share most packs, so an unavailable one would otherwise be tried for each release. */
 const untried = new Set(process.argv.slice(2));

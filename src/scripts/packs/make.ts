@@ -4,11 +4,11 @@
  * modules of CPython's standard library.
  */
 import { readFileSync } from 'node:fs';
-import { replaceFileSync } from '../../host/node/write-file';
-import { CPYTHON_VERSION } from './cpython';
-import { recipesOf, type Locked } from './lock';
-import { LIST, LOCK, PYTHON_LIST } from './paths';
-import { writePacks } from './write-packs';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { CPYTHON_VERSION } from './cpython.ts';
+import { recipesOf, type Locked } from './lock.ts';
+import { LIST, LOCK, PYTHON_LIST } from './paths.ts';
+import { writePacks } from './write-packs.ts';
 
 const sorted = <T>(entries: Iterable<readonly [string, T]>) =>
   [...entries].sort(([a], [b]) => (a < b ? -1 : 1));

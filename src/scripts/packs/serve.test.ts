@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { whyLeftOut } from '../../host/packs/left-out';
-import { WHY_NO_PACK } from '../../host/node/page-folder';
-import { packServer } from './serve';
+import { whyLeftOut } from '../../host/packs/left-out.ts';
+import { WHY_NO_PACK } from '../../host/node/page-folder.ts';
+import { packServer } from './serve.ts';
 
 test('a request waits for its pack, and a missing pack is explained and tried again', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-serve-'));

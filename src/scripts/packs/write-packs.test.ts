@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { writeTar } from '../../lib/go-compat';
-import { writePacks } from './write-packs';
+import { writeTar } from '../../lib/go-compat/index.ts';
+import { writePacks } from './write-packs.ts';
 
 const ABOUT = { name: 'here', version: '1.0.0', license: 'MIT' };
 const FILE = { type: 'file', mode: 0o644, uid: 0, gid: 0, mtimeSeconds: 0 } as const;

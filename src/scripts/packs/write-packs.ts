@@ -2,13 +2,13 @@
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gzipPack, packDigest } from '../../host/node/pack-archives';
-import { replaceFileSync } from '../../host/node/write-file';
-import { writeTar, type TarEntry } from '../../lib/go-compat';
-import { cpythonFiles } from './cpython';
-import { download } from './download';
-import { specOf, type Locked, type Pinned } from './lock';
-import { PACKS, someOf } from './paths';
+import { gzipPack, packDigest } from '../../host/node/pack-archives.ts';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { writeTar, type TarEntry } from '../../lib/go-compat/index.ts';
+import { cpythonFiles } from './cpython.ts';
+import { download } from './download.ts';
+import { specOf, type Locked, type Pinned } from './lock.ts';
+import { PACKS, someOf } from './paths.ts';
 
 /** Yields the files of a package, without the nested packages that npm installed in it. */
 function* filesOf(folder: string, title: string, { bin = {} }: Locked): Generator<TarEntry> {

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { OPTIONS_FILE, snapshotArguments } from './own-files';
+import { OPTIONS_FILE, snapshotArguments } from './own-files.ts';
 
 function folderWith(options?: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'site-snapshots-'));

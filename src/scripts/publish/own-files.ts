@@ -1,8 +1,8 @@
 /** The files that a teacher adds to a checkout for their site: labs, courses and snapshots. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import { decodeTextFile } from '../../labs/files';
-import { SITE_LABS } from '../../labs/format/collection';
+import { decodeTextFile } from '../../labs/files/index.ts';
+import { SITE_LABS } from '../../labs/format/collection.ts';
 
 /** Kept apart from the labs, where a repository's Markdown files would be taken for labs. */
 export const SITE_SNAPSHOTS = 'site-snapshots';

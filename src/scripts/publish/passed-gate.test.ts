@@ -1,7 +1,7 @@
 /** Tests for the rule that lets the Pages workflow skip the gate. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findPassedGate, TESTED_JOB, type Api } from './passed-gate';
+import { findPassedGate, TESTED_JOB, type Api } from './passed-gate.ts';
 
 const PUSHED = { '.github': 'a', src: 'a', 'site-labs': 'b' };
 const COMMITS: Record<string, Record<string, string>> = {

@@ -2,7 +2,7 @@
  * The search for a run of the Pages workflow in which a commit's code passed the gate. It compares contents,
  * because a push's diff says nothing about whether the code before it was tested.
  */
-import { OWN_FILES } from './own-files';
+import { OWN_FILES } from './own-files.ts';
 
 /** Reads a path of GitHub's REST API. Throws if the request fails. */
 export type Api = (path: string) => unknown;

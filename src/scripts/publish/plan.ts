@@ -1,8 +1,8 @@
 /** The step of the Pages workflow that sets the output `passed` if this code has already passed the gate. */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
-import { findPassedGate, type Api } from './passed-gate';
-import { refuse } from './steps';
+import { findPassedGate, type Api } from './passed-gate.ts';
+import { refuse } from './steps.ts';
 
 const variable = (name: string) =>
   process.env[name] ?? refuse(`${name} isn't set. This script runs in GitHub Actions.`);

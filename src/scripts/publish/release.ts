@@ -3,9 +3,9 @@ import { execSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import about from '../../../package.json' with { type: 'json' };
-import { parseCommandLine } from '../../testing/usage';
-import { addressesIn, packageLinksOf } from '../build/addresses';
-import { buildPackage, drydock, refuse, usersPath } from './steps';
+import { parseCommandLine } from '../../testing/usage.ts';
+import { addressesIn, packageLinksOf } from '../build/addresses.ts';
+import { buildPackage, drydock, refuse, usersPath } from './steps.ts';
 
 const TAG = `v${about.version}`;
 const USAGE = `Usage:  npm run build:release -- TAG FOLDER

@@ -1,11 +1,11 @@
 /** `npm run build:site`: builds the site that the Pages workflow deploys. */
 import { existsSync } from 'node:fs';
-import { findCourses, findLabs, hiddenReport, isArticle } from '../../bin/labs/find';
-import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE } from '../../host/node/snapshots';
-import { SITE_LABS } from '../../labs/format/collection';
-import { parseCommandLine } from '../../testing/usage';
-import { OPTIONS_FILE, SITE_SNAPSHOTS, snapshotArguments } from './own-files';
-import { buildPackage, drydock, refuse, usersPath } from './steps';
+import { findCourses, findLabs, hiddenReport, isArticle } from '../../bin/labs/find.ts';
+import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE } from '../../host/node/snapshots.ts';
+import { SITE_LABS } from '../../labs/format/collection.ts';
+import { parseCommandLine } from '../../testing/usage.ts';
+import { OPTIONS_FILE, SITE_SNAPSHOTS, snapshotArguments } from './own-files.ts';
+import { buildPackage, drydock, refuse, usersPath } from './steps.ts';
 
 const USAGE = `Usage:  npm run build:site -- FOLDER [OPTIONS]
 

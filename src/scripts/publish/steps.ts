@@ -1,6 +1,6 @@
 /** The steps that the site's script and the release's script share. */
 import { resolve } from 'node:path';
-import { runStep } from '../../testing/tools';
+import { runStep } from '../../testing/tools.ts';
 
 /** Runs Node with these arguments in the project's folder, and exits if it fails. */
 async function step(name: string, args: readonly string[]): Promise<void> {

@@ -2,14 +2,14 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readLabArchive } from '../../bin/labs/built-in';
-import { Archives } from '../../host/node/archives';
-import { LABS_FILE } from '../../host/node/releases';
-import { replaceFileSync } from '../../host/node/write-file';
-import { filesDigest } from '../../labs/class';
-import { LAB_RELEASES, type LabArchive, type LabRelease } from '../../labs/released/releases';
-import { draftLabs, releaseLabs } from './archive-labs';
-import { writeArchive, writeJson } from './write-archive';
+import { readLabArchive } from '../../bin/labs/built-in.ts';
+import { Archives } from '../../host/node/archives.ts';
+import { LABS_FILE } from '../../host/node/releases.ts';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { filesDigest } from '../../labs/class/index.ts';
+import { LAB_RELEASES, type LabArchive, type LabRelease } from '../../labs/released/releases.ts';
+import { draftLabs, releaseLabs } from './archive-labs.ts';
+import { writeArchive, writeJson } from './write-archive.ts';
 
 test.each(LAB_RELEASES)('the archive of $name has the labs that are listed', ({ name, labs }) => {
   const archive = readLabArchive(name);

@@ -2,16 +2,16 @@
 import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { builtInFolders, labFilesIn } from '../../bin/labs/content';
-import { Archives } from '../../host/node/archives';
-import { LABS_FILE } from '../../host/node/releases';
-import { LANGUAGES } from '../../i18n';
-import { filesDigest } from '../../labs/class';
-import { LAB_FILE } from '../../labs/format/problems';
-import { parseLab } from '../../labs/format/read-lab';
-import type { LabArchive, LabRelease } from '../../labs/released/releases';
-import { poFile } from '../../labs/format/po-files';
-import { writeArchive, writeJson } from './write-archive';
+import { builtInFolders, labFilesIn } from '../../bin/labs/content.ts';
+import { Archives } from '../../host/node/archives.ts';
+import { LABS_FILE } from '../../host/node/releases.ts';
+import { LANGUAGES } from '../../i18n/index.ts';
+import { filesDigest } from '../../labs/class/index.ts';
+import { LAB_FILE } from '../../labs/format/problems.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import type { LabArchive, LabRelease } from '../../labs/released/releases.ts';
+import { poFile } from '../../labs/format/po-files.ts';
+import { writeArchive, writeJson } from './write-archive.ts';
 
 const LIST = 'labs.json';
 

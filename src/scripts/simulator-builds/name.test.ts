@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { replaceFileSync } from '../../host/node/write-file';
+import { replaceFileSync } from '../../host/node/write-file.ts';
 import { readModules } from '../module-graph.mjs';
-import { archiveBuild, buildsIn } from './archive-build';
-import { isPart, nameOfFiles } from './name';
+import { archiveBuild, buildsIn } from './archive-build.ts';
+import { isPart, nameOfFiles } from './name.ts';
 
 /** All modules that the worker entry file imports, statically or dynamically. */
 function loadedByWorkers(): string[] {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { BUILD_NAMES } from '../../host/node/releases';
-import { packsOfRelease, repack } from './packing';
+import { BUILD_NAMES } from '../../host/node/releases.ts';
+import { packsOfRelease, repack } from './packing.ts';
 
 const WITH_PACKS = BUILD_NAMES.filter((name) => packsOfRelease(name).length > 0);
 

@@ -1,6 +1,6 @@
 /** The tests that a change affects, for `npm run check`. */
 import { posix } from 'node:path';
-import { testsReaching, unitTests } from './unit-tests';
+import { testsReaching, unitTests } from './unit-tests.ts';
 
 /** Files that are read instead of imported, and the modules that read them. */
 const READERS: readonly (readonly [files: RegExp, reader: string])[] = [

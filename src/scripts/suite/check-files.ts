@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { root } from '../install.mjs';
-import { affectedBy } from './affected';
-import { withBuild, withPackage, withPacks } from './prerequisites';
-import { quickTests } from './quick';
-import { sum, type Outcome } from './reports';
-import { check, gateTests, playwright, script } from './runners';
-import { staticChecks } from './static-checks';
+import { affectedBy } from './affected.ts';
+import { withBuild, withPackage, withPacks } from './prerequisites.ts';
+import { quickTests } from './quick.ts';
+import { sum, type Outcome } from './reports.ts';
+import { check, gateTests, playwright, script } from './runners.ts';
+import { staticChecks } from './static-checks.ts';
 
 /** Prebuilding the tests (build/built-tests.ts) pays off from this number of files. */
 const MANY_FILES = 20;

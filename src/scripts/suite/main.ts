@@ -1,19 +1,19 @@
 /** The test driver. docs/testing.md describes its four sets of tests. The last line is `N passed, N failed`. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { sampleOffset } from '../../testing/sample';
-import { parseCommandLine, reportCounts } from '../../testing/usage';
+import { sampleOffset } from '../../testing/sample.ts';
+import { parseCommandLine, reportCounts } from '../../testing/usage.ts';
 import { root } from '../install.mjs';
-import { hasCore, mutate } from '../mutation/mutate';
-import { changedFiles, checkoutDigest, pathInCheckout } from './changes';
-import { checkFiles } from './check-files';
-import { skippedTests } from './platforms';
-import { startPacks } from './prerequisites';
-import { quickTests } from './quick';
-import { slowestFiles, type Outcome } from './reports';
-import { runShards, type Shard } from './resume';
-import { gateTests, RECORD } from './runners';
-import { ALL, GATE } from './shards';
+import { hasCore, mutate } from '../mutation/mutate.ts';
+import { changedFiles, checkoutDigest, pathInCheckout } from './changes.ts';
+import { checkFiles } from './check-files.ts';
+import { skippedTests } from './platforms.ts';
+import { startPacks } from './prerequisites.ts';
+import { quickTests } from './quick.ts';
+import { slowestFiles, type Outcome } from './reports.ts';
+import { runShards, type Shard } from './resume.ts';
+import { gateTests, RECORD } from './runners.ts';
+import { ALL, GATE } from './shards.ts';
 
 const MAX_FAILURES = 5;
 

@@ -1,7 +1,7 @@
 /** A Playwright reporter that prints progress, and the errors of each failed attempt. */
 import { relative } from 'node:path';
 import type { Reporter, Suite, TestCase, TestError, TestResult } from '@playwright/test/reporter';
-import { Progress } from './progress';
+import { Progress } from './progress.ts';
 
 // eslint-disable-next-line import/no-default-export -- the test runner loads the default export
 export default class PlaywrightProgress implements Reporter {

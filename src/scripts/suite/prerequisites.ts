@@ -1,9 +1,9 @@
 /** The things that tests need besides the source. Each is made once in a run, when the first test needs it. */
 import { join } from 'node:path';
-import { findBrowser } from '../../testing/find-browser';
+import { findBrowser } from '../../testing/find-browser.ts';
 import { root } from '../install.mjs';
-import { NOTHING, sum, type Outcome } from './reports';
-import { check, script } from './runners';
+import { NOTHING, sum, type Outcome } from './reports.ts';
+import { check, script } from './runners.ts';
 
 /** Runs tests once their prerequisite is there. If it can't be made, that is their failure. */
 type Prerequisite = (tests: () => Promise<Outcome>) => Promise<Outcome>;

@@ -1,5 +1,5 @@
 /** The quick tests of plain `npm test`. They need no browser, no root and no packs. */
-import { testsReaching, unitTests } from './unit-tests';
+import { testsReaching, unitTests } from './unit-tests.ts';
 
 /** A test that imports one of these modules can run whole simulated nodes, which takes seconds. */
 const WHOLE_NODE = ['src/sim/node/machine.ts', 'src/sim/node/programs.ts'];

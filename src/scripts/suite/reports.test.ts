@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../install.mjs';
-import { NOTHING, playwrightOutcome, slowestFiles, vitestOutcome } from './reports';
+import { NOTHING, playwrightOutcome, slowestFiles, vitestOutcome } from './reports.ts';
 
 test('a browser test that passes only on retry is named', () => {
   const spec = (title: string, status: string) => ({

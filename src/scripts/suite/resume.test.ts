@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { runShards } from './resume';
+import { runShards } from './resume.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'drydock-resume-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,7 +1,7 @@
 /** Running shards in order, with a record of how each went, so that an interrupted run can go on. */
 import { existsSync, readFileSync } from 'node:fs';
-import { replaceFileSync } from '../../host/node/write-file';
-import { sum, type Outcome } from './reports';
+import { replaceFileSync } from '../../host/node/write-file.ts';
+import { sum, type Outcome } from './reports.ts';
 
 export interface Shard {
   readonly name: string;

@@ -1,9 +1,9 @@
 /** The programs that the test driver runs: checks, Vitest and Playwright. Each gives an `Outcome`. */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { runStep, tool } from '../../testing/tools';
+import { runStep, tool } from '../../testing/tools.ts';
 import { root } from '../install.mjs';
-import { NOTHING, playwrightOutcome, vitestOutcome, type Outcome } from './reports';
+import { NOTHING, playwrightOutcome, vitestOutcome, type Outcome } from './reports.ts';
 
 type Environment = Readonly<Record<string, string>>;
 

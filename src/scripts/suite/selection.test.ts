@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { createFilter } from 'vite';
 import { expect, test } from 'vitest';
-import { LAYERS, MODULES } from '../layers';
-import { affectedBy } from './affected';
-import { skippedTests } from './platforms';
-import { quickTests } from './quick';
-import { unitTests } from './unit-tests';
+import { LAYERS, MODULES } from '../layers.ts';
+import { affectedBy } from './affected.ts';
+import { skippedTests } from './platforms.ts';
+import { quickTests } from './quick.ts';
+import { unitTests } from './unit-tests.ts';
 
 test('the quick tests exist, and cover every module', () => {
   const quick = quickTests();

@@ -1,11 +1,11 @@
 /** The shards of the gate (`npm test -- --full`), cheapest first, and those that `--all` adds. */
-import { withBuild, withPackage, withPacks } from './prerequisites';
-import { quickTests, otherTests } from './quick';
-import { sum, type Outcome } from './reports';
-import type { Shard } from './resume';
-import { check, commandTests, gateTests, playwright, script, vitest } from './runners';
-import { staticChecks } from './static-checks';
-import { unitTests } from './unit-tests';
+import { withBuild, withPackage, withPacks } from './prerequisites.ts';
+import { quickTests, otherTests } from './quick.ts';
+import { sum, type Outcome } from './reports.ts';
+import type { Shard } from './resume.ts';
+import { check, commandTests, gateTests, playwright, script, vitest } from './runners.ts';
+import { staticChecks } from './static-checks.ts';
+import { unitTests } from './unit-tests.ts';
 
 const LAB_SHARDS = 6;
 const OTHER_BROWSER_SHARDS = 5;

@@ -1,10 +1,10 @@
 /** The checks that read the code without running it, such as lint and types. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { tool } from '../../testing/tools';
+import { tool } from '../../testing/tools.ts';
 import { root } from '../install.mjs';
-import { sum, type Outcome } from './reports';
-import { check, script } from './runners';
+import { sum, type Outcome } from './reports.ts';
+import { check, script } from './runners.ts';
 
 const STYLED = ['src', 'workers', 'e2e', 'vite.config.ts', 'playwright.config.ts'];
 /** The number of checks that run at the same time. Each check uses one core. */

@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule, TestSpecification } from 'vitest/node';
-import { Progress } from './progress';
+import { Progress } from './progress.ts';
 
 // eslint-disable-next-line import/no-default-export -- the test runner loads the default export
 export default class VitestProgress implements Reporter {

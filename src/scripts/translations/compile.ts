@@ -1,15 +1,15 @@
 /** The interface's catalogs: the messages in the source, joined with a language's PO file. */
 import { existsSync, readFileSync } from 'node:fs';
-import { translatorOf, type Catalog } from '../../i18n/catalog';
-import { VALUE } from '../../i18n/keys';
-import { LANGUAGES, PSEUDO } from '../../i18n/languages';
-import { PoError, readPo, type Entry } from '../../i18n/po';
-import { pseudo } from '../../i18n/pseudo';
-import type { HeldMessages } from '../../i18n/standalone';
-import { decodeTextFile } from '../../host/platform/text-file';
-import { extract, type SourceMessage } from './extract';
-import { compile, keyOfPassage, messageProblem } from './icu';
-import { readSources } from './syntax';
+import { translatorOf, type Catalog } from '../../i18n/catalog.ts';
+import { VALUE } from '../../i18n/keys.ts';
+import { LANGUAGES, PSEUDO } from '../../i18n/languages.ts';
+import { PoError, readPo, type Entry } from '../../i18n/po.ts';
+import { pseudo } from '../../i18n/pseudo.ts';
+import type { HeldMessages } from '../../i18n/standalone.ts';
+import { decodeTextFile } from '../../host/platform/text-file.ts';
+import { extract, type SourceMessage } from './extract.ts';
+import { compile, keyOfPassage, messageProblem } from './icu.ts';
+import { readSources } from './syntax.ts';
 
 export const interfaceFile = (language: string) => `src/i18n/locales/${language}/interface.po`;
 

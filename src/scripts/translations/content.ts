@@ -1,14 +1,14 @@
 /** The built-in content that can be translated, and the PO file of each part. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { ARTICLE_FILE, ARTICLE_FOLDER } from '../../bin/article/built-in';
-import { readArticle } from '../../bin/article/publish';
-import { builtInFolders } from '../../bin/labs/content';
-import type { Passage } from '../../i18n/po';
-import { readDemo } from '../../labs/demos/read-demo';
-import { LAB_FILE } from '../../labs/format/problems';
-import { readLab } from '../../labs/format/read-lab';
-import type { Lab } from '../../labs/lab/lab';
-import { passageProblem } from '../../labs/translation/passage-problem';
+import { ARTICLE_FILE, ARTICLE_FOLDER } from '../../bin/article/built-in.ts';
+import { readArticle } from '../../bin/article/publish.ts';
+import { builtInFolders } from '../../bin/labs/content.ts';
+import type { Passage } from '../../i18n/po.ts';
+import { readDemo } from '../../labs/demos/read-demo.ts';
+import { LAB_FILE } from '../../labs/format/problems.ts';
+import { readLab } from '../../labs/format/read-lab.ts';
+import type { Lab } from '../../labs/lab/lab.ts';
+import { passageProblem } from '../../labs/translation/passage-problem.ts';
 import {
   demoPassages,
   distinct,
@@ -16,10 +16,10 @@ import {
   passagesIn,
   plainPassages,
   prose,
-} from '../../labs/translation/passages';
-import type { Figure } from '../../ui/embed/figure/figure';
-import { isCluster } from '../../ui/embed/talk/read-talk';
-import { GLOSSARY } from '../../ui/guide/text/glossary';
+} from '../../labs/translation/passages.ts';
+import type { Figure } from '../../ui/embed/figure/figure.ts';
+import { isCluster } from '../../ui/embed/talk/read-talk.ts';
+import { GLOSSARY } from '../../ui/guide/text/glossary.ts';
 
 interface ContentUnit {
   /** The PO file, from the project's root. */

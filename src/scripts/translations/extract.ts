@@ -1,8 +1,8 @@
 /** Finds the marked messages in the source, and writes each in ICU MessageFormat. */
 import type { Node, TaggedTemplateExpression as Tagged } from 'oxc-parser';
-import { keyOf, pluralKeyOf } from '../../i18n/keys';
-import type { Passage } from '../../i18n/po';
-import { lineAt, nameOf, walk, type Source } from './syntax';
+import { keyOf, pluralKeyOf } from '../../i18n/keys.ts';
+import type { Passage } from '../../i18n/po.ts';
+import { lineAt, nameOf, walk, type Source } from './syntax.ts';
 
 export interface SourceMessage extends Passage {
   readonly key: string;

@@ -3,9 +3,9 @@ import {
   compileMessageOrThrow,
   type CompiledMessage as Tokens,
 } from '@lingui/message-utils/compileMessage';
-import { keyOf, pluralKeyOf } from '../../i18n/keys';
-import type { Passage } from '../../i18n/po';
-import { proseProblem } from '../../i18n/verify';
+import { keyOf, pluralKeyOf } from '../../i18n/keys.ts';
+import type { Passage } from '../../i18n/po.ts';
+import { proseProblem } from '../../i18n/verify.ts';
 
 const parsed = new Map<string, Tokens>();
 

@@ -3,7 +3,7 @@
  * reason exempts the code that follows it, and `Untranslated:` in a file's header exempts the file.
  */
 import type { Node } from 'oxc-parser';
-import { nameOf, walk, type Source } from './syntax';
+import { nameOf, walk, type Source } from './syntax.ts';
 
 /** Below the page, most text is terminal output, so only notices are linted. */
 const SIMULATOR = ['src/cluster', 'src/docker', 'src/guests', 'src/linux', 'src/sim'];

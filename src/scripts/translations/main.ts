@@ -3,10 +3,10 @@
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { LANGUAGES } from '../../i18n';
-import { mergePo, readPo } from '../../i18n/po';
-import { readIfThere } from './compile';
-import { findingsIn, templateFiles, unitsOf, type Unit } from './status';
+import { LANGUAGES } from '../../i18n/index.ts';
+import { mergePo, readPo } from '../../i18n/po.ts';
+import { readIfThere } from './compile.ts';
+import { findingsIn, templateFiles, unitsOf, type Unit } from './status.ts';
 
 const known = Object.keys(LANGUAGES);
 const USAGE = `Usage: npm run translations -- [${known.join('|')}]... [--update] [--all] [--pot=FOLDER]

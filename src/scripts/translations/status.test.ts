@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { LANGUAGES } from '../../i18n';
-import { readIfThere } from './compile';
-import { messageProblem } from './icu';
-import { findingsIn, unitsOf } from './status';
+import { LANGUAGES } from '../../i18n/index.ts';
+import { readIfThere } from './compile.ts';
+import { messageProblem } from './icu.ts';
+import { findingsIn, unitsOf } from './status.ts';
 
 test.each(Object.keys(LANGUAGES))('no translation into %s is wrong', (language) => {
   for (const unit of unitsOf(language)) {

@@ -1,9 +1,9 @@
 /** Compares a language's PO files with the English text. */
 import { basename } from 'node:path';
-import { mergePo, passageId, PoError, readPo, type Entry, type Passage } from '../../i18n/po';
-import { interfaceFile, sourceMessages, withEntries } from './compile';
-import { contentUnits } from './content';
-import { messageProblem } from './icu';
+import { mergePo, passageId, PoError, readPo, type Entry, type Passage } from '../../i18n/po.ts';
+import { interfaceFile, sourceMessages, withEntries } from './compile.ts';
+import { contentUnits } from './content.ts';
+import { messageProblem } from './icu.ts';
 
 export interface Unit {
   readonly file: string;

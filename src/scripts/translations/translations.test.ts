@@ -13,14 +13,14 @@ import {
   PSEUDO,
   t,
   translated,
-} from '../../i18n';
-import { translatorOf } from '../../i18n/catalog';
-import { mergePo, PoError, readPo } from '../../i18n/po';
-import { compileCatalog, sourceMessages } from './compile';
-import { extract } from './extract';
-import { keyOfPassage, messageProblem } from './icu';
-import { lint } from './lint';
-import { templateFiles, unitsOf } from './status';
+} from '../../i18n/index.ts';
+import { translatorOf } from '../../i18n/catalog.ts';
+import { mergePo, PoError, readPo } from '../../i18n/po.ts';
+import { compileCatalog, sourceMessages } from './compile.ts';
+import { extract } from './extract.ts';
+import { keyOfPassage, messageProblem } from './icu.ts';
+import { lint } from './lint.ts';
+import { templateFiles, unitsOf } from './status.ts';
 
 afterEach(() => activate(undefined));
 

@@ -2,9 +2,9 @@
  * Check sentences that decide when a failure demo pauses. Most of them read internal Raft state, which real
  * Docker engines don't expose.
  */
-import { sumOfCounts, type RaftScreen } from '../../api';
-import { count, unless, type Evaluate, type SENTENCES } from './sentences';
-import { leaderOf, type CheckResult, type LabView } from './view';
+import { sumOfCounts, type RaftScreen } from '../../api/index.ts';
+import { count, unless, type Evaluate, type SENTENCES } from './sentences.ts';
+import { leaderOf, type CheckResult, type LabView } from './view.ts';
 
 const raftsOf = ({ screens }: LabView): RaftScreen[] =>
   Object.values(screens).flatMap(({ power, raft }) => (power === 'on' && raft) || []);

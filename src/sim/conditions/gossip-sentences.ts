@@ -1,5 +1,5 @@
 /** Conditions about gossip, for failure demos and figures. A lab's checks don't get the nodes' member lists. */
-import { yes, type SENTENCES } from './sentences';
+import { yes, type SENTENCES } from './sentences.ts';
 
 export const GOSSIP_SENTENCES: typeof SENTENCES = [
   [

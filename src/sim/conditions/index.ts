@@ -1,7 +1,7 @@
-export { DEMO_SENTENCES } from './demo-sentences';
-export { LOAD_SENTENCES } from './load-sentences';
-export { parseCondition, parseStatement, ALL_CONDITIONS } from './parse';
-export type { Reason, Statement } from './reason';
+export { DEMO_SENTENCES } from './demo-sentences.ts';
+export { LOAD_SENTENCES } from './load-sentences.ts';
+export { parseCondition, parseStatement, ALL_CONDITIONS } from './parse.ts';
+export type { Reason, Statement } from './reason.ts';
 export {
   aboutContainer,
   aboutService,
@@ -11,6 +11,6 @@ export {
   tasksOf,
   unless,
   yes,
-} from './sentences';
-export * from './view';
-export { CONDITIONS } from './wait-conditions';
+} from './sentences.ts';
+export * from './view.ts';
+export { CONDITIONS } from './wait-conditions.ts';

@@ -1,8 +1,8 @@
 /** Check sentences about load: the rate of `chaos traffic`, its time to answer, and its retries. */
-import { MAX_LATEST_REQUESTS, answerTimeOf, type RequestEnding } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { count, unless, type SENTENCES } from './sentences';
-import type { CheckResult, LabView } from './view';
+import { MAX_LATEST_REQUESTS, answerTimeOf, type RequestEnding } from '../../api/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { count, unless, type SENTENCES } from './sentences.ts';
+import type { CheckResult, LabView } from './view.ts';
 
 /** The numbers from 1 to `MAX_LATEST_REQUESTS`. A sentence about more requests could never hold. */
 const LAST = `the last ([1-9]\\d?|1\\d\\d|${MAX_LATEST_REQUESTS}) requests`;

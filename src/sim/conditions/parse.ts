@@ -1,11 +1,11 @@
 /** Parser for the conditions that lab checks and failure demos state about a cluster. */
-import { DEMO_SENTENCES } from './demo-sentences';
-import { GOSSIP_SENTENCES } from './gossip-sentences';
-import { LOAD_SENTENCES } from './load-sentences';
-import type { Statement } from './reason';
-import { SENTENCES } from './sentences';
-import type { CheckResult, LabView } from './view';
-import { CONDITIONS } from './wait-conditions';
+import { DEMO_SENTENCES } from './demo-sentences.ts';
+import { GOSSIP_SENTENCES } from './gossip-sentences.ts';
+import { LOAD_SENTENCES } from './load-sentences.ts';
+import type { Statement } from './reason.ts';
+import { SENTENCES } from './sentences.ts';
+import type { CheckResult, LabView } from './view.ts';
+import { CONDITIONS } from './wait-conditions.ts';
 
 /** Maximum length of a check sentence, because some of the regular expressions take quadratic time. */
 const SENTENCE_MAX = 4000;

@@ -1,5 +1,5 @@
 /** The reasons why a check doesn't pass yet, as data. A reason says what was observed, and never the fix. */
-import type { StoreProblem, Violation } from '../../api';
+import type { StoreProblem, Violation } from '../../api/index.ts';
 
 /** What a condition states, as data. The kind is the example of its pattern. */
 export interface Statement {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseCondition } from './parse';
-import type { LabView } from './view';
+import { parseCondition } from './parse.ts';
+import type { LabView } from './view.ts';
 
 test.each([
   ['node1 runs 1 container of redis', true],

@@ -10,9 +10,9 @@ import {
   type Node,
   type Service,
   type Task,
-} from '../../api';
-import type { Absent, Reason } from './reason';
-import { clusterOf, type CheckResult, type LabView } from './view';
+} from '../../api/index.ts';
+import type { Absent, Reason } from './reason.ts';
+import { clusterOf, type CheckResult, type LabView } from './view.ts';
 
 export type Evaluate = (words: readonly string[], view: LabView) => CheckResult;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { NodeScreen } from '../../api';
-import { clusterOf, leaderOf, type LabView } from './view';
+import type { NodeScreen } from '../../api/index.ts';
+import { clusterOf, leaderOf, type LabView } from './view.ts';
 
 const manager = (role: 'leader' | 'follower', term: number, power = 'on') =>
   ({ power, raft: { role, term }, cluster: { nodes: [] } }) as unknown as NodeScreen;

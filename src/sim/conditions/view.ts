@@ -1,6 +1,6 @@
 /** Inputs and results of lab checks. */
-import type { CommandTrace, NodeScreen, RequestReport } from '../../api';
-import type { Reason } from './reason';
+import type { CommandTrace, NodeScreen, RequestReport } from '../../api/index.ts';
+import type { Reason } from './reason.ts';
 
 /** The cluster state that a lab check inspects. */
 export interface LabView {

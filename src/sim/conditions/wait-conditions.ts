@@ -4,8 +4,8 @@
  * check only reads the nodes' state, so it leaves no trace in the run. A condition about containers applies
  * to node1, unless it starts with the name of another node.
  */
-import type { Task } from '../../api';
-import type { Reason } from './reason';
+import type { Task } from '../../api/index.ts';
+import type { Reason } from './reason.ts';
 import {
   aboutNode,
   aboutService,
@@ -18,8 +18,8 @@ import {
   whoLeads,
   yes,
   type Evaluate,
-} from './sentences';
-import { clusterOf, leaderOf } from './view';
+} from './sentences.ts';
+import { clusterOf, leaderOf } from './view.ts';
 
 const FIRST_NODE = 'node1';
 const ENDED = ['complete', 'failed', 'rejected', 'shutdown'];

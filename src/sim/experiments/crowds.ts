@@ -2,8 +2,8 @@
  * Gossip experiments on groups larger than a simulated cluster: how a rumor spreads round by round, and how
  * overloaded members affect the others, with and without Lifeguard (memberlist's defense against false alarms).
  */
-import { RandomStream, SECOND_US } from '../../lib/base';
-import { Crowd, LAN_CONFIG, PLAIN_SWIM, predictSpread } from '../../cluster/gossip';
+import { RandomStream, SECOND_US } from '../../lib/base/index.ts';
+import { Crowd, LAN_CONFIG, PLAIN_SWIM, predictSpread } from '../../cluster/gossip/index.ts';
 
 export interface Rumor {
   /** For each member, the round in which it heard the rumor: 0 for the origin, undefined for never. */

@@ -1,6 +1,6 @@
 /** Reproduces the shape of the Raft paper's Figure 16 with a few trials. */
 import { expect, test } from 'vitest';
-import { GIVEN_UP_MS, SCALES, SPREADS, timeElections } from './elections';
+import { GIVEN_UP_MS, SCALES, SPREADS, timeElections } from './elections.ts';
 
 const median = (times: readonly number[]) => times[times.length >> 1]!;
 

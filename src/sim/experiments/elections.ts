@@ -4,9 +4,14 @@
  * takes about 15 ms, the leader dies between two heartbeats, and the logs differ in length, so not every
  * server can win.
  */
-import { RandomStream, TimeQueue } from '../../lib/base';
-import { EMPTY_SNAPSHOT, RaftNode, type Entry, type RaftMessage } from '../../cluster/raft';
-import { Network } from '../loop';
+import { RandomStream, TimeQueue } from '../../lib/base/index.ts';
+import {
+  EMPTY_SNAPSHOT,
+  RaftNode,
+  type Entry,
+  type RaftMessage,
+} from '../../cluster/raft/index.ts';
+import { Network } from '../loop/index.ts';
 
 /** Election timeouts are drawn from this range, in milliseconds. */
 export interface TimeoutRange {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stepsOf, type RuntimeName } from './runtimes';
+import { stepsOf, type RuntimeName } from './runtimes.ts';
 
 const WEB = { name: 'web', id: 'abc', image: 'nginx', command: ['nginx', '-g', 'daemon off;'] };
 const WAYS: readonly RuntimeName[] = ['docker', 'containerd', 'crio'];

@@ -4,7 +4,7 @@
  * conmon, the OCI runtime specification). Known differences: calls that only read or wait are omitted, and
  * a pod's `pause` container is one step, although it takes the same path as any other.
  */
-import { english } from '../../lib/base';
+import { english } from '../../lib/base/index.ts';
 
 export type RuntimeComponent =
   | 'docker'

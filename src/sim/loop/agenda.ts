@@ -3,12 +3,12 @@
  * input log. Nothing here depends on insertion order. Message deliveries are sorted by their own fields, so
  * the result is the same no matter how a run is split into time windows.
  */
-import { TimeQueue } from '../../lib/base';
-import type { Input } from '../../api';
-import type { RecordedAnswer } from './entry';
-import type { OutsideAction, OutsideInput } from './scenario';
-import { ensureSorted } from './sort';
-import type { Traffic } from './traffic';
+import { TimeQueue } from '../../lib/base/index.ts';
+import type { Input } from '../../api/index.ts';
+import type { RecordedAnswer } from './entry.ts';
+import type { OutsideAction, OutsideInput } from './scenario.ts';
+import { ensureSorted } from './sort.ts';
+import type { Traffic } from './traffic.ts';
 
 export interface Delivery {
   readonly at: number;

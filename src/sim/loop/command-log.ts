@@ -1,8 +1,8 @@
 /** The traces of a run's latest commands. They are part of every snapshot, so they are complete after a seek. */
-import { MAX_TRACED_OUTPUT, MAX_TRACES } from '../../api';
-import type { CommandEvent, CommandTrace, HopRecord, TracedEvent } from '../../api';
-import type { ChaosEffect } from './chaos/chaos';
-import { splitWords } from './chaos/words';
+import { MAX_TRACED_OUTPUT, MAX_TRACES } from '../../api/index.ts';
+import type { CommandEvent, CommandTrace, HopRecord, TracedEvent } from '../../api/index.ts';
+import type { ChaosEffect } from './chaos/chaos.ts';
+import { splitWords } from './chaos/words.ts';
 
 const MAX_EVENTS = 200;
 const MAX_FLOWS = 100;

@@ -3,7 +3,7 @@
  * device. A crash loses unacknowledged writes. Models an SSD with a journaling file system (about 1 ms per
  * fsync); the slow-disk fault increases that.
  */
-import { RandomStream, TimeQueue } from '../../lib/base';
+import { RandomStream, TimeQueue } from '../../lib/base/index.ts';
 
 /** Latency of a small synchronous write. */
 export const DEFAULT_DISK_DELAY_US = 1_000;

@@ -2,7 +2,7 @@
  * The data exchanged between the simulation loop and the nodes. It is all plain data, because with worker
  * hosts it crosses a MessagePort.
  */
-import type { Input, KeptAnswer, NodeScreen, Output, ScreenPart } from '../../api';
+import type { Input, KeptAnswer, NodeScreen, Output, ScreenPart } from '../../api/index.ts';
 
 /** Faults that the simulation loop applies to a node from outside, without notifying the node's software. */
 export type Control =

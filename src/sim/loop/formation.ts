@@ -3,10 +3,10 @@
  * administrator would. In a large cluster, gossip takes a shortcut: all nodes start from a shared, already
  * converged state (cluster/gossip/baseline.ts).
  */
-import { isLarge, locationOf, type Input, type Node } from '../../api';
-import { SECOND_US, decodeUtf8, deepFreeze, encodeUtf8 } from '../../lib/base';
-import type { NodeOutput } from './entry';
-import { nodeAddress } from './scenario';
+import { isLarge, locationOf, type Input, type Node } from '../../api/index.ts';
+import { SECOND_US, decodeUtf8, deepFreeze, encodeUtf8 } from '../../lib/base/index.ts';
+import type { NodeOutput } from './entry.ts';
+import { nodeAddress } from './scenario.ts';
 
 const STAGES = ['init', 'managers', 'workers', 'list', 'labels', 'report', 'baseline'] as const;
 const ID_PREFIX = 'formation-';

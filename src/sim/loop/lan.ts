@@ -1,11 +1,11 @@
 /** LAN addressing and message delivery. Unassigned addresses are silent, like an unanswered ARP request. */
-import { MILLISECOND_US } from '../../lib/base';
-import type { Channel, Input, MessageContent, MessageKind } from '../../api';
-import { Deliveries } from './agenda';
-import type { NodeEntry } from './node-table';
-import { Network } from './network';
-import { nodeName } from './scenario';
-import { Traffic } from './traffic';
+import { MILLISECOND_US } from '../../lib/base/index.ts';
+import type { Channel, Input, MessageContent, MessageKind } from '../../api/index.ts';
+import { Deliveries } from './agenda.ts';
+import type { NodeEntry } from './node-table.ts';
+import { Network } from './network.ts';
+import { nodeName } from './scenario.ts';
+import { Traffic } from './traffic.ts';
 
 /** Size of a TCP RST including its Ethernet frame, in bytes. */
 const RESET_BYTES = 60;

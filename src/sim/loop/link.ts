@@ -3,8 +3,8 @@
  * loss, duplication, reordering and rate limiting. One difference: jitter alone never reorders messages on a
  * channel, since most of them travel on one TCP connection.
  */
-import { RandomStream } from '../../lib/base';
-import type { Channel } from '../../api';
+import { RandomStream } from '../../lib/base/index.ts';
+import type { Channel } from '../../api/index.ts';
 
 export interface LinkSettings {
   readonly cut: boolean;

@@ -2,13 +2,13 @@
  * A whole cluster on one thread: the simulation loop and its nodes, stepped synchronously. The inline host,
  * tests and the headless programs are built on it.
  */
-import { assert, deepClone } from '../../lib/base';
-import type { Machine, MachineConfig, NodeScreen } from '../../api';
-import type { Plan } from './planner';
-import { SimulationLoop } from './simulation-loop';
-import type { NodeResult, NodeWork } from './entry';
-import { NodeRunner } from './node-runner';
-import type { Scenario } from './scenario';
+import { assert, deepClone } from '../../lib/base/index.ts';
+import type { Machine, MachineConfig, NodeScreen } from '../../api/index.ts';
+import type { Plan } from './planner.ts';
+import { SimulationLoop } from './simulation-loop.ts';
+import type { NodeResult, NodeWork } from './entry.ts';
+import { NodeRunner } from './node-runner.ts';
+import type { Scenario } from './scenario.ts';
 
 export type MachineFactory = (config: MachineConfig) => Machine;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_LINK, type LinkSettings } from './link';
-import { Network } from './network';
+import { DEFAULT_LINK, type LinkSettings } from './link.ts';
+import { Network } from './network.ts';
 
 /** Arrival times of messages sent in sequence on one link. */
 function check(

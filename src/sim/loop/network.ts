@@ -2,8 +2,8 @@
  * The LAN: a full mesh of one-way links. It identifies nodes only by their names; the simulation loop manages
  * addresses.
  */
-import type { Channel } from '../../api';
-import { DEFAULT_LINK, Link, MIN_DELAY_US, type LinkSettings } from './link';
+import type { Channel } from '../../api/index.ts';
+import { DEFAULT_LINK, Link, MIN_DELAY_US, type LinkSettings } from './link.ts';
 
 /** A change to all links from one group of nodes to another. */
 export interface GroupRule {

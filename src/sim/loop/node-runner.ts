@@ -7,9 +7,16 @@
  * A host whose daemon has stopped answers the daemon's peers with RST. A host without power sends nothing, so
  * its peers time out.
  */
-import { Fingerprint, assert, deepClone, deepFreeze, noteFault, oncePer } from '../../lib/base';
-import type { Input, KeptAnswer, Machine, NetPayload, Output } from '../../api';
-import { Disk } from './disk';
+import {
+  Fingerprint,
+  assert,
+  deepClone,
+  deepFreeze,
+  noteFault,
+  oncePer,
+} from '../../lib/base/index.ts';
+import type { Input, KeptAnswer, Machine, NetPayload, Output } from '../../api/index.ts';
+import { Disk } from './disk.ts';
 import type {
   Control,
   Entry,
@@ -18,7 +25,7 @@ import type {
   NodeWork,
   TimedOutput,
   RecordedAnswer,
-} from './entry';
+} from './entry.ts';
 
 /**
  * A node that takes more steps than this without virtual time advancing is considered hung. Simulating this

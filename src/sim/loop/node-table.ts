@@ -1,7 +1,7 @@
 /** The simulation loop's list of nodes: their numbers, names and configurations. */
-import { Fingerprint, deepFreeze } from '../../lib/base';
-import type { MachineConfig } from '../../api';
-import { machineConfig, nodeAddress, nodeName, type Scenario } from './scenario';
+import { Fingerprint, deepFreeze } from '../../lib/base/index.ts';
+import type { MachineConfig } from '../../api/index.ts';
+import { machineConfig, nodeAddress, nodeName, type Scenario } from './scenario.ts';
 
 /** The simulation loop's record of a node. */
 export interface NodeEntry {

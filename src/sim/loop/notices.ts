@@ -1,6 +1,6 @@
 /** The notices of a run: settings that a node accepted, but whose effect isn't simulated. */
-import type { DockerLine, NoticeRecord, RaisedNotice } from '../../api';
-import { deepFreeze, english } from '../../lib/base';
+import type { DockerLine, NoticeRecord, RaisedNotice } from '../../api/index.ts';
+import { deepFreeze, english } from '../../lib/base/index.ts';
 
 const MAX_NOTICES = 200;
 

@@ -1,13 +1,13 @@
 /** Routing of the nodes' outputs: to the network, to the loop's own clients and scripts, or out to the host. */
-import { TimeQueue } from '../../lib/base';
-import type { Input } from '../../api';
-import type { Chaos } from './chaos/chaos';
-import type { Clients } from './clients/clients';
-import type { Exported, TimedOutput } from './entry';
-import type { Formation } from './formation';
-import type { Lan } from './lan';
-import type { NodeEntry } from './node-table';
-import { CommandLog } from './command-log';
+import { TimeQueue } from '../../lib/base/index.ts';
+import type { Input } from '../../api/index.ts';
+import type { Chaos } from './chaos/chaos.ts';
+import type { Clients } from './clients/clients.ts';
+import type { Exported, TimedOutput } from './entry.ts';
+import type { Formation } from './formation.ts';
+import type { Lan } from './lan.ts';
+import type { NodeEntry } from './node-table.ts';
+import { CommandLog } from './command-log.ts';
 
 /** A chaos command typed in a terminal, on its way to the simulation loop. */
 interface TypedChaos {

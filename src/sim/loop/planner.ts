@@ -1,11 +1,11 @@
 /** Batches of work for the nodes: a time window, a single event, or inputs at the current instant. */
-import type { MachineConfig } from '../../api';
-import type { InputLog } from './agenda';
-import type { Entry, NodeWork } from './entry';
-import type { Lan } from './lan';
-import { nodeName } from './scenario';
-import { ensureSorted } from './sort';
-import { Wakeups } from './wakeups';
+import type { MachineConfig } from '../../api/index.ts';
+import type { InputLog } from './agenda.ts';
+import type { Entry, NodeWork } from './entry.ts';
+import type { Lan } from './lan.ts';
+import { nodeName } from './scenario.ts';
+import { ensureSorted } from './sort.ts';
+import { Wakeups } from './wakeups.ts';
 
 /**
  * The next batch of simulation work. The caller runs `work` on the nodes and passes their results to

@@ -2,9 +2,9 @@
  * Serialization of saved runs. The text is untrusted (a link, a file), so it is validated: a cluster of
  * reasonable size, inputs in order, and the fields of each input that nodes rely on.
  */
-import { fromJson, toJson } from '../../lib/base';
-import { isContainerStart, MAX_NODES, type Input } from '../../api';
-import type { OutsideInput, SavedRun, Scenario } from './scenario';
+import { fromJson, toJson } from '../../lib/base/index.ts';
+import { isContainerStart, MAX_NODES, type Input } from '../../api/index.ts';
+import type { OutsideInput, SavedRun, Scenario } from './scenario.ts';
 
 /** Serializes a run to JSON; bytes are stored as base64 under one reserved key. */
 export function serializeRun(run: SavedRun): string {

@@ -9,8 +9,8 @@ import {
   START_US,
   valueIn,
   CGROUP_VERSION,
-} from '../../api/versions';
-import { isLarge, type Input, type KeptAnswer, type MachineConfig } from '../../api';
+} from '../../api/versions/index.ts';
+import { isLarge, type Input, type KeptAnswer, type MachineConfig } from '../../api/index.ts';
 
 export interface Scenario {
   readonly seed: number;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO, LocalCluster, parseRun, serializeRun, type Scenario } from '.';
-import { createToyMachine, type ToyMachine } from './testdata/toy-machine';
+import { DEFAULT_SCENARIO, LocalCluster, parseRun, serializeRun, type Scenario } from './index.ts';
+import { createToyMachine, type ToyMachine } from './testdata/toy-machine.ts';
 
 function cluster(change: Partial<Scenario> = {}): LocalCluster {
   return new LocalCluster({ ...DEFAULT_SCENARIO, ...change }, createToyMachine, (job) => `${job}!`);

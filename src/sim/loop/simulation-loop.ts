@@ -7,22 +7,22 @@
  * External inputs and faults take effect one at a time, at window boundaries. An input at time T comes before
  * everything else that happens at T.
  */
-import { assert } from '../../lib/base';
-import { isLarge, MAX_NODES, type ActiveFault, type Input } from '../../api';
-import { InputLog } from './agenda';
-import { DOCKER_FANOUT } from './chaos/changes';
-import { Chaos, type ChaosEffect, type Look, type Surroundings } from './chaos/chaos';
-import { Clients } from './clients/clients';
-import type { Exported, NodeResult, NodeWork, TimedOutput } from './entry';
-import { Formation } from './formation';
-import { Lan } from './lan';
-import type { Fault } from './chaos/node-faults';
-import { NodeTable, type NodeEntry } from './node-table';
-import { compareOutputs, OutputRouter } from './output-router';
-import { Planner, type NowTarget, type Plan } from './planner';
-import { nodeName } from './scenario';
-import type { OutsideAction, OutsideInput, SavedRun, Scenario } from './scenario';
-import { ensureSorted } from './sort';
+import { assert } from '../../lib/base/index.ts';
+import { isLarge, MAX_NODES, type ActiveFault, type Input } from '../../api/index.ts';
+import { InputLog } from './agenda.ts';
+import { DOCKER_FANOUT } from './chaos/changes.ts';
+import { Chaos, type ChaosEffect, type Look, type Surroundings } from './chaos/chaos.ts';
+import { Clients } from './clients/clients.ts';
+import type { Exported, NodeResult, NodeWork, TimedOutput } from './entry.ts';
+import { Formation } from './formation.ts';
+import { Lan } from './lan.ts';
+import type { Fault } from './chaos/node-faults.ts';
+import { NodeTable, type NodeEntry } from './node-table.ts';
+import { compareOutputs, OutputRouter } from './output-router.ts';
+import { Planner, type NowTarget, type Plan } from './planner.ts';
+import { nodeName } from './scenario.ts';
+import type { OutsideAction, OutsideInput, SavedRun, Scenario } from './scenario.ts';
+import { ensureSorted } from './sort.ts';
 
 /** The response to a chaos command that came from outside the cluster rather than from a node's terminal. */
 export interface ChaosAnswer {

@@ -2,7 +2,7 @@
  * A size-limited record of LAN traffic for the visualization: messages in flight and message counts. Only the
  * message IDs affect the simulation: they identify a message that is to be dropped.
  */
-import type { Channel, MessageContent, MessageKind } from '../../api';
+import type { Channel, MessageContent, MessageKind } from '../../api/index.ts';
 
 /** A message on the LAN, for the visualization. */
 export interface Flight {

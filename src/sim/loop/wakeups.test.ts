@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Wakeups } from './wakeups';
+import { Wakeups } from './wakeups.ts';
 
 test('a shortened window has the earliest nodes, and never splits an instant', () => {
   const wakeups = new Wakeups();

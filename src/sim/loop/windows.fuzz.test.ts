@@ -3,9 +3,9 @@
  * it is split into time windows, and when it is cloned or replayed. `FUZZ_SEED` reruns one seed.
  */
 import { expect, it } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { DEFAULT_SCENARIO, LocalCluster } from '.';
-import { createToyMachine } from './testdata/toy-machine';
+import { RandomStream } from '../../lib/base/index.ts';
+import { DEFAULT_SCENARIO, LocalCluster } from './index.ts';
+import { createToyMachine } from './testdata/toy-machine.ts';
 
 const END_US = 600_000;
 const only = process.env['FUZZ_SEED'];

@@ -2,9 +2,9 @@
  * Engine API requests from outside the node (the page, `serve`). Each is an `ApiCall` whose response is
  * streamed.
  */
-import { ApiCall, type ApiHead, type ApiRequest, type ApiSink } from '../../api';
-import { encodeUtf8 } from '../../lib/base';
-import type { Outbox } from './outbox';
+import { ApiCall, type ApiHead, type ApiRequest, type ApiSink } from '../../api/index.ts';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import type { Outbox } from './outbox.ts';
 
 /** The response when no daemon is running, as a client library would report it. */
 const NO_DAEMON: ApiHead = Object.freeze({

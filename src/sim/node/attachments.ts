@@ -4,10 +4,10 @@
  * container, the leader creates a task for it, and the container gets its address when the agent receives
  * that task.
  */
-import { SECOND_US, type Runtime, type TimerHandle, type Wakeable } from '../../lib/base';
-import { recordEvidence, type ApiError } from '../../api';
-import type { Completion, NetworkController } from '../../docker/engine';
-import type { Failure, RpcReply, StoredTask, SwarmNode } from '../../cluster/swarm';
+import { SECOND_US, type Runtime, type TimerHandle, type Wakeable } from '../../lib/base/index.ts';
+import { recordEvidence, type ApiError } from '../../api/index.ts';
+import type { Completion, NetworkController } from '../../docker/engine/index.ts';
+import type { Failure, RpcReply, StoredTask, SwarmNode } from '../../cluster/swarm/index.ts';
 
 /** Timeout for attaching a container to a swarm network (moby `swarmRequestTimeout`). */
 const TIMEOUT_US = 20 * SECOND_US;

@@ -3,10 +3,10 @@
  * outside, its namespaces next to the host's, its cgroup, mounts, and interfaces with their peers. On a real
  * host: /proc/PID/{ns,mountinfo}, /sys/fs/cgroup, `ip link`.
  */
-import { isApiError } from '../../api';
-import type { ContainerXray, NamespaceIds, XrayInterface, XrayProcess } from '../../api';
-import { CPU_PERIOD_US, type Namespaces } from '../../linux/kernel';
-import type { System } from './system';
+import { isApiError } from '../../api/index.ts';
+import type { ContainerXray, NamespaceIds, XrayInterface, XrayProcess } from '../../api/index.ts';
+import { CPU_PERIOD_US, type Namespaces } from '../../linux/kernel/index.ts';
+import type { System } from './system.ts';
 
 /** init, containerd and dockerd. */
 const OUTSIDE_SHOWN = 3;

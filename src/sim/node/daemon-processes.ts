@@ -3,10 +3,10 @@
  * and systemd restarts it. Differs: a killed dockerd stops its containers gracefully, and losing containerd
  * alone has no effect.
  */
-import { SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base';
-import { endBackground, startBackground, type ProxyProcesses } from '../../docker/engine';
-import type { ProcessListener } from '../../linux/kernel';
-import type { DockerService } from './docker-service';
+import { SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base/index.ts';
+import { endBackground, startBackground, type ProxyProcesses } from '../../docker/engine/index.ts';
+import type { ProcessListener } from '../../linux/kernel/index.ts';
+import type { DockerService } from './docker-service.ts';
 
 /** The delay before systemd restarts dockerd (`RestartSec` in docker.service). */
 const RESTART_US = 2 * SECOND_US;

@@ -2,15 +2,15 @@
  * A node's Docker daemon: the engine and swarm behind one API, and the glue between them. It lives from boot
  * to shutdown or power loss; persistent state is on the disk.
  */
-import { FORWARD_CHAIN, releaseOf, valueIn, INTERNAL_CHAIN } from '../../api/versions';
-import { MILLISECOND_US, type Wakeable, english } from '../../lib/base';
+import { FORWARD_CHAIN, releaseOf, valueIn, INTERNAL_CHAIN } from '../../api/versions/index.ts';
+import { MILLISECOND_US, type Wakeable, english } from '../../lib/base/index.ts';
 import {
   answerBeforeRoutes,
   answerNotFound,
   type ApiCall,
   type MachineFault,
   type SwarmStatus,
-} from '../../api';
+} from '../../api/index.ts';
 import {
   readHostFile,
   Engine,
@@ -22,33 +22,33 @@ import {
   type HubName,
   type NetworkEventSink,
   type SwarmFace,
-} from '../../docker/engine';
+} from '../../docker/engine/index.ts';
 import {
   NO_LIVE_RESTORE,
   SwarmNode,
   type ExecutorEvent,
   type ExecutorListener,
   type StatusReceiver,
-} from '../../cluster/swarm';
-import { attempt, SysError } from '../../linux/kernel';
-import { ContainerAttachments } from './attachments';
-import { RaftConsensusFactory, type ConsensusPorts } from './consensus';
-import { TaskExecutor } from './executor';
-import { GossipAgent } from './gossip-agent';
-import { MachineForSwarm } from './swarm-host';
-import { answerBuildLimits } from './limits/route';
-import { openPortTunnel } from './port-tunnel';
-import { RequestGuard } from './request-guard';
-import { takeSharedFiles } from './shared-files';
-import { loadSwarmFolder, noteSwarmFault } from './swarm-folder'; // deferred
-import { ClusterNetworks } from './swarm-networks';
-import { socketConfig } from './socket/daemon-config';
-import { listenWarnings } from './socket/listeners';
-import { Metrics } from './socket/metrics';
-import { raftContentOf } from './message-kind';
-import type { System } from './system';
-import type { Writer } from './writes';
-import { markDataRoot } from './dockerd/data-root';
+} from '../../cluster/swarm/index.ts';
+import { attempt, SysError } from '../../linux/kernel/index.ts';
+import { ContainerAttachments } from './attachments.ts';
+import { RaftConsensusFactory, type ConsensusPorts } from './consensus/index.ts';
+import { TaskExecutor } from './executor.ts';
+import { GossipAgent } from './gossip-agent.ts';
+import { MachineForSwarm } from './swarm-host.ts';
+import { answerBuildLimits } from './limits/route.ts';
+import { openPortTunnel } from './port-tunnel.ts';
+import { RequestGuard } from './request-guard.ts';
+import { takeSharedFiles } from './shared-files.ts';
+import { loadSwarmFolder, noteSwarmFault } from './swarm-folder/index.ts'; // deferred
+import { ClusterNetworks } from './swarm-networks.ts';
+import { socketConfig } from './socket/daemon-config.ts';
+import { listenWarnings } from './socket/listeners.ts';
+import { Metrics } from './socket/metrics.ts';
+import { raftContentOf } from './message-kind.ts';
+import type { System } from './system.ts';
+import type { Writer } from './writes.ts';
+import { markDataRoot } from './dockerd/data-root.ts';
 
 /** Time from the last container's exit until the daemon process exits. */
 const EXIT_US = 1_500 * MILLISECOND_US;

@@ -2,13 +2,13 @@
  * The node state that survives a power loss: its files, the engine's images, containers and volumes, and the
  * swarm's identity and Raft log.
  */
-import type { MachineConfig } from '../../api';
-import { EngineDisk } from '../../docker/engine';
-import type { FileSystem, JournalLine } from '../../linux/kernel';
-import type { Baseline } from '../../cluster/gossip';
-import { SwarmDisk } from '../../cluster/swarm';
-import { RaftDisk } from './consensus';
-import type { SwarmFolder } from './swarm-folder/folder';
+import type { MachineConfig } from '../../api/index.ts';
+import { EngineDisk } from '../../docker/engine/index.ts';
+import type { FileSystem, JournalLine } from '../../linux/kernel/index.ts';
+import type { Baseline } from '../../cluster/gossip/index.ts';
+import { SwarmDisk } from '../../cluster/swarm/index.ts';
+import { RaftDisk } from './consensus/index.ts';
+import type { SwarmFolder } from './swarm-folder/folder.ts';
 
 export class Disk {
   /** The node's root filesystem. Undefined until the first boot creates it. */

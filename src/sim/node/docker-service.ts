@@ -4,16 +4,16 @@
  * (`src/core/service.c`). Differs: there are no other units, and only a daemon that was running
  * is restarted after a failure.
  */
-import { MINIMUM_API_SOURCES, releaseOf, valueIn } from '../../api/versions';
-import { english } from '../../lib/base';
-import { recordEvidence, rejection } from '../../api';
-import { readHostFile, type Completion, type DaemonSettings } from '../../docker/engine';
-import type { JournalLine, ServiceRequest, ServiceState } from '../../linux/kernel';
-import { openDataRoot } from './dockerd/data-root';
-import { Daemon } from './daemon';
-import { DaemonProcesses } from './daemon-processes';
-import { ApiListeners, openWarnings } from './socket/listeners';
-import { loadSettings, raiseNotices, reloadable } from './dockerd/load'; // deferred
+import { MINIMUM_API_SOURCES, releaseOf, valueIn } from '../../api/versions/index.ts';
+import { english } from '../../lib/base/index.ts';
+import { recordEvidence, rejection } from '../../api/index.ts';
+import { readHostFile, type Completion, type DaemonSettings } from '../../docker/engine/index.ts';
+import type { JournalLine, ServiceRequest, ServiceState } from '../../linux/kernel/index.ts';
+import { openDataRoot } from './dockerd/data-root.ts';
+import { Daemon } from './daemon.ts';
+import { DaemonProcesses } from './daemon-processes.ts';
+import { ApiListeners, openWarnings } from './socket/listeners.ts';
+import { loadSettings, raiseNotices, reloadable } from './dockerd/load.ts'; // deferred
 import {
   argumentsOf,
   assignmentsOf,
@@ -25,13 +25,13 @@ import {
   readUnit,
   valuesOf,
   type Unit,
-} from './dockerd/unit';
-import { dumpStacks } from './dockerd/stack-dump'; // deferred
-import { minimumApiError, startErrors } from './dockerd/validate'; // deferred
-import { CONFIG_FILE, socketConfig } from './socket/daemon-config';
-import { installTool } from './host-files';
-import { clientTools } from './programs';
-import type { System } from './system';
+} from './dockerd/unit.ts';
+import { dumpStacks } from './dockerd/stack-dump.ts'; // deferred
+import { minimumApiError, startErrors } from './dockerd/validate.ts'; // deferred
+import { CONFIG_FILE, socketConfig } from './socket/daemon-config.ts';
+import { installTool } from './host-files.ts';
+import { clientTools } from './programs.ts';
+import type { System } from './system.ts';
 
 const DEFAULT_ARGUMENTS = '--containerd=/run/containerd/containerd.sock';
 const PANICKED = '2/INVALIDARGUMENT';

@@ -3,7 +3,7 @@
  * recordings were made on real hosts. Without a terminal, stdout and stderr stay separate; with one, they are
  * merged.
  */
-import { MILLISECOND_US, encodeUtf8, type Wakeable, wordTable } from '../../lib/base';
+import { MILLISECOND_US, encodeUtf8, type Wakeable, wordTable } from '../../lib/base/index.ts';
 import {
   attempt,
   SysError,
@@ -16,9 +16,9 @@ import {
   type ProcessListener,
   type Terminal,
   type TerminalListener,
-} from '../../linux/kernel';
-import type { Outbox } from './outbox';
-import { StreamDecoder } from './text-decoder';
+} from '../../linux/kernel/index.ts';
+import type { Outbox } from './outbox.ts';
+import { StreamDecoder } from './text-decoder.ts';
 
 const ENVIRONMENT: Readonly<Record<string, string>> = Object.freeze(
   wordTable({

@@ -3,10 +3,10 @@
  * receives.
  */
 import { describe, expect, it } from 'vitest';
-import { TestMachine } from '../../docker/engine/testdata/test-machine';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import type { ExecutorEvent, StoredTask } from '../../cluster/swarm';
-import { TaskExecutor } from './executor';
+import { TestMachine } from '../../docker/engine/testdata/test-machine.ts';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import type { ExecutorEvent, StoredTask } from '../../cluster/swarm/index.ts';
+import { TaskExecutor } from './executor.ts';
 
 function* sleep(start: ProcessStart): Sys<number> {
   yield* sys.sleep(Number(start.argv[1]) * 1_000_000);

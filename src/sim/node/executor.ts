@@ -3,7 +3,7 @@
  * moby `daemon/cluster/executor/container` (controller.go, adapter.go, container.go). The agent gets the result
  * of a call such as `start` as an event, and never before that call has returned.
  */
-import { MILLISECOND_US, SECOND_US, type Runtime, type Wakeable } from '../../lib/base';
+import { MILLISECOND_US, SECOND_US, type Runtime, type Wakeable } from '../../lib/base/index.ts';
 import {
   recordEvidence,
   isApiError,
@@ -14,15 +14,15 @@ import {
   type Network,
   type TaskState,
   type TimerPurpose,
-} from '../../api';
+} from '../../api/index.ts';
 import {
   HOST_CONFLICT_STAGE,
   NETWORKING_FAILED,
   releaseOf,
   withWording,
   TASK_REPORTS_PULL_ERROR,
-} from '../../api/versions';
-import { TemplateError } from '../../lib/go-compat';
+} from '../../api/versions/index.ts';
+import { TemplateError } from '../../lib/go-compat/index.ts';
 import {
   basicAuth,
   CONFLICT_HOST,
@@ -36,7 +36,7 @@ import {
   type HealthListener,
   type Image,
   type PullWatcher,
-} from '../../docker/engine'; // deferred
+} from '../../docker/engine/index.ts'; // deferred
 import type {
   Executor,
   ExecutorEvent,
@@ -44,13 +44,13 @@ import type {
   ExecutorListener,
   LogOptions,
   StoredTask,
-} from '../../cluster/swarm';
-import { taskName } from '../../cluster/swarm'; // deferred
-import { attempt, SysError } from '../../linux/kernel';
-import type { ContainerAttachments } from './attachments';
-import { isStandIn } from './swarm-networks';
-import { TaskLogs } from './task-logs';
-import { missingFile, mountError, taskContainer, taskFiles, TASK_LABEL } from './task-container'; // deferred
+} from '../../cluster/swarm/index.ts';
+import { taskName } from '../../cluster/swarm/index.ts'; // deferred
+import { attempt, SysError } from '../../linux/kernel/index.ts';
+import type { ContainerAttachments } from './attachments.ts';
+import { isStandIn } from './swarm-networks.ts';
+import { TaskLogs } from './task-logs.ts';
+import { missingFile, mountError, taskContainer, taskFiles, TASK_LABEL } from './task-container.ts'; // deferred
 
 /** Time to create a new container's records and layer. */
 const CREATE_US = 60 * MILLISECOND_US;

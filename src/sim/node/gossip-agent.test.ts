@@ -1,10 +1,10 @@
 /** Tests of three nodes' network stacks connected by real gossip: the routing mesh adds and removes tasks. */
 import { expect, test } from 'vitest';
-import { Runtime, deepClone, type Wakeable } from '../../lib/base';
-import type { Channel, Envelope, Network } from '../../api';
-import { NetworkController } from '../../docker/engine';
-import { NetworkStack, SysError, WallClock, type LanPort } from '../../linux/kernel';
-import { GossipAgent, type GossipLan } from './gossip-agent';
+import { Runtime, deepClone, type Wakeable } from '../../lib/base/index.ts';
+import type { Channel, Envelope, Network } from '../../api/index.ts';
+import { NetworkController } from '../../docker/engine/index.ts';
+import { NetworkStack, SysError, WallClock, type LanPort } from '../../linux/kernel/index.ts';
+import { GossipAgent, type GossipLan } from './gossip-agent.ts';
 
 const INGRESS: Network = {
   ID: 'ingressid',

@@ -3,9 +3,9 @@
  * `agent.go`, the node picks a new 12-digit gossip name on every start, joins the tables of each network
  * separately, and sends a leave message when it leaves the swarm or its daemon stops.
  */
-import type { Envelope, GossipScreen, ProtocolRecord } from '../../api';
-import type { Mask, Runtime } from '../../lib/base';
-import type { EndpointTables, NetworkController, TableName } from '../../docker/engine';
+import type { Envelope, GossipScreen, ProtocolRecord } from '../../api/index.ts';
+import type { Mask, Runtime } from '../../lib/base/index.ts';
+import type { EndpointTables, NetworkController, TableName } from '../../docker/engine/index.ts';
 import {
   describeGossip,
   NetworkDb,
@@ -15,7 +15,7 @@ import {
   type GossipMessage,
   type GossipStep,
   type GossipTransport,
-} from '../../cluster/gossip'; // deferred
+} from '../../cluster/gossip/index.ts'; // deferred
 
 /** memberlist's `TCPTimeout`. */
 const DIAL_TIMEOUT_US = 10_000_000;

@@ -2,9 +2,9 @@
  * One engine's knowledge of the other nodes, for the Gossip view. A real engine exposes this in its debug log
  * and through its diagnostic server (libnetwork `diagnostic/server.go`).
  */
-import type { GossipXray, MemberQuery, XrayBelief } from '../../api';
-import { confirmationsNeeded, type Member, type NetworkDb } from '../../cluster/gossip';
-import type { System } from './system';
+import type { GossipXray, MemberQuery, XrayBelief } from '../../api/index.ts';
+import { confirmationsNeeded, type Member, type NetworkDb } from '../../cluster/gossip/index.ts';
+import type { System } from './system.ts';
 
 export function gossipXray({ daemon, disk, runtime }: System): GossipXray | undefined {
   const db = daemon?.gossip.tables;

@@ -1,8 +1,8 @@
 /** Changes to a node's clock: the `chaos skew` fault, setting the time by hand, and NTP. */
-import { SECOND_US, type Wakeable } from '../../lib/base';
-import type { ClockRequest, ClockState, Kernel } from '../../linux/kernel';
-import type { Disk } from './disk';
-import type { Outbox } from './outbox';
+import { SECOND_US, type Wakeable } from '../../lib/base/index.ts';
+import type { ClockRequest, ClockState, Kernel } from '../../linux/kernel/index.ts';
+import type { Disk } from './disk.ts';
+import type { Outbox } from './outbox.ts';
 
 /** systemd-timesyncd's shortest poll interval. */
 const POLL_US = 32 * SECOND_US;

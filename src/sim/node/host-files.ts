@@ -2,8 +2,8 @@
  * The initial contents of a node's disk: the well-known files of Debian 12 with Docker installed. An
  * executable is a single line that names a simulated program.
  */
-import type { MachineConfig } from '../../api';
-import { assert, encodeUtf8, NO_BYTES, oncePer } from '../../lib/base';
+import type { MachineConfig } from '../../api/index.ts';
+import { assert, encodeUtf8, NO_BYTES, oncePer } from '../../lib/base/index.ts';
 import {
   attempt,
   MemoryFileSystem,
@@ -12,7 +12,7 @@ import {
   type Inode,
   type Kernel,
   type SharedFiles,
-} from '../../linux/kernel';
+} from '../../linux/kernel/index.ts';
 
 /** An executable's path and the simulated program it runs. */
 export interface ToolFile {

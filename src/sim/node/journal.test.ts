@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { MachineConfig } from '../../api';
-import { Runtime } from '../../lib/base';
-import { WallClock } from '../../linux/kernel/wall-clock';
-import { Disk } from './disk';
-import { Journal } from './journal';
+import type { MachineConfig } from '../../api/index.ts';
+import { Runtime } from '../../lib/base/index.ts';
+import { WallClock } from '../../linux/kernel/wall-clock.ts';
+import { Disk } from './disk.ts';
+import { Journal } from './journal.ts';
 
 test.each([
   ['a node', false, 1000],

@@ -2,9 +2,9 @@
  * The systemd journal of docker.service and the kernel. Only the newest entries are kept. They are frozen, so
  * snapshots share them, and they aren't formatted until `journalctl` reads them.
  */
-import type { LogFields, Logger, LogLevel } from '../../lib/base';
-import type { JournalLine, KernelMessage, WallClock } from '../../linux/kernel';
-import type { Disk } from './disk';
+import type { LogFields, Logger, LogLevel } from '../../lib/base/index.ts';
+import type { JournalLine, KernelMessage, WallClock } from '../../linux/kernel/index.ts';
+import type { Disk } from './disk.ts';
 
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'panic'];
 const LINES_MAX = 1000;

@@ -2,13 +2,13 @@
  * A node's LAN connection: everything it sends leaves here as an envelope, and incoming messages are
  * dispatched by channel. Payloads are plain data and are not modified after they are sent.
  */
-import type { Envelope } from '../../api';
-import type { LanPort } from '../../linux/kernel';
-import type { SwarmTransport } from '../../cluster/swarm';
-import { kindOf } from './message-kind';
-import type { Outbox } from './outbox';
-import { SwarmPorts } from './swarm-ports'; // deferred
-import type { System } from './system';
+import type { Envelope } from '../../api/index.ts';
+import type { LanPort } from '../../linux/kernel/index.ts';
+import type { SwarmTransport } from '../../cluster/swarm/index.ts';
+import { kindOf } from './message-kind.ts';
+import type { Outbox } from './outbox.ts';
+import { SwarmPorts } from './swarm-ports.ts'; // deferred
+import type { System } from './system.ts';
 
 /** Size on the wire of a control message (a gRPC frame with a few fields), in bytes. */
 const MESSAGE_BYTES = 256;

@@ -1,6 +1,6 @@
 /** Login helpers: the environment of a login, and the exit code of its program. */
-import { wordTable } from '../../lib/base';
-import { signalNumber, type ExitStatus } from '../../linux/kernel';
+import { wordTable } from '../../lib/base/index.ts';
+import { signalNumber, type ExitStatus } from '../../linux/kernel/index.ts';
 
 export const LOGIN_ENVIRONMENT: Readonly<Record<string, string>> = Object.freeze(
   wordTable({

@@ -9,17 +9,17 @@ import {
   type ContainerSummary,
   type DiskXray,
   type LookAnswer,
-} from '../../api';
-import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { askBuildLimits, reportProject } from '../../docker/cli'; // deferred
-import { imageFiles, pathsEndingIn, storageXray } from '../../docker/engine'; // deferred
-import { attempt, SysError } from '../../linux/kernel';
-import { containerXray } from './container-xray';
-import { gossipXray } from './gossip-xray';
-import { projectsXray } from './projects-xray';
-import { Collector, askNow, readNow } from './read-now';
-import { answerTree } from './shared-files';
-import type { System } from './system';
+} from '../../api/index.ts';
+import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { askBuildLimits, reportProject } from '../../docker/cli/index.ts'; // deferred
+import { imageFiles, pathsEndingIn, storageXray } from '../../docker/engine/index.ts'; // deferred
+import { attempt, SysError } from '../../linux/kernel/index.ts';
+import { containerXray } from './container-xray.ts';
+import { gossipXray } from './gossip-xray.ts';
+import { projectsXray } from './projects-xray.ts';
+import { Collector, askNow, readNow } from './read-now.ts';
+import { answerTree } from './shared-files.ts';
+import type { System } from './system.ts';
 
 /** The read-only API routes whose handlers respond synchronously. */
 const READS: readonly RegExp[] = [

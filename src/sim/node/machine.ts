@@ -2,7 +2,7 @@
  * A complete simulated node: kernel, engine and swarm on one disk and one network interface, driven by inputs
  * and its own timers (`Machine` in api/machine.ts). A power loss discards everything but the disk.
  */
-import { SCREEN_PARTS } from '../../api';
+import { SCREEN_PARTS } from '../../api/index.ts';
 import type {
   ApiRequest,
   Glance,
@@ -14,15 +14,15 @@ import type {
   NodeScreen,
   Output,
   ScreenPart,
-} from '../../api';
-import { baselineOf, type NodeReport } from '../../cluster/gossip';
-import { Runtime, deepClone, noteFault } from '../../lib/base';
-import type { PageCache } from '../../linux/kernel';
-import { Disk } from './disk';
-import { jsonAnswer, lookAt } from './look';
-import { glanceAt, observeMachine, revisionOf } from './observe';
-import { Outbox } from './outbox';
-import { System } from './system';
+} from '../../api/index.ts';
+import { baselineOf, type NodeReport } from '../../cluster/gossip/index.ts';
+import { Runtime, deepClone, noteFault } from '../../lib/base/index.ts';
+import type { PageCache } from '../../linux/kernel/index.ts';
+import { Disk } from './disk.ts';
+import { jsonAnswer, lookAt } from './look.ts';
+import { glanceAt, observeMachine, revisionOf } from './observe.ts';
+import { Outbox } from './outbox.ts';
+import { System } from './system.ts';
 
 export class NodeMachine implements Machine {
   private readonly runtime: Runtime;

@@ -2,10 +2,10 @@
  * Classification of LAN messages, such as heartbeats, that the page shows differently from other messages on
  * the same channel.
  */
-import type { Channel, MessageContent, MessageKind } from '../../api';
-import { describeRaft, type RaftMessage } from '../../cluster/raft'; // deferred
-import { isHeartbeat } from '../../cluster/swarm';
-import type { RaftWire } from './consensus';
+import type { Channel, MessageContent, MessageKind } from '../../api/index.ts';
+import { describeRaft, type RaftMessage } from '../../cluster/raft/index.ts'; // deferred
+import { isHeartbeat } from '../../cluster/swarm/index.ts';
+import type { RaftWire } from './consensus/index.ts';
 
 export function kindOf(channel: Channel, payload: unknown): MessageKind | undefined {
   if (channel === 'dispatcher') return isHeartbeat(payload) ? 'heartbeat' : undefined;

@@ -1,9 +1,9 @@
 /** The objections that a container or a service would meet in any state of the cluster, for use without a node. */
-import { isApiRefusal, type ServiceSpec } from '../../api';
-import { withWording } from '../../api/versions';
-import { taskOrObjection } from '../../cluster/swarm/control/objection';
-import { containerObjection, type KnownDaemon } from '../../docker/engine/containers/objection';
-import { mountError, taskContainer } from './task-container';
+import { isApiRefusal, type ServiceSpec } from '../../api/index.ts';
+import { withWording } from '../../api/versions/index.ts';
+import { taskOrObjection } from '../../cluster/swarm/control/objection.ts';
+import { containerObjection, type KnownDaemon } from '../../docker/engine/containers/objection.ts';
+import { mountError, taskContainer } from './task-container.ts';
 
 export { containerObjection, type KnownDaemon };
 

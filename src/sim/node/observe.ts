@@ -1,10 +1,16 @@
 /** The page's view of a node: a side-effect-free read of its current state. */
-import type { Glance, MachineConfig, MemberQuery, NodeScreen, ScreenPart } from '../../api';
-import { tcpPortsOf } from '../../api';
-import { loadOf } from '../../docker/engine'; // deferred
-import { findMember } from './gossip-xray';
-import type { System } from './system';
-import { timersOf } from './timers';
+import type {
+  Glance,
+  MachineConfig,
+  MemberQuery,
+  NodeScreen,
+  ScreenPart,
+} from '../../api/index.ts';
+import { tcpPortsOf } from '../../api/index.ts';
+import { loadOf } from '../../docker/engine/index.ts'; // deferred
+import { findMember } from './gossip-xray.ts';
+import type { System } from './system.ts';
+import { timersOf } from './timers.ts';
 
 const NOTHING = Object.freeze([]);
 const NO_LOAD = Object.freeze({ containers: Object.freeze({}) });

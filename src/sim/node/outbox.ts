@@ -2,8 +2,8 @@
  * Collects the outputs of a node's step. Each output carries the ID of the external input that caused it, so
  * the page can trace it back to a keystroke.
  */
-import type { Output } from '../../api';
-import type { Runtime } from '../../lib/base';
+import type { Output } from '../../api/index.ts';
+import type { Runtime } from '../../lib/base/index.ts';
 
 type WithoutCause<O> = O extends unknown ? Omit<O, 'cause'> : never;
 

@@ -3,7 +3,7 @@
  * for each client of a published port. A tunnel is opened through a request to the node's daemon, so it is
  * recorded and replayed like any other request.
  */
-import type { ApiCall, ApiReceiver } from '../../api';
+import type { ApiCall, ApiReceiver } from '../../api/index.ts';
 import {
   sys,
   SysError,
@@ -13,8 +13,8 @@ import {
   type ProcessListener,
   type ProcessStart,
   type Sys,
-} from '../../linux/kernel';
-import { relay } from '../../linux/tools'; // deferred
+} from '../../linux/kernel/index.ts';
+import { relay } from '../../linux/tools/index.ts'; // deferred
 
 export const PORT_TUNNEL = 'port-tunnel';
 const PATH = /^\/_drydock\/port\/(\d{1,5})$/;

@@ -2,10 +2,10 @@
  * The table of simulated programs by name, and their paths in a node's root filesystem. All nodes and their
  * clones share it.
  */
-import { memoized } from '../../lib/base';
-import { composeOf, dockerOf } from '../../docker/cli';
-import { BACKGROUND_PROGRAM, background } from '../../docker/engine';
-import { sized, type Program, type ProgramLookup } from '../../linux/kernel';
+import { memoized } from '../../lib/base/index.ts';
+import { composeOf, dockerOf } from '../../docker/cli/index.ts';
+import { BACKGROUND_PROGRAM, background } from '../../docker/engine/index.ts';
+import { sized, type Program, type ProgramLookup } from '../../linux/kernel/index.ts';
 import {
   OLDEST,
   RELEASES,
@@ -13,11 +13,11 @@ import {
   CONTAINERD_STORE,
   valueIn,
   type Release,
-} from '../../api/versions';
-import { shellProgram } from '../../linux/tools';
-import { APT_OF_IMAGES, debianTools, hostOnlyTools } from '../../linux/tools'; // precomputed
-import type { ToolFile } from './host-files';
-import { otherPrograms } from './other-programs'; // deferred
+} from '../../api/versions/index.ts';
+import { shellProgram } from '../../linux/tools/index.ts';
+import { APT_OF_IMAGES, debianTools, hostOnlyTools } from '../../linux/tools/index.ts'; // precomputed
+import type { ToolFile } from './host-files.ts';
+import { otherPrograms } from './other-programs.ts'; // deferred
 
 /** The name of the simulated program that implements a Docker release's `docker` client. */
 const clientOf = (release: Release) => (release === OLDEST ? 'docker' : `docker-${release}`);

@@ -2,12 +2,12 @@
  * The node's Compose projects, for the page: each project's files compared with what is actually running
  * (cli/preview).
  */
-import { isApiError, type ProjectLocation, type ProjectsXray } from '../../api';
-import { asRelease, lookAtProjects, type Origins } from '../../docker/cli'; // deferred
-import { SysError, attempt, find, pathOf } from '../../linux/kernel';
-import { OLDEST, releaseOf } from '../../api/versions';
-import { readNow } from './read-now';
-import type { System } from './system';
+import { isApiError, type ProjectLocation, type ProjectsXray } from '../../api/index.ts';
+import { asRelease, lookAtProjects, type Origins } from '../../docker/cli/index.ts'; // deferred
+import { SysError, attempt, find, pathOf } from '../../linux/kernel/index.ts';
+import { OLDEST, releaseOf } from '../../api/versions/index.ts';
+import { readNow } from './read-now.ts';
+import type { System } from './system.ts';
 
 /** Compose commands that start containers. */
 const STARTS = /^(up|start|restart|create|run|watch)$/;

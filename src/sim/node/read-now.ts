@@ -9,10 +9,16 @@ import {
   type ApiRequest,
   type ApiSink,
   type LookAnswer,
-} from '../../api';
-import { NO_BYTES, concatBytes } from '../../lib/base';
-import { SysError, find, type ApiOpened, type Sys, type Syscall } from '../../linux/kernel';
-import type { System } from './system';
+} from '../../api/index.ts';
+import { NO_BYTES, concatBytes } from '../../lib/base/index.ts';
+import {
+  SysError,
+  find,
+  type ApiOpened,
+  type Sys,
+  type Syscall,
+} from '../../linux/kernel/index.ts';
+import type { System } from './system.ts';
 
 /** Collects an API response that the handler produces synchronously. */
 export class Collector implements ApiSink {

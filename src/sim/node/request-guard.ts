@@ -3,9 +3,9 @@
  * recovers from a handler's panic: the client gets a 500 or its stream ends, and the daemon keeps running.
  * Also reports writes and errors for the trace of the command that made the request.
  */
-import { recordEvidence, apiTarget, isApiWrite } from '../../api';
-import type { ApiCall, ApiError, ApiTarget, CommandEvent, CommandReport } from '../../api';
-import { noteFault, type Guard, type Runtime } from '../../lib/base';
+import { recordEvidence, apiTarget, isApiWrite } from '../../api/index.ts';
+import type { ApiCall, ApiError, ApiTarget, CommandEvent, CommandReport } from '../../api/index.ts';
+import { noteFault, type Guard, type Runtime } from '../../lib/base/index.ts';
 
 export class RequestGuard implements Guard {
   private readonly cause: number;

@@ -1,8 +1,8 @@
 /** rsyslog's files for kernel messages, with Debian's and ufw's settings. Differs: there is no /var/log/syslog. */
-import { encodeUtf8, NO_BYTES } from '../../lib/base';
-import { formatFixedTime } from '../../lib/go-compat';
-import { attempt, SysError, type Kernel, type KernelMessage } from '../../linux/kernel';
-import { writeHostFile } from './host-files';
+import { encodeUtf8, NO_BYTES } from '../../lib/base/index.ts';
+import { formatFixedTime } from '../../lib/go-compat/index.ts';
+import { attempt, SysError, type Kernel, type KernelMessage } from '../../linux/kernel/index.ts';
+import { writeHostFile } from './host-files.ts';
 
 /** The size at which a file starts again, in place of logrotate. `ufw logging full` fills it within minutes. */
 const FILE_BYTES_MAX = 2 ** 20;

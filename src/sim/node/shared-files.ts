@@ -3,9 +3,15 @@
  * that computer arrive as requests to the daemon, so a saved run can be replayed without the original files.
  * A rewritten file keeps its inode, so containers that have it mounted or open see the new contents.
  */
-import type { ApiCall, SharingRequest, TreeEntry } from '../../api';
-import { attempt, SysError, type FileStat, type Inode, type Kernel } from '../../linux/kernel';
-import { removeHostTree } from './host-files';
+import type { ApiCall, SharingRequest, TreeEntry } from '../../api/index.ts';
+import {
+  attempt,
+  SysError,
+  type FileStat,
+  type Inode,
+  type Kernel,
+} from '../../linux/kernel/index.ts';
+import { removeHostTree } from './host-files.ts';
 
 interface Below {
   readonly path: string;

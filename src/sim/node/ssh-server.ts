@@ -10,8 +10,8 @@ import {
   type Runtime,
   type Wakeable,
   singleQuote,
-} from '../../lib/base';
-import { readHostFile } from '../../docker/engine';
+} from '../../lib/base/index.ts';
+import { readHostFile } from '../../docker/engine/index.ts';
 import {
   joinCommand,
   attempt,
@@ -29,7 +29,7 @@ import {
   type Terminal,
   type TerminalListener,
   type Waiter,
-} from '../../linux/kernel';
+} from '../../linux/kernel/index.ts';
 import {
   accountOf,
   frame,
@@ -44,8 +44,8 @@ import {
   type Frame,
   type Kind,
   type SshRequest,
-} from '../../linux/tools';
-import { LOGIN_ENVIRONMENT, signalExit } from './login';
+} from '../../linux/tools/index.ts';
+import { LOGIN_ENVIRONMENT, signalExit } from './login.ts';
 
 /** Bytes buffered for a slow client before the program blocks. */
 const WAITING_MAX = 65_536;

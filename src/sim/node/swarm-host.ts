@@ -2,19 +2,24 @@
  * The functionality that the swarm code needs from the node that it runs on (moby `daemon/cluster/executor`,
  * `Backend`).
  */
-import { LOG_DRIVERS, releaseOf, valueIn, INGRESS_SECONDS } from '../../api/versions';
-import { SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base';
-import { randomContainerName, type Network, type NodeDescription } from '../../api';
+import { LOG_DRIVERS, releaseOf, valueIn, INGRESS_SECONDS } from '../../api/versions/index.ts';
+import { SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base/index.ts';
+import { randomContainerName, type Network, type NodeDescription } from '../../api/index.ts';
 import {
   readHostFile,
   type Engine,
   type NetworkController,
   type NodeAttachment,
-} from '../../docker/engine';
-import type { ClusterEvent, NetworkInterface, StoredNode, SwarmHost } from '../../cluster/swarm';
-import type { GossipAgent } from './gossip-agent';
-import { swarmFolderOf } from './swarm-folder'; // deferred
-import type { System } from './system';
+} from '../../docker/engine/index.ts';
+import type {
+  ClusterEvent,
+  NetworkInterface,
+  StoredNode,
+  SwarmHost,
+} from '../../cluster/swarm/index.ts';
+import type { GossipAgent } from './gossip-agent.ts';
+import { swarmFolderOf } from './swarm-folder/index.ts'; // deferred
+import type { System } from './system.ts';
 
 const PREDEFINED = ['bridge', 'host', 'none'];
 /** Plugins of a stock engine, as `docker info` and node inspect list them. */

@@ -10,11 +10,16 @@ import {
   type Labels,
   type Network,
   type NetworkSpec,
-} from '../../api';
-import { decodeFirstJson, isJsonFailure } from '../../lib/go-compat';
-import type { Completion, RemovalEnd, SwarmNetworks } from '../../docker/engine';
-import { toApiError, type Failure, type RpcReply, type SwarmNode } from '../../cluster/swarm';
-import type { ContainerAttachments } from './attachments';
+} from '../../api/index.ts';
+import { decodeFirstJson, isJsonFailure } from '../../lib/go-compat/index.ts';
+import type { Completion, RemovalEnd, SwarmNetworks } from '../../docker/engine/index.ts';
+import {
+  toApiError,
+  type Failure,
+  type RpcReply,
+  type SwarmNode,
+} from '../../cluster/swarm/index.ts';
+import type { ContainerAttachments } from './attachments.ts';
 
 /**
  * Whether this swarm network only represents a node-local network (bridge, host). Such networks are never

@@ -3,10 +3,10 @@
  * sockets that tools can list and probe, and presents each message to the firewall and to captures as the packet
  * it would be.
  */
-import type { Channel } from '../../api';
-import type { GossipMessage } from '../../cluster/gossip';
-import { rejection, splitHostPort } from '../../cluster/swarm';
-import { SECOND_US, type Wakeable, english } from '../../lib/base';
+import type { Channel } from '../../api/index.ts';
+import type { GossipMessage } from '../../cluster/gossip/index.ts';
+import { rejection, splitHostPort } from '../../cluster/swarm/index.ts';
+import { SECOND_US, type Wakeable, english } from '../../lib/base/index.ts';
 import {
   attempt,
   EPHEMERAL_PORT,
@@ -15,8 +15,8 @@ import {
   type Denial,
   type Header,
   type ListenSocket,
-} from '../../linux/kernel';
-import type { System } from './system';
+} from '../../linux/kernel/index.ts';
+import type { System } from './system.ts';
 
 const GOSSIP_PORT = 7946;
 /** How long conntrack remembers an idle UDP flow (net.netfilter.nf_conntrack_udp_timeout_stream). */

@@ -2,10 +2,17 @@
  * A powered-on node: its kernel, network stack and daemon, and its open terminals, commands and API calls.
  * All of this is lost on power-off; persistent state is on the `Disk`.
  */
-import type { ApiCall, ApiRequest, ApiSink, Input, MachineFault, WorkloadNames } from '../../api';
-import { ApiCall as Call, workloadNames } from '../../api';
-import { readHostFile } from '../../docker/engine';
-import type { Runtime } from '../../lib/base';
+import type {
+  ApiCall,
+  ApiRequest,
+  ApiSink,
+  Input,
+  MachineFault,
+  WorkloadNames,
+} from '../../api/index.ts';
+import { ApiCall as Call, workloadNames } from '../../api/index.ts';
+import { readHostFile } from '../../docker/engine/index.ts';
+import type { Runtime } from '../../lib/base/index.ts';
 import {
   INTERNET,
   Kernel,
@@ -14,22 +21,22 @@ import {
   type KernelOutside,
   type HostRequest,
   type Process,
-} from '../../linux/kernel';
-import { ApiCalls, type Daemon as CallTaker } from './api-calls';
-import type { Daemon } from './daemon';
-import type { Disk } from './disk';
-import { DockerService } from './docker-service';
-import { Execs } from './execs';
-import { installHostFiles, takeHostFile } from './host-files';
-import { Lan } from './lan';
-import type { Outbox } from './outbox';
-import { hostTools, programs } from './programs';
-import { writeKernelFiles } from './rsyslog'; // deferred
-import { SshServer } from './ssh-server';
-import { Terminals } from './terminals';
-import { Writes } from './writes';
-import { HostClock } from './host-clock';
-import { Journal } from './journal';
+} from '../../linux/kernel/index.ts';
+import { ApiCalls, type Daemon as CallTaker } from './api-calls.ts';
+import type { Daemon } from './daemon.ts';
+import type { Disk } from './disk.ts';
+import { DockerService } from './docker-service.ts';
+import { Execs } from './execs.ts';
+import { installHostFiles, takeHostFile } from './host-files.ts';
+import { Lan } from './lan.ts';
+import type { Outbox } from './outbox.ts';
+import { hostTools, programs } from './programs.ts';
+import { writeKernelFiles } from './rsyslog.ts'; // deferred
+import { SshServer } from './ssh-server.ts';
+import { Terminals } from './terminals.ts';
+import { Writes } from './writes.ts';
+import { HostClock } from './host-clock.ts';
+import { Journal } from './journal.ts';
 
 /** The LAN's router and DNS server. In a cluster of 90 nodes or more, node90 shares the DNS server's address. */
 const GATEWAY = '192.168.0.1';

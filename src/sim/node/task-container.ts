@@ -2,9 +2,14 @@
  * Converts a task into a container create request (moby `daemon/cluster/executor/container/container.go`,
  * swarmkit `template`): names, labels, mounts, ports and template placeholders.
  */
-import { decodeUtf8, encodeUtf8, fromBase64, NO_BYTES } from '../../lib/base';
-import type { ContainerSpec, Labels, Mount } from '../../api';
-import type { ContainerFile, CreateOptions, CreateRequest, HostConfig } from '../../docker/engine';
+import { decodeUtf8, encodeUtf8, fromBase64, NO_BYTES } from '../../lib/base/index.ts';
+import type { ContainerSpec, Labels, Mount } from '../../api/index.ts';
+import type {
+  ContainerFile,
+  CreateOptions,
+  CreateRequest,
+  HostConfig,
+} from '../../docker/engine/index.ts';
 import {
   expandContainer,
   expandPayload,
@@ -12,8 +17,8 @@ import {
   type ExecutorFiles,
   type StoredTask,
   type TemplateNode,
-} from '../../cluster/swarm';
-import { isStandIn } from './swarm-networks';
+} from '../../cluster/swarm/index.ts';
+import { isStandIn } from './swarm-networks.ts';
 
 export const TASK_LABEL = 'com.docker.swarm.task.id';
 

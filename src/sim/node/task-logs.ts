@@ -9,8 +9,8 @@ import {
   type Container,
   type LogEntry,
   type LogListener,
-} from '../../docker/engine';
-import type { ExecutorEvent, LogLine, LogOptions } from '../../cluster/swarm';
+} from '../../docker/engine/index.ts';
+import type { ExecutorEvent, LogLine, LogOptions } from '../../cluster/swarm/index.ts';
 
 /** The part of the executor that task logs need. */
 interface TaskLogOwner {

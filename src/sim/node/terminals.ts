@@ -2,17 +2,17 @@
  * The terminals that the page opens on a node: each is a pseudo-terminal with a login shell, as with ssh. A
  * powered-off node has none, and anything typed is lost.
  */
-import { encodeUtf8 } from '../../lib/base';
+import { encodeUtf8 } from '../../lib/base/index.ts';
 import type {
   ExitStatus,
   Kernel,
   ProcessListener,
   Terminal,
   TerminalListener,
-} from '../../linux/kernel';
-import { LOGIN_ENVIRONMENT } from './login';
-import type { Outbox } from './outbox';
-import { StreamDecoder } from './text-decoder';
+} from '../../linux/kernel/index.ts';
+import { LOGIN_ENVIRONMENT } from './login.ts';
+import type { Outbox } from './outbox.ts';
+import { StreamDecoder } from './text-decoder.ts';
 
 class HostTerminalLine implements TerminalListener, ProcessListener {
   readonly terminal: Terminal;

@@ -1,5 +1,5 @@
 /** Streaming UTF-8 decoder: a character that is split across two chunks is held until the rest arrives. */
-import { NO_BYTES, concatBytes, decodeUtf8 } from '../../lib/base';
+import { NO_BYTES, concatBytes, decodeUtf8 } from '../../lib/base/index.ts';
 
 export class StreamDecoder {
   private rest: Uint8Array = NO_BYTES;

@@ -1,7 +1,7 @@
 /** A node's running timers, for the picture. Reading them changes nothing. */
-import { HEALTH_RETRIES } from '../../api';
-import type { AilingContainer, NodeDeadline, TimersScreen } from '../../api';
-import type { System } from './system';
+import { HEALTH_RETRIES } from '../../api/index.ts';
+import type { AilingContainer, NodeDeadline, TimersScreen } from '../../api/index.ts';
+import type { System } from './system.ts';
 
 type Daemon = NonNullable<System['daemon']>;
 

@@ -6,9 +6,9 @@
  * Both look the same to the other managers: they hear nothing from it and, if it was the leader, elect a new
  * one.
  */
-import { SECOND_US, type Wakeable } from '../../lib/base';
-import type { Kernel } from '../../linux/kernel';
-import type { Outbox } from './outbox';
+import { SECOND_US, type Wakeable } from '../../lib/base/index.ts';
+import type { Kernel } from '../../linux/kernel/index.ts';
+import type { Outbox } from './outbox.ts';
 
 /** A component that is notified when one of its writes is durable. */
 export interface Writer {

@@ -1,6 +1,6 @@
 /** The spellings of the conditions that a script waits for, and that a lab checks. */
-import { parseCondition, SENTENCES, type Statement } from '../conditions';
-import type { Condition, NodeCommand } from './actions';
+import { parseCondition, SENTENCES, type Statement } from '../conditions/index.ts';
+import type { Condition, NodeCommand } from './actions.ts';
 
 /** Matches `ok COMMAND`. The command is taken verbatim, without normalization. */
 const OK_CONDITION = /^(?:(node\d+) )?ok (.+)$/;

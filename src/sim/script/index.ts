@@ -1,8 +1,8 @@
 /** The script language of solutions, demos, what-ifs, embeds and transcript tests. */
-export * from './actions';
-export * from './conditions';
-export * from './parse';
-export * from './player';
-export * from './prompt';
-export * from './values';
-export * from './words';
+export * from './actions.ts';
+export * from './conditions.ts';
+export * from './parse.ts';
+export * from './player.ts';
+export * from './prompt.ts';
+export * from './values.ts';
+export * from './words.ts';

@@ -1,5 +1,5 @@
 /** Conversion of key names (`^C`, `Tab`, `"some text"`) to the bytes that a terminal sends. */
-import { wordTable } from '../../lib/base';
+import { wordTable } from '../../lib/base/index.ts';
 
 const NAMED: Readonly<Record<string, string>> = wordTable({
   Enter: '\r',

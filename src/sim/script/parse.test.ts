@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { deepClone, RandomStream } from '../../lib/base';
-import { parseScript, Player, problemText, TIMING, type Action, type Effect } from '.';
+import { deepClone, RandomStream } from '../../lib/base/index.ts';
+import { parseScript, Player, problemText, TIMING, type Action, type Effect } from './index.ts';
 
 const parse = (text: string, dialect = {}) =>
   parseScript(text.split('\n'), dialect).map(({ value }) => value);

@@ -2,10 +2,10 @@
  * The parser of the script language (docs/lab-syntax.md#scripts). Solutions, demos, what-ifs, embeds and
  * transcript tests all use it. Each can add directives of its own, such as a solution's `write`.
  */
-import { shellOf, type Action, type Shell } from './actions';
-import { conditionOf } from './conditions';
-import { keysOf } from './keys';
-import { placeholdersIn } from './values';
+import { shellOf, type Action, type Shell } from './actions.ts';
+import { conditionOf } from './conditions.ts';
+import { keysOf } from './keys.ts';
+import { placeholdersIn } from './values.ts';
 
 export interface ScriptProblem {
   readonly kind: 'unknown-line' | 'unknown-key' | 'unknown-condition';

@@ -2,9 +2,9 @@
  * The player of the script language. It turns an action into effects, which a driver carries out one at a time.
  * The player is plain data, so a demo can be rewound in the middle of a line.
  */
-import { SECOND_US } from '../../lib/base';
-import type { Action, NodeCommand, Setup, Shell, Typed } from './actions';
-import { fillValues, tokensIn, type Token, type Values } from './values';
+import { SECOND_US } from '../../lib/base/index.ts';
+import type { Action, NodeCommand, Setup, Shell, Typed } from './actions.ts';
+import { fillValues, tokensIn, type Token, type Values } from './values.ts';
 
 export type Effect =
   /** The answer's text is the leader's name, or the token. */

@@ -1,5 +1,5 @@
 /** The placeholders in commands: the swarm's join tokens, and the leader's name. */
-import type { SwarmInfo } from '../../api';
+import type { SwarmInfo } from '../../api/index.ts';
 
 export const TOKENS = ['worker-token', 'manager-token'] as const;
 export type Token = (typeof TOKENS)[number];

@@ -1,9 +1,9 @@
 /** The wording of a script's syntax errors and failures. */
-import { word, type Wording, english } from '../../lib/base';
-import { shellName } from './actions';
-import { KEY_NAMES } from './keys';
-import type { ScriptProblem } from './parse';
-import type { Failure } from './player';
+import { word, type Wording, english } from '../../lib/base/index.ts';
+import { shellName } from './actions.ts';
+import { KEY_NAMES } from './keys.ts';
+import type { ScriptProblem } from './parse.ts';
+import type { Failure } from './player.ts';
 
 const PROBLEMS: Wording<ScriptProblem> = {
   'unknown-line': ({ text }) => `not understood: ${text}`,

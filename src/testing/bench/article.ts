@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { builtPage } from './browser';
-import { heapsOf } from './embed';
-import { SCENES, visit } from './laptop/scenes';
-import { summary, waitsUntil } from './laptop/waits';
-import { effort, IS_QUICK, type Measurement, type Row } from './row';
+import { builtPage } from './browser.ts';
+import { heapsOf } from './embed.ts';
+import { SCENES, visit } from './laptop/scenes.ts';
+import { summary, waitsUntil } from './laptop/waits.ts';
+import { effort, IS_QUICK, type Measurement, type Row } from './row.ts';
 
 const PAGE = 'how-it-works.html';
 const TEXT_FILES = [PAGE, 'article/reader.css', 'article/reader.js'];

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { chromium, type BrowserContext } from '@playwright/test';
 import { build, preview } from 'vite';
-import { findBrowser } from '../find-browser';
+import { findBrowser } from '../find-browser.ts';
 
 export async function launchOptions(): Promise<{ args: string[]; executablePath?: string }> {
   const executablePath = await findBrowser();

@@ -2,8 +2,8 @@
  * Benchmark of `docker build` with contexts of 30 MB and 300 MB, whose CPU time should be proportional to
  * their size. A 600 MB context exceeds the size limit and should be rejected quickly.
  */
-import { InlineCluster } from '../../host/inline';
-import { cpuSeconds, effort, type Measurement, type Row } from './row';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { cpuSeconds, effort, type Measurement, type Row } from './row.ts';
 
 const SMALL_MB = effort(30);
 const LARGE_MB = effort(300, 2);

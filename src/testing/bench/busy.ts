@@ -2,9 +2,9 @@
  * Benchmark of programs that write endlessly: the cost of small writes versus large ones, and keystroke
  * latency meanwhile.
  */
-import { InlineCluster } from '../../host/inline';
-import { keyRows } from './keys';
-import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { keyRows } from './keys.ts';
+import { effort, cpuSeconds, median, type Measurement, type Row } from './row.ts';
 
 const BYTES = effort(2_000_000, 20_000);
 /** Number of times that the small-write command is timed against the large-write command. */

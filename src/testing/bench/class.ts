@@ -10,9 +10,9 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { WebSocket } from 'ws';
-import { ClassStore } from '../../bin/class/store';
-import { ownLabFolder } from '../own-labs';
-import { findLabs } from '../../bin/labs/find';
+import { ClassStore } from '../../bin/class/store.ts';
+import { ownLabFolder } from '../own-labs.ts';
+import { findLabs } from '../../bin/labs/find.ts';
 import {
   NO_CELL,
   SteadySocket,
@@ -20,11 +20,11 @@ import {
   StudentLink,
   TEACHER_PATH,
   writeAssignment,
-} from '../../labs/class';
-import type { Assignment, OpenSocket, ToTeacher } from '../../labs/class';
-import { assignmentOf } from '../class/scripted-student';
-import { measureGradebook } from './gradebook';
-import { effort, IS_QUICK, type Measurement, type Row } from './row';
+} from '../../labs/class/index.ts';
+import type { Assignment, OpenSocket, ToTeacher } from '../../labs/class/index.ts';
+import { assignmentOf } from '../class/scripted-student.ts';
+import { measureGradebook } from './gradebook.ts';
+import { effort, IS_QUICK, type Measurement, type Row } from './row.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 /** Node's arguments for the checkout in the working directory. */

@@ -1,8 +1,8 @@
 /** Benchmark of `git clone` from a snapshot. It leaves out the download, which depends on the network. */
 import { randomBytes } from 'node:crypto';
-import { writeSnapshot } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { cpuSeconds, effort, spread, type Measurement } from './row';
+import { writeSnapshot } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { cpuSeconds, effort, spread, type Measurement } from './row.ts';
 
 const FILES = effort(2000, 20);
 

@@ -1,6 +1,6 @@
 /** Benchmark of a whole cluster on one thread: 3 managers, 4 workers, 50 tasks, otherwise idle. */
-import { InlineCluster } from '../../host/inline';
-import { effort, cpuSeconds, type Measurement } from './row';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { effort, cpuSeconds, type Measurement } from './row.ts';
 
 const MANAGERS = ['node1', 'node2', 'node3'];
 const WORKERS = ['node4', 'node5', 'node6', 'node7'];

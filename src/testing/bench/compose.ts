@@ -2,11 +2,11 @@
  * Benchmark of `docker compose config` on a file with 100 services, compared with real Compose if it is
  * installed.
  */
-import { find } from '../clients/found';
-import { runRealConfig } from '../compose/real-config';
-import { runConfig, type ConfigCase } from '../compose/run-config';
-import { InlineCluster } from '../../host/inline';
-import { effort, median, type Measurement } from './row';
+import { find } from '../clients/found.ts';
+import { runRealConfig } from '../compose/real-config.ts';
+import { runConfig, type ConfigCase } from '../compose/run-config.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { effort, median, type Measurement } from './row.ts';
 
 const SERVICES = 100;
 const ROUNDS = effort(15);

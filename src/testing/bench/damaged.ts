@@ -1,7 +1,7 @@
 /** Benchmark of a swarm with one damaged node, relative to the same swarm after a plain restart of that node. */
-import { SECOND_US } from '../../lib/base';
-import { formSwarm, run } from './cluster';
-import { cpuSeconds, effort, median, type Measurement } from './row';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { formSwarm, run } from './cluster.ts';
+import { cpuSeconds, effort, median, type Measurement } from './row.ts';
 
 const FOLDER = '/var/lib/docker/swarm';
 /** The first minute includes one-time work: systemd's restarts, and the replacement of the node's tasks. */

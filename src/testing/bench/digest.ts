@@ -9,8 +9,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { build, preview } from 'vite';
-import { launchOptions } from './browser';
-import { effort, type Row } from './row';
+import { launchOptions } from './browser.ts';
+import { effort, type Row } from './row.ts';
 
 const ROUNDS = effort(25);
 const IMAGE_BYTES = 50_000_000;

@@ -9,8 +9,8 @@ import {
   timeElections,
   timeSpreads,
   type TimeoutRange,
-} from '../../sim/experiments';
-import { effort, type Measurement, type Row } from './row';
+} from '../../sim/experiments/index.ts';
+import { effort, type Measurement, type Row } from './row.ts';
 
 const TRIALS = effort(1000, 3);
 const WIDTH = 72;

@@ -6,9 +6,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type BrowserContext, type CDPSession } from '@playwright/test';
-import type { DrydockCluster } from '../../ui/embed/embed-api';
-import { launchOptions, servePage } from './browser';
-import { effort, median, type Measurement } from './row';
+import type { DrydockCluster } from '../../ui/embed/embed-api.ts';
+import { launchOptions, servePage } from './browser.ts';
+import { effort, median, type Measurement } from './row.ts';
 
 const LOADS = effort(3);
 const TO_WARM_UP = effort(1, 0);

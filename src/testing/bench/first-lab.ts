@@ -4,9 +4,9 @@
  * the folder that DRYDOCK_BASELINE names.
  */
 import type { BrowserContext } from '@playwright/test';
-import { serveSlowly } from '../slow-site';
-import { builtPage, withProfile } from './browser';
-import { effort, spread, type Row } from './row';
+import { serveSlowly } from '../slow-site.ts';
+import { builtPage, withProfile } from './browser.ts';
+import { effort, spread, type Row } from './row.ts';
 
 const SLOWDOWN = effort(4);
 const ROUNDS = effort(7);

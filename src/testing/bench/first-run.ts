@@ -3,8 +3,8 @@
  * simulated interpreter.
  */
 import { chromium, type Browser, type Page } from '@playwright/test';
-import { launchOptions, servePage } from './browser';
-import { effort, median, type Measurement } from './row';
+import { launchOptions, servePage } from './browser.ts';
+import { effort, median, type Measurement } from './row.ts';
 
 const VISITS = effort(3);
 

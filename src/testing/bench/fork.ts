@@ -2,12 +2,12 @@
  * Benchmark of what-if comparisons (docs/present.md), which play a fault on copies of a cluster: the time to clone
  * a five-manager swarm, and to record one virtual minute of the clone.
  */
-import { demoNamed } from '../../host';
-import { createHost } from '../../host/create';
-import { playSide } from '../../labs/demos/play-sides';
-import { prepareDemo } from '../../labs/demos/play-what-if';
-import { readWhatIf } from '../../labs/format/what-if';
-import { effort, median, type Measurement } from './row';
+import { demoNamed } from '../../host/index.ts';
+import { createHost } from '../../host/create.ts';
+import { playSide } from '../../labs/demos/play-sides.ts';
+import { prepareDemo } from '../../labs/demos/play-what-if.ts';
+import { readWhatIf } from '../../labs/format/what-if.ts';
+import { effort, median, type Measurement } from './row.ts';
 
 export const measureFork: Measurement = async () => {
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });

@@ -1,7 +1,7 @@
 /** Benchmark of the page under load: frame rate, keystroke echo, and the work that a paused page does. */
 import { chromium, type Page } from '@playwright/test';
-import { launchOptions } from './browser';
-import { effort, median, type Row } from './row';
+import { launchOptions } from './browser.ts';
+import { effort, median, type Row } from './row.ts';
 
 const NODES = effort(7, 2);
 const TASKS = effort(30, 2);

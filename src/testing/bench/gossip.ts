@@ -3,9 +3,9 @@
  * members share one timer queue, whose overhead alone makes the cost per member twice as high with a thousand
  * members as with ten.
  */
-import { SECOND_US } from '../../lib/base';
-import { Crowd } from '../../cluster/gossip';
-import { cpuSeconds, effort, type Measurement } from './row';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { Crowd } from '../../cluster/gossip/index.ts';
+import { cpuSeconds, effort, type Measurement } from './row.ts';
 
 /** Cluster sizes to benchmark, each with a duration in virtual seconds that is long enough to measure. */
 const SIZES = [

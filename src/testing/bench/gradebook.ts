@@ -1,12 +1,12 @@
 /** Benchmark of a large gradebook: opening it in the page, and the work around the replays as a class grows. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Intake, type Assignment } from '../../labs/class';
-import { fileUploads, Gradebook, pagesOf, writeGradebook } from '../../labs/gradebook';
-import { largeGradebook, moodleZip } from '../class/lms-files';
-import { handIn } from '../class/scripted-student';
-import { servePage, withProfile } from './browser';
-import { effort, spread, type Row } from './row';
+import { Intake, type Assignment } from '../../labs/class/index.ts';
+import { fileUploads, Gradebook, pagesOf, writeGradebook } from '../../labs/gradebook/index.ts';
+import { largeGradebook, moodleZip } from '../class/lms-files.ts';
+import { handIn } from '../class/scripted-student.ts';
+import { servePage, withProfile } from './browser.ts';
+import { effort, spread, type Row } from './row.ts';
 
 export async function measureGradebook(assignment: Assignment, folder: string): Promise<Row[]> {
   const students = effort(300, 5);

@@ -5,8 +5,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Assignment } from '../../labs/class';
-import type * as Student from '../class/scripted-student';
+import type { Assignment } from '../../labs/class/index.ts';
+import type * as Student from '../class/scripted-student.ts';
 
 /** The time between keystrokes, for each scripted student. */
 const KEY_US = [120_000, 170_000, 230_000];

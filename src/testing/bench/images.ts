@@ -4,13 +4,13 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { Runtime } from '../../lib/base';
-import { UnionFs } from '../../docker/engine';
-import { InlineCluster } from '../../host/inline';
-import { Disk, WallClock } from '../../linux/kernel';
-import { digestRows } from './digest';
-import { treeOf } from './layer-tree';
-import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
+import { Runtime } from '../../lib/base/index.ts';
+import { UnionFs } from '../../docker/engine/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { Disk, WallClock } from '../../linux/kernel/index.ts';
+import { digestRows } from './digest.ts';
+import { treeOf } from './layer-tree.ts';
+import { effort, cpuSeconds, median, type Measurement, type Row } from './row.ts';
 
 const ROUNDS = effort(3);
 const LOOKUPS = 200_000;

@@ -7,11 +7,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { node } from '../../guests/javascript';
-import { python } from '../../guests/python';
-import type { Program } from '../../linux/kernel';
-import { Bench, Recorder } from '../../linux/kernel/harness';
-import { effort, median, type Measurement, type Row } from './row';
+import { node } from '../../guests/javascript/index.ts';
+import { python } from '../../guests/python/index.ts';
+import type { Program } from '../../linux/kernel/index.ts';
+import { Bench, Recorder } from '../../linux/kernel/harness.ts';
+import { effort, median, type Measurement, type Row } from './row.ts';
 
 const ROUNDS = effort(5);
 const textOf = (name: string) =>

@@ -1,6 +1,6 @@
 /** Benchmark of keystroke and ^C latency while the cluster is busy. */
-import { createHost } from '../../host/create';
-import { effort, median, type Row } from './row';
+import { createHost } from '../../host/create.ts';
+import { effort, median, type Row } from './row.ts';
 
 const CONTAINERS = effort(50, 2);
 const MACHINES = effort(50, 3);

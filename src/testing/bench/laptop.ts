@@ -1,9 +1,9 @@
 /** Benchmarks of the page on a slow computer, and of the work that it does on a fast one. */
-import { heapOverTime } from './laptop/heap';
-import { firstPictures } from './laptop/starts';
-import { slowedEightTimes, slowedFourTimes, slowedUnderLoad } from './laptop/waits';
-import { workAtFullSpeed } from './laptop/work';
-import type { Measurement } from './row';
+import { heapOverTime } from './laptop/heap.ts';
+import { firstPictures } from './laptop/starts.ts';
+import { slowedEightTimes, slowedFourTimes, slowedUnderLoad } from './laptop/waits.ts';
+import { workAtFullSpeed } from './laptop/work.ts';
+import type { Measurement } from './row.ts';
 
 export const LAPTOP_PARTS: Readonly<Record<string, Measurement>> = {
   // The scenes behind the manual's figures are parts of their own, so that those are quick to repeat.

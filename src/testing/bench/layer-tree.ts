@@ -1,6 +1,6 @@
 /** Layer trees for benchmarks, with files all of the same size. */
-import { RandomStream } from '../../lib/base';
-import type { LayerNode } from '../../docker/engine';
+import { RandomStream } from '../../lib/base/index.ts';
+import type { LayerNode } from '../../docker/engine/index.ts';
 
 const own = { mode: 0o644, uid: 0, gid: 0, mtimeUs: 0 } as const;
 

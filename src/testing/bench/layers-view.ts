@@ -1,8 +1,8 @@
 /** Benchmark of the Layers view with a large dropped image: the time to draw it, and to respond to a click. */
 import type { Locator } from '@playwright/test';
-import { dropBigImage } from './big-image';
-import { servePage, withProfile } from './browser';
-import { effort, spread, type Measurement } from './row';
+import { dropBigImage } from './big-image.ts';
+import { servePage, withProfile } from './browser.ts';
+import { effort, spread, type Measurement } from './row.ts';
 
 const LAYERS = 30;
 const FILES = effort(50_000, 3000);

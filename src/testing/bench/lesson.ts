@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { BrowserContext } from '@playwright/test';
-import { serveSlowly } from '../slow-site';
-import { builtPage, withProfile } from './browser';
-import { effort, spread, type Row } from './row';
+import { serveSlowly } from '../slow-site.ts';
+import { builtPage, withProfile } from './browser.ts';
+import { effort, spread, type Row } from './row.ts';
 
 const ROUNDS = effort(5);
 /** Copies of the sample's steps, which make a lesson of 100 commands. */

@@ -1,9 +1,9 @@
 /** Benchmarks of busy containers and demos: the simulator's CPU time for each simulated second. */
-import { playDemo } from '../../bin/labs/verify-demo';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { DEMOS, type Demo } from '../../sim/loop';
-import { cpuSeconds, effort, IS_QUICK, type Row } from './row';
+import { playDemo } from '../../bin/labs/verify-demo.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { DEMOS, type Demo } from '../../sim/loop/index.ts';
+import { cpuSeconds, effort, IS_QUICK, type Row } from './row.ts';
 
 const LOOPS = [
   `alpine sh -c 'while :; do :; done'`,

@@ -5,11 +5,11 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrowserContext } from '@playwright/test';
-import { downloadSizes } from '../sizes';
-import { servePage, withProfile } from './browser';
-import { firstLabRows } from './first-lab';
-import { frameRows } from './frames';
-import { effort, median, type Measurement, type Row } from './row';
+import { downloadSizes } from '../sizes.ts';
+import { servePage, withProfile } from './browser.ts';
+import { firstLabRows } from './first-lab.ts';
+import { frameRows } from './frames.ts';
+import { effort, median, type Measurement, type Row } from './row.ts';
 
 const LOADS = effort(9);
 const QUIET_MS = 1000;

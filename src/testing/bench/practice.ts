@@ -1,9 +1,9 @@
 /** The time from a click on a practice task until its nodes are set up and the terminal takes commands. */
 import type { BrowserContext } from '@playwright/test';
-import { isPractice } from '../../labs/lab/lab';
-import { ownLab, ownLabIds } from '../own-labs';
-import { servePage, withProfile } from './browser';
-import { effort, spread, type Measurement } from './row';
+import { isPractice } from '../../labs/lab/lab.ts';
+import { ownLab, ownLabIds } from '../own-labs.ts';
+import { servePage, withProfile } from './browser.ts';
+import { effort, spread, type Measurement } from './row.ts';
 
 /** Visits until the browser's caches are warm, as they are after a lab. */
 const TO_WARM_UP = effort(3, 0);

@@ -1,8 +1,8 @@
 /** Benchmark of build previews in the page: from the last key to the marks, including the editor's pause. */
 import type { Page } from '@playwright/test';
-import { EXPRESS, FLASK, writeProject, type ProjectFiles } from '../preview-projects';
-import { servePage, withProfile } from './browser';
-import { effort, spread, type Measurement, type Row } from './row';
+import { EXPRESS, FLASK, writeProject, type ProjectFiles } from '../preview-projects.ts';
+import { servePage, withProfile } from './browser.ts';
+import { effort, spread, type Measurement, type Row } from './row.ts';
 
 async function timeEdits(page: Page, address: string, files: ProjectFiles): Promise<number[]> {
   const shown = (isBusy: boolean) =>

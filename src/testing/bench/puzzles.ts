@@ -1,15 +1,15 @@
 /** Benchmark of the puzzle page: the time to draw a move, and to find a hint while the page stays responsive. */
 import type { Locator, Page } from '@playwright/test';
-import { hintText, moveLabel } from '../../model/puzzles';
+import { hintText, moveLabel } from '../../model/puzzles/index.ts';
 import {
   formatMoves,
   hint,
   play,
   puzzleNamed,
   type PuzzleName,
-} from '../../sim/experiments/puzzles';
-import { servePage, withProfile } from './browser';
-import { effort, spread, type Measurement } from './row';
+} from '../../sim/experiments/puzzles/index.ts';
+import { servePage, withProfile } from './browser.ts';
+import { effort, spread, type Measurement } from './row.ts';
 
 /** Each move replays the whole game, so a long game is the slowest to draw. */
 const LONG_GAME = formatMoves(Array.from({ length: 30 }, () => 'w1-da12t1-da13t1'));

@@ -4,8 +4,8 @@
  * also keeps events with equal times in insertion order.
  */
 import FlatQueue from 'flatqueue';
-import { RandomStream, TimeQueue } from '../../lib/base';
-import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
+import { RandomStream, TimeQueue } from '../../lib/base/index.ts';
+import { effort, cpuSeconds, median, type Measurement, type Row } from './row.ts';
 
 const PENDING = [1_000, 100_000, 1_000_000];
 const OPERATIONS = effort(500_000, 1_000);

@@ -2,9 +2,14 @@
  * Benchmark of Raft entries committed per CPU second: three members that exchange messages in memory, with
  * 64-byte entries, against a bare loop that keeps the same three logs without any protocol.
  */
-import { RandomStream } from '../../lib/base';
-import { effort, median } from './row';
-import { EMPTY_SNAPSHOT, RaftNode, type Entry, type RaftMessage } from '../../cluster/raft';
+import { RandomStream } from '../../lib/base/index.ts';
+import { effort, median } from './row.ts';
+import {
+  EMPTY_SNAPSHOT,
+  RaftNode,
+  type Entry,
+  type RaftMessage,
+} from '../../cluster/raft/index.ts';
 
 const BYTES = 64;
 const PAYLOAD = Object.freeze({ text: 'x'.repeat(BYTES) });

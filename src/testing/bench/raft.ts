@@ -2,8 +2,8 @@
  * Benchmark that compares the Raft module with a minimal replication loop, and returns the results as table
  * rows.
  */
-import { benchRaft } from './raft-loop';
-import type { Measurement } from './row';
+import { benchRaft } from './raft-loop.ts';
+import type { Measurement } from './row.ts';
 
 export const measureRaft: Measurement = () =>
   benchRaft().map(({ batch, raft, ratio }) => ({

@@ -4,11 +4,11 @@
  * a file and reloaded in headless Chromium.
  */
 import { chromium, type Page } from '@playwright/test';
-import { createHost } from '../../host/create';
-import type { HostTerminal } from '../../host';
-import { addressOf } from '../../ui/state/run/run-link';
-import { launchOptions, servePage } from './browser';
-import { effort, type Measurement, type Row } from './row';
+import { createHost } from '../../host/create.ts';
+import type { HostTerminal } from '../../host/index.ts';
+import { addressOf } from '../../ui/state/run/run-link.ts';
+import { launchOptions, servePage } from './browser.ts';
+import { effort, type Measurement, type Row } from './row.ts';
 
 const RELOADS = effort(3);
 const SECOND_US = 1_000_000;

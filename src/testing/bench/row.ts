@@ -1,5 +1,5 @@
 /** Benchmark results, and the statistics and workload sizes that benchmarks share. */
-import type { FigureName } from './figures';
+import type { FigureName } from './figures.ts';
 
 /**
  * One row of the benchmark table. Where possible a result is a ratio within one run, since computers differ

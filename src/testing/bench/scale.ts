@@ -1,13 +1,13 @@
 /** The benchmarks of scale. `npm run bench -- scale` runs all parts, and `scale:PART` runs one. */
-import type { Measurement } from './row';
-import { measureComponents } from './scale/components';
-import { measureScreen } from './scale/screen';
-import { measureRaftCommits } from './scale/raft';
-import { measureDay, measureRewind } from './scale/rewind';
-import { measureStartup } from './scale/startup';
-import { measureGrowth, measureLargest, measureThousand } from './scale/swarms';
-import { measureWebernetes } from './scale/webernetes';
-import { measureTraffic } from './scale/traffic';
+import type { Measurement } from './row.ts';
+import { measureComponents } from './scale/components.ts';
+import { measureScreen } from './scale/screen.ts';
+import { measureRaftCommits } from './scale/raft.ts';
+import { measureDay, measureRewind } from './scale/rewind.ts';
+import { measureStartup } from './scale/startup.ts';
+import { measureGrowth, measureLargest, measureThousand } from './scale/swarms.ts';
+import { measureWebernetes } from './scale/webernetes.ts';
+import { measureTraffic } from './scale/traffic.ts';
 
 export const SCALE_PARTS: Readonly<Record<string, Measurement>> = {
   traffic: measureTraffic,

@@ -10,8 +10,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { startDockerHost } from '../real/docker-host';
-import { IS_QUICK, effort, type Measurement, type Row } from './row';
+import { startDockerHost } from '../real/docker-host.ts';
+import { IS_QUICK, effort, type Measurement, type Row } from './row.ts';
 
 const SERVE = fileURLToPath(new URL('../../bin/serve.ts', import.meta.url));
 const PORT = 23790;

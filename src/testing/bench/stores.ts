@@ -1,14 +1,14 @@
 /** Benchmarks of the search for a run that breaks a store (docs/stores.md): its cost, and what it finds. */
-import { createHost } from '../../host/create';
-import { installWorkers } from '../../host/node/worker-threads';
-import { CURRENT_BUILD } from '../../host/older/builds';
-import { serializeRun } from '../../host';
-import { SEARCH_TRIALS, breakStore, checkStore } from '../../labs/search';
-import type { StorePromise, TrialCopy } from '../../labs/search';
-import { SECOND_US } from '../../lib/base';
-import { PORT, deployStore, searchOn } from '../stores/deploy';
-import { CONVERGENT, DURABLE, FLAWS, FRESH } from '../stores/flaws';
-import { effort, median, type Measurement, type Row } from './row';
+import { createHost } from '../../host/create.ts';
+import { installWorkers } from '../../host/node/worker-threads.ts';
+import { CURRENT_BUILD } from '../../host/older/builds.ts';
+import { serializeRun } from '../../host/index.ts';
+import { SEARCH_TRIALS, breakStore, checkStore } from '../../labs/search/index.ts';
+import type { StorePromise, TrialCopy } from '../../labs/search/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { PORT, deployStore, searchOn } from '../stores/deploy.ts';
+import { CONVERGENT, DURABLE, FLAWS, FRESH } from '../stores/flaws.ts';
+import { effort, median, type Measurement, type Row } from './row.ts';
 
 const FLAWED = {
   ...Object.fromEntries(Object.entries(FLAWS).map(([file, { breaks }]) => [file, breaks])),

@@ -1,11 +1,11 @@
 /** Benchmark of `drydock try`: five services on three nodes, with two workers. */
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { tuneCompiler } from '../../bin/v8-tuning';
-import { installWorkers } from '../../host/node/worker-threads';
-import { StackTrial, workerPool } from '../../model/try';
-import { exampleStack, inlinePool, planOf } from '../stack-trials';
-import { IS_QUICK, spread, type Measurement } from './row';
+import { tuneCompiler } from '../../bin/v8-tuning.ts';
+import { installWorkers } from '../../host/node/worker-threads.ts';
+import { StackTrial, workerPool } from '../../model/try/index.ts';
+import { exampleStack, inlinePool, planOf } from '../stack-trials.ts';
+import { IS_QUICK, spread, type Measurement } from './row.ts';
 
 const secondsSince = (startMs: number) => (performance.now() - startMs) / 1000;
 

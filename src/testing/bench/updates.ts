@@ -3,9 +3,9 @@
  * normal speed.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SimulatedHost, Topic } from '../../host';
-import { createHost } from '../../host/create';
-import { effort, type Measurement, type Row } from './row';
+import type { SimulatedHost, Topic } from '../../host/index.ts';
+import { createHost } from '../../host/create.ts';
+import { effort, type Measurement, type Row } from './row.ts';
 
 const NODES = effort(100, 3);
 const MEASURE_MS = effort(10_000, 200);

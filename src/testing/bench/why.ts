@@ -1,8 +1,8 @@
 /** Benchmark of explanations (docs/why.md): the time to build a chain, and to try its fix on a copy. */
-import { createHost } from '../../host/create';
-import { explain, sourceOn, tryFixes } from '../../model/why';
-import { BROKEN_SHOP } from '../broken-shop';
-import { effort, spread, type Measurement } from './row';
+import { createHost } from '../../host/create.ts';
+import { explain, sourceOn, tryFixes } from '../../model/why/index.ts';
+import { BROKEN_SHOP } from '../broken-shop.ts';
+import { effort, spread, type Measurement } from './row.ts';
 
 export const measureWhy: Measurement = async () => {
   const host = createHost('inline', { seed: 1, nodes: 3, hub: 'real', paused: true });

@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { chromium } from '@playwright/test';
-import { browserCandidates } from '../find-browser';
+import { browserCandidates } from '../find-browser.ts';
 
 export interface Browser {
   /** The command line without the URL; undefined if the browser is not installed. */

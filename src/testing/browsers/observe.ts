@@ -1,7 +1,7 @@
 /** Replay of a saved run, by the same code in Node and in each browser. */
-import { createHost, type HostKind } from '../../host/create';
-import { buildOf } from '../../host/older/builds';
-import { parseRun } from '../../sim/loop';
+import { createHost, type HostKind } from '../../host/create.ts';
+import { buildOf } from '../../host/older/builds.ts';
+import { parseRun } from '../../sim/loop/index.ts';
 
 export interface Observation {
   readonly hash: string;

@@ -1,6 +1,6 @@
 /** The page for `npm run test:browsers`. It replays the link in its URL in a worker and posts the result. */
-import { readRun } from '../../ui/state/run/read-run';
-import { observe, type Observation } from './observe';
+import { readRun } from '../../ui/state/run/read-run.ts';
+import { observe, type Observation } from './observe.ts';
 
 export type Report = Observation | { readonly error: string };
 

@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { build, preview, type Plugin, type PluginOption } from 'vite';
-import { serveReleases } from '../../host/node/serve-releases';
-import type { Report } from './page';
+import { serveReleases } from '../../host/node/serve-releases.ts';
+import type { Report } from './page.ts';
 
 export interface Site {
   /** A short URL that leads to the saved run's link, which may itself be too long for a command line. */

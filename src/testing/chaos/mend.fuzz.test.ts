@@ -1,9 +1,9 @@
 /** After any faults, `chaos mend` and five minutes bring a swarm back. */
 import { expect, test } from 'vitest';
-import { modelOf } from '../../model';
-import { fc } from '../properties';
-import { IS_GATE } from '../sample';
-import { play, swarm, traffic } from './swarm';
+import { modelOf } from '../../model/index.ts';
+import { fc } from '../properties.ts';
+import { IS_GATE } from '../sample.ts';
+import { play, swarm, traffic } from './swarm.ts';
 
 const node = fc.constantFrom('node1', 'node2', 'node3', 'node4', 'leader');
 const nodes = fc.oneof(node, node, fc.constantFrom('all', 'node1,node2', 'node3,node4'));

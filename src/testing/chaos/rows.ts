@@ -1,7 +1,7 @@
 /** The table of `chaos` verbs: for each, a command, a measurement of its effect, and what must end it. */
-import type { FaultDetail, FaultPlace } from '../../api';
-import type { InlineCluster } from '../../host/inline';
-import { fails, output, pings, play, secondsOf, type Step } from './swarm';
+import type { FaultDetail, FaultPlace } from '../../api/index.ts';
+import type { InlineCluster } from '../../host/inline/index.ts';
+import { fails, output, pings, play, secondsOf, type Step } from './swarm.ts';
 
 /** The reason why a column can't apply to a row. */
 export interface Why {

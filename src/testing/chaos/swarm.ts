@@ -1,8 +1,8 @@
 /** The swarm that the tests of `chaos` break, and ways to measure it from the inside. */
 import { expect } from 'vitest';
-import { ALLOW_APPS, sumOfCounts } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
+import { ALLOW_APPS, sumOfCounts } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
 
 export type Step = string | number;
 

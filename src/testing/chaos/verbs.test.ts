@@ -1,10 +1,10 @@
 /** Plays the table of `chaos` verbs on a swarm. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { modelOf } from '../../model';
-import { sample } from '../sample';
-import { ROWS, type Row, type Why } from './rows';
-import { output, play, secondsOf, swarm } from './swarm';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { modelOf } from '../../model/index.ts';
+import { sample } from '../sample.ts';
+import { ROWS, type Row, type Why } from './rows.ts';
+import { output, play, secondsOf, swarm } from './swarm.ts';
 
 const applies = <T>(column: T | Why): column is T =>
   typeof column !== 'object' || !('why' in column!);

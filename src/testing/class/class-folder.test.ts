@@ -2,16 +2,16 @@
 import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { openBook, readBook } from '../../bin/class/book-on-disk';
-import { runGrades } from '../../bin/class/grades';
-import { startClass } from '../../bin/class/server';
-import { ClassStore } from '../../bin/class/store';
-import { BOOK_PATH, NO_CELL, readSubmission, writeSubmission } from '../../labs/class';
-import * as gradebook from '../../labs/gradebook';
-import { FolderCopy } from '../../ui/class/gradebook/folder-copy';
-import { outputOf, scratchFolder } from '../compatibility/commands';
-import { goldenPath } from '../compatibility/golden';
-import { pagesOf, tableOf, WEEK1 } from './invented-book';
+import { openBook, readBook } from '../../bin/class/book-on-disk.ts';
+import { runGrades } from '../../bin/class/grades.ts';
+import { startClass } from '../../bin/class/server.ts';
+import { ClassStore } from '../../bin/class/store.ts';
+import { BOOK_PATH, NO_CELL, readSubmission, writeSubmission } from '../../labs/class/index.ts';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import { FolderCopy } from '../../ui/class/gradebook/folder-copy.ts';
+import { outputOf, scratchFolder } from '../compatibility/commands.ts';
+import { goldenPath } from '../compatibility/golden.ts';
+import { pagesOf, tableOf, WEEK1 } from './invented-book.ts';
 
 let folder: string;
 let store: ClassStore;

@@ -1,9 +1,9 @@
 /** A gradebook with real uploads and invented results, and short views of it. */
-import { Intake, NO_CELL, writeSubmission } from '../../labs/class';
-import * as gradebook from '../../labs/gradebook';
-import { Gradebook } from '../../labs/gradebook';
-import { assignmentOf } from './scripted-student';
-import { SMALL_LAB } from './small-lab';
+import { Intake, NO_CELL, writeSubmission } from '../../labs/class/index.ts';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import { Gradebook } from '../../labs/gradebook/index.ts';
+import { assignmentOf } from './scripted-student.ts';
+import { SMALL_LAB } from './small-lab.ts';
 
 export const WEEK1 = { ...assignmentOf([[['lab.md', SMALL_LAB]]]), title: 'Week 1' };
 export const WEEK2 = { ...WEEK1, id: 'homework2', title: 'Week 2' };

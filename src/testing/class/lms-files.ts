@@ -1,7 +1,7 @@
 /** Downloads and grade sheets in the layouts of Moodle and Canvas, and a gradebook of any size. */
 import { strToU8, zipSync } from 'fflate';
-import { NO_CELL, type Assignment } from '../../labs/class';
-import { Gradebook } from '../../labs/gradebook';
+import { NO_CELL, type Assignment } from '../../labs/class/index.ts';
+import { Gradebook } from '../../labs/gradebook/index.ts';
 
 /** A class list, as "First Last". IDs follow from the positions in it. */
 type Roster = readonly string[];

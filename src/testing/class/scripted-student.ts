@@ -1,7 +1,7 @@
 /** A scripted student for tests and benchmarks, who types each lab's solution and hands in the run. */
-import { inlineMachines } from '../../bin/labs/inline-machines';
-import { onCurrentBuild, serializeRun } from '../../host';
-import { InlineCluster } from '../../host/inline';
+import { inlineMachines } from '../../bin/labs/inline-machines.ts';
+import { onCurrentBuild, serializeRun } from '../../host/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
 import {
   errorMessage,
   stepAt,
@@ -11,18 +11,24 @@ import {
   scenarioOf,
   variantOf,
   writeSubmission,
-} from '../../labs/class';
-import type { Assignment, FileList, Part, SubmittedPart, WorkByStep } from '../../labs/class';
-import { isGradable } from '../../labs/class/assignment';
-import { returnsIn } from '../../labs/class/run-checks';
-import { parseLab } from '../../labs/format/read-lab';
-import { openQuestionIn, type Lab, type LabStep } from '../../labs/lab/lab';
-import { noteAnswer, type LabProgress } from '../../labs/progress/progress';
-import { scriptCommand } from '../../labs/checks/script';
-import { verifyLab, type LabCluster } from '../../labs/authoring/verify';
-import { SECOND_US } from '../../lib/base';
-import { commandFacts, failureOf } from '../../model';
-import { puzzleNamed } from '../../sim/experiments/puzzles/catalog';
+} from '../../labs/class/index.ts';
+import type {
+  Assignment,
+  FileList,
+  Part,
+  SubmittedPart,
+  WorkByStep,
+} from '../../labs/class/index.ts';
+import { isGradable } from '../../labs/class/assignment.ts';
+import { returnsIn } from '../../labs/class/run-checks.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import { openQuestionIn, type Lab, type LabStep } from '../../labs/lab/lab.ts';
+import { noteAnswer, type LabProgress } from '../../labs/progress/progress.ts';
+import { scriptCommand } from '../../labs/checks/script.ts';
+import { verifyLab, type LabCluster } from '../../labs/authoring/verify.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { commandFacts, failureOf } from '../../model/index.ts';
+import { puzzleNamed } from '../../sim/experiments/puzzles/catalog.ts';
 
 export interface Habits {
   /** The minutes that the student spends on each lab, simulated as pauses between the steps. */

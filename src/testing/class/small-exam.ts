@@ -1,5 +1,5 @@
 /** A short lab for testing exams. Everything that students must not get contains the word "classified". */
-import { EXAM_SETTINGS, type Assignment } from '../../labs/class';
+import { EXAM_SETTINGS, type Assignment } from '../../labs/class/index.ts';
 
 export const SMALL_EXAM = `---
 format: 2

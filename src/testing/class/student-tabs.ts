@@ -1,15 +1,21 @@
 /** A student with two tabs on the page's own storage, and the work that a hand-in must contain. */
 import { expect } from 'vitest';
-import { attemptsAt, cellsOfRuns, partsIn, readSubmission, recordWork } from '../../labs/class';
-import { runsIn, scenarioOf, withShared } from '../../labs/class';
-import type { Assignment, Submission } from '../../labs/class';
-import { goToStep, noteAnswer, type LabProgress } from '../../labs/progress/progress';
-import { forgetAssignment, keptWork, ownAssignment } from '../../ui/class/student/records';
-import { TabWork } from '../../ui/class/student/tab-work';
-import { writeWork } from '../../ui/class/student/work-file';
-import { newKeptRun } from '../../ui/runs/autosave';
-import { newId } from '../../ui/runs/kept-run';
-import { openRunStore } from '../../ui/runs/open-store';
+import {
+  attemptsAt,
+  cellsOfRuns,
+  partsIn,
+  readSubmission,
+  recordWork,
+} from '../../labs/class/index.ts';
+import { runsIn, scenarioOf, withShared } from '../../labs/class/index.ts';
+import type { Assignment, Submission } from '../../labs/class/index.ts';
+import { goToStep, noteAnswer, type LabProgress } from '../../labs/progress/progress.ts';
+import { forgetAssignment, keptWork, ownAssignment } from '../../ui/class/student/records.ts';
+import { TabWork } from '../../ui/class/student/tab-work.ts';
+import { writeWork } from '../../ui/class/student/work-file.ts';
+import { newKeptRun } from '../../ui/runs/autosave.ts';
+import { newId } from '../../ui/runs/kept-run.ts';
+import { openRunStore } from '../../ui/runs/open-store.ts';
 
 export const GOALS = [0, 1, 2];
 export const QUESTIONS = [3, 4];

@@ -1,14 +1,14 @@
 /** A teacher with two tabs on the page's own storage and a backup in another browser, and what each must keep. */
 import { deleteDB } from 'idb';
 import { expect, vi } from 'vitest';
-import { parseRun } from '../../host';
-import { cellsOfRuns, partsIn, partsOf, runsIn, variantOf } from '../../labs/class';
-import type { Assignment, Submission } from '../../labs/class';
-import { trailOf } from '../../labs/class/trail';
-import * as gradebook from '../../labs/gradebook';
-import { Gradebook, type BookRow } from '../../labs/gradebook';
-import { rowIdOf } from '../../labs/gradebook/entries';
-import { StoredBook } from '../../ui/class/gradebook/stored-book';
+import { parseRun } from '../../host/index.ts';
+import { cellsOfRuns, partsIn, partsOf, runsIn, variantOf } from '../../labs/class/index.ts';
+import type { Assignment, Submission } from '../../labs/class/index.ts';
+import { trailOf } from '../../labs/class/trail.ts';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import { Gradebook, type BookRow } from '../../labs/gradebook/index.ts';
+import { rowIdOf } from '../../labs/gradebook/entries.ts';
+import { StoredBook } from '../../ui/class/gradebook/stored-book.ts';
 
 /** The place of an action that isn't one of the two tabs. */
 export const OTHER_BROWSER = 2;

@@ -5,12 +5,12 @@
 import * as fc from 'fast-check';
 import { onTestFinished, test, vi } from 'vitest';
 // oxlint-disable-next-line import/no-unassigned-import
-import '../dom';
-import type { Assignment } from '../../labs/class';
-import { assignmentOf } from './scripted-student';
-import { examOf } from './small-exam';
-import { GOALS, QUESTIONS, StudentTabs, TWO_TABS_LAB } from './student-tabs';
-import { OTHER_BROWSER, TeacherTabs } from './teacher-tabs';
+import '../dom.ts';
+import type { Assignment } from '../../labs/class/index.ts';
+import { assignmentOf } from './scripted-student.ts';
+import { examOf } from './small-exam.ts';
+import { GOALS, QUESTIONS, StudentTabs, TWO_TABS_LAB } from './student-tabs.ts';
+import { OTHER_BROWSER, TeacherTabs } from './teacher-tabs.ts';
 
 interface School {
   readonly student: StudentTabs;

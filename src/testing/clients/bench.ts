@@ -6,8 +6,8 @@ import { spawn } from 'node:child_process';
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pluginOf } from './found';
-import type { ClientStep } from './steps';
+import { pluginOf } from './found.ts';
+import type { ClientStep } from './steps.ts';
 
 /** Timeout, long enough for a build on a busy computer. */
 const PATIENCE_MS = 120_000;

@@ -7,12 +7,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
-import { RandomStream, takeFaults } from '../../lib/base';
-import { CLIENT_PLUGINS, valueIn } from '../../api/versions';
-import { SESSION, playSession } from './compose/session';
-import { listen } from '../../bin/serve/listen';
-import { Lockstep } from './lockstep';
-import { plausibleLine } from './plausible';
+import { RandomStream, takeFaults } from '../../lib/base/index.ts';
+import { CLIENT_PLUGINS, valueIn } from '../../api/versions/index.ts';
+import { SESSION, playSession } from './compose/session.ts';
+import { listen } from '../../bin/serve/listen.ts';
+import { Lockstep } from './lockstep.ts';
+import { plausibleLine } from './plausible.ts';
 import {
   callClient,
   environmentIn,
@@ -20,9 +20,9 @@ import {
   writeFiles,
   type Answer,
   type Reference,
-} from './real-client';
-import { FILES, NODE, type Ids, type SceneName } from './scene';
-import { compareRound, typedMachine, type TypedRound, type TypedStep } from './typed';
+} from './real-client.ts';
+import { FILES, NODE, type Ids, type SceneName } from './scene.ts';
+import { compareRound, typedMachine, type TypedRound, type TypedStep } from './typed.ts';
 
 /** Number of commands run on one pair of nodes. */
 const ROUND = 50;

@@ -4,10 +4,10 @@
  */
 import { spawn } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
-import { createHost } from '../../host/create';
+import { createHost } from '../../host/create.ts';
 import { compare } from '../conformance/compare/transcripts.mjs';
-import { Driver } from '../conformance/driver';
-import { listen } from '../../bin/serve/listen';
+import { Driver } from '../conformance/driver.ts';
+import { listen } from '../../bin/serve/listen.ts';
 
 const PORT = 23750;
 const NODES = 3;

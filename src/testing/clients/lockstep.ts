@@ -3,7 +3,7 @@
  * therefore reaches the node at the same virtual time on every run, and nothing waits for the wall clock.
  */
 import type { Server, ServerResponse } from 'node:http';
-import type { SimulatedHost } from '../../host';
+import type { SimulatedHost } from '../../host/index.ts';
 
 /** How much virtual time the simulated node may run before we check on the real client again. */
 const WINDOW_US = 5_000;

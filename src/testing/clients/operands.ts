@@ -1,8 +1,8 @@
 /** Operands that people pass to commands: names of objects that exist, and of some that don't. */
-import type { RandomStream } from '../../lib/base';
-import type { Command } from '../../docker/cli';
-import { IDENTIFIED } from './scene';
-import { PROGRAMS } from './vocabulary';
+import type { RandomStream } from '../../lib/base/index.ts';
+import type { Command } from '../../docker/cli/index.ts';
+import { IDENTIFIED } from './scene.ts';
+import { PROGRAMS } from './vocabulary.ts';
 
 const OPERANDS: Readonly<Record<string, readonly string[]>> = {
   container: ['c1', 'c1', 'c2', 'done', 'web1', 'db', 'nosuch'],

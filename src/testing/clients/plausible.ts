@@ -2,11 +2,20 @@
  * Generator of plausible command lines: commands with mostly sensible flags and operands, help requests, and
  * typos.
  */
-import type { Release } from '../../api/versions';
-import type { RandomStream } from '../../lib/base';
-import { commandsOf, type Command, type Flag, type Group } from '../../docker/cli';
-import { operandsOf, subjectOf, type Operands } from './operands';
-import { FILTERS, FORMATS, NUMBERS, ODD_FILTERS, TIMES, USED, VALUES, WORDS } from './vocabulary';
+import type { Release } from '../../api/versions/index.ts';
+import type { RandomStream } from '../../lib/base/index.ts';
+import { commandsOf, type Command, type Flag, type Group } from '../../docker/cli/index.ts';
+import { operandsOf, subjectOf, type Operands } from './operands.ts';
+import {
+  FILTERS,
+  FORMATS,
+  NUMBERS,
+  ODD_FILTERS,
+  TIMES,
+  USED,
+  VALUES,
+  WORDS,
+} from './vocabulary.ts';
 
 /**
  * Commands that are excluded from the comparison: those that wait for user input, are plugins, contact

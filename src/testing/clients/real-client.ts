@@ -5,8 +5,8 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Release } from '../../api/versions';
-import type { Lockstep } from './lockstep';
+import type { Release } from '../../api/versions/index.ts';
+import type { Lockstep } from './lockstep.ts';
 
 /** The timeout after which the real client is killed. The simulated client has the same timeout. */
 const PATIENCE_US = 120_000_000;

@@ -1,8 +1,8 @@
 /** Fixtures for the client tests: the node's initial state, and the client's local files. */
-import { encodeUtf8 } from '../../lib/base';
-import { joinPath } from '../../lib/go-compat';
-import type { SimulatedHost } from '../../host';
-import { modeOf } from './real-client';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { joinPath } from '../../lib/go-compat/index.ts';
+import type { SimulatedHost } from '../../host/index.ts';
+import { modeOf } from './real-client.ts';
 
 export const NODE = 'node1';
 

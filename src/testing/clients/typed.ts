@@ -3,13 +3,13 @@
  * using our own client on an identical node. Run it with `npm run test:conformance -- typed`; it needs no
  * real client.
  */
-import { versionNamed, type Release } from '../../api/versions';
-import { createHost } from '../../host/create';
-import type { SimulatedHost } from '../../host/protocol/sim-host';
+import { versionNamed, type Release } from '../../api/versions/index.ts';
+import { createHost } from '../../host/create.ts';
+import type { SimulatedHost } from '../../host/protocol/sim-host.ts';
 import { compare } from '../conformance/compare/transcripts.mjs';
-import type { OracleRunner } from '../conformance/runner';
-import { withoutRandomness } from './compose/random';
-import { Ids, NODE, setUp, typedIn, type SharedFolder, type SceneName } from './scene';
+import type { OracleRunner } from '../conformance/runner.ts';
+import { withoutRandomness } from './compose/random.ts';
+import { Ids, NODE, setUp, typedIn, type SharedFolder, type SceneName } from './scene.ts';
 
 /** Virtual time to wait for the node's state to settle. */
 const REST_US = 30_000_000;

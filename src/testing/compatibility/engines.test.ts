@@ -1,14 +1,14 @@
 /** Docker 29, with its date and packages, is the default. Stored files that name no engine keep Docker 28. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { versionNamed } from '../../api/versions';
-import { InlineCluster } from '../../host/inline';
-import { scenarioOf } from '../../labs/class';
-import { enginesOf } from '../../labs/authoring/engines';
-import { parseLab, readDemo } from '../../labs/texts';
-import { clusterFor } from '../../sim/loop';
-import { embedOptions } from '../../ui/embed/options';
-import { isCluster, readTalk } from '../../ui/embed/talk/read-talk';
-import { optionsFromAddress } from '../../ui/state/cluster';
+import { versionNamed } from '../../api/versions/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { scenarioOf } from '../../labs/class/index.ts';
+import { enginesOf } from '../../labs/authoring/engines.ts';
+import { parseLab, readDemo } from '../../labs/texts.ts';
+import { clusterFor } from '../../sim/loop/index.ts';
+import { embedOptions } from '../../ui/embed/options.ts';
+import { isCluster, readTalk } from '../../ui/embed/talk/read-talk.ts';
+import { optionsFromAddress } from '../../ui/state/cluster.ts';
 
 beforeAll(() => vi.stubGlobal('document', { documentElement: { dataset: {} } }));
 afterAll(() => vi.unstubAllGlobals());

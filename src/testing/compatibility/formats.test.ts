@@ -2,12 +2,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { verifyLabs } from '../../bin/labs/main';
-import { readDemo } from '../../labs/demos/read-demo';
-import { readLab } from '../../labs/format/read-lab';
-import { namesOf, VOCABULARY } from '../../labs/format/vocabulary';
-import { readTalk } from '../../ui/embed/talk/read-talk';
-import { ownLabFolder, ownLabIds } from '../own-labs';
+import { verifyLabs } from '../../bin/labs/main.ts';
+import { readDemo } from '../../labs/demos/read-demo.ts';
+import { readLab } from '../../labs/format/read-lab.ts';
+import { namesOf, VOCABULARY } from '../../labs/format/vocabulary.ts';
+import { readTalk } from '../../ui/embed/talk/read-talk.ts';
+import { ownLabFolder, ownLabIds } from '../own-labs.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const read = (...path: string[]) => readFileSync(resolve(ROOT, ...path), 'utf8');

@@ -4,9 +4,9 @@
 import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { assignmentAt } from '../../bin/class/command';
-import { runGrade } from '../../bin/class/grade';
-import { runGrades } from '../../bin/class/grades';
+import { assignmentAt } from '../../bin/class/command.ts';
+import { runGrade } from '../../bin/class/grade.ts';
+import { runGrades } from '../../bin/class/grades.ts';
 import {
   forNewTerm,
   partsIn,
@@ -15,10 +15,10 @@ import {
   variantOf,
   writeAssignment,
   writeSubmission,
-} from '../../labs/class';
-import { IS_GATE } from '../sample';
-import { outputOf, scratchFolder } from './commands';
-import { goldenPath, readGolden } from './golden';
+} from '../../labs/class/index.ts';
+import { IS_GATE } from '../sample.ts';
+import { outputOf, scratchFolder } from './commands.ts';
+import { goldenPath, readGolden } from './golden.ts';
 
 const pathOf = (...path: string[]) => goldenPath('7b020bd7', 'class', ...path);
 const read = (file: string) => readGolden('7b020bd7', 'class', file);

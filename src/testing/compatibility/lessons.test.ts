@@ -2,17 +2,17 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { listingProblem, sourceTreeOf, type SourceTree } from '../../api';
-import { readOptions } from '../../backend/options';
-import { verifyLabs } from '../../bin/labs/main';
-import { reserveStdout } from '../../bin/labs/print';
-import { readServeOptions } from '../../bin/serve/options';
-import { writeSite } from '../../bin/site';
-import { provideSnapshots } from '../../host/node/beside';
-import { plainPages } from '../../labs/import/limits';
-import { fromSite } from '../../ui/state/registry/site-snapshots';
-import { outputOf, scratchFolder } from './commands';
-import { goldenPath, readGolden } from './golden';
+import { listingProblem, sourceTreeOf, type SourceTree } from '../../api/index.ts';
+import { readOptions } from '../../backend/options.ts';
+import { verifyLabs } from '../../bin/labs/main.ts';
+import { reserveStdout } from '../../bin/labs/print.ts';
+import { readServeOptions } from '../../bin/serve/options.ts';
+import { writeSite } from '../../bin/site.ts';
+import { provideSnapshots } from '../../host/node/beside.ts';
+import { plainPages } from '../../labs/import/limits.ts';
+import { fromSite } from '../../ui/state/registry/site-snapshots.ts';
+import { outputOf, scratchFolder } from './commands.ts';
+import { goldenPath, readGolden } from './golden.ts';
 
 const pathOf = (file: string) => goldenPath('5835c5859', file);
 const REPO = `--repo=https://git.example.org/course/kiosk=${pathOf('sources/kiosk')}`;

@@ -1,13 +1,13 @@
 /** Tests that labs, courses, articles, stack files and puzzle links of earlier releases keep their meaning. */
 import { expect, test } from 'vitest';
-import { articleFiles } from '../../bin/article/publish';
-import { verifyLabs } from '../../bin/labs/main';
-import { runTry } from '../../bin/try/main';
-import { endingText, errorText, stepText } from '../../model/puzzles';
-import { play, puzzleNamed } from '../../sim/experiments/puzzles';
-import { inlinePool } from '../stack-trials';
-import { outputOf } from './commands';
-import { goldenPath, PUZZLE_LINKS, readGolden } from './golden';
+import { articleFiles } from '../../bin/article/publish.ts';
+import { verifyLabs } from '../../bin/labs/main.ts';
+import { runTry } from '../../bin/try/main.ts';
+import { endingText, errorText, stepText } from '../../model/puzzles/index.ts';
+import { play, puzzleNamed } from '../../sim/experiments/puzzles/index.ts';
+import { inlinePool } from '../stack-trials.ts';
+import { outputOf } from './commands.ts';
+import { goldenPath, PUZZLE_LINKS, readGolden } from './golden.ts';
 
 test.each([
   ['own-lab', /es.po: 15 of 15 passages translated.*\n1 proved, 0 failed$/s],

@@ -2,17 +2,17 @@
 import { cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runBreak } from '../../bin/break/main';
-import { assignmentAt } from '../../bin/class/command';
-import { runGrade } from '../../bin/class/grade';
-import { runGrades } from '../../bin/class/grades';
-import { verifyLabs } from '../../bin/labs/main';
-import { planUpdate } from '../../bin/site-folder/update';
-import { partsOf, studentCopy, variantOf } from '../../labs/class';
-import * as gradebook from '../../labs/gradebook';
-import { inlinePool } from '../stack-trials';
-import { outputOf, scratchFolder } from './commands';
-import { goldenPath, readGolden } from './golden';
+import { runBreak } from '../../bin/break/main.ts';
+import { assignmentAt } from '../../bin/class/command.ts';
+import { runGrade } from '../../bin/class/grade.ts';
+import { runGrades } from '../../bin/class/grades.ts';
+import { verifyLabs } from '../../bin/labs/main.ts';
+import { planUpdate } from '../../bin/site-folder/update.ts';
+import { partsOf, studentCopy, variantOf } from '../../labs/class/index.ts';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import { inlinePool } from '../stack-trials.ts';
+import { outputOf, scratchFolder } from './commands.ts';
+import { goldenPath, readGolden } from './golden.ts';
 
 const RELEASE = '1cfe2aefe';
 const SLOW = { tags: ['slow'] };

@@ -1,15 +1,15 @@
 /** Tests that released short links and course weeks keep their labs, whatever the built-in labs are today. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { readCourse } from '../../bin/course/read-course';
-import { readLabArchive } from '../../bin/labs/built-in';
-import { builtInFolders, labFilesIn } from '../../bin/labs/content';
-import { filesDigest, openAssignment, partsOf, readAssignment } from '../../labs/class';
-import { builtInVersion, digestIn, RELEASED_LABS } from '../../labs/released';
-import { labVersion, type LabStore } from '../../labs/released/releases';
-import { parseLab } from '../../labs/texts';
-import { openCourse } from '../../ui/class/course/address';
-import { assignmentOf } from '../../ui/class/course/assignments';
-import { goldenPath, readGolden } from './golden';
+import { readCourse } from '../../bin/course/read-course.ts';
+import { readLabArchive } from '../../bin/labs/built-in.ts';
+import { builtInFolders, labFilesIn } from '../../bin/labs/content.ts';
+import { filesDigest, openAssignment, partsOf, readAssignment } from '../../labs/class/index.ts';
+import { builtInVersion, digestIn, RELEASED_LABS } from '../../labs/released/index.ts';
+import { labVersion, type LabStore } from '../../labs/released/releases.ts';
+import { parseLab } from '../../labs/texts.ts';
+import { openCourse } from '../../ui/class/course/address.ts';
+import { assignmentOf } from '../../ui/class/course/assignments.ts';
+import { goldenPath, readGolden } from './golden.ts';
 import fifth from './testdata/490d5d50.json' with { type: 'json' };
 import fourth from './testdata/7b020bd7.json' with { type: 'json' };
 

@@ -2,16 +2,16 @@
 import { readdirSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { decodeUtf8, NO_BYTES, SECOND_US } from '../../lib/base';
-import { explainOn } from '../../bin/serve/why';
-import { createHost } from '../../host/create';
-import { installWorkers } from '../../host/node/worker-threads';
+import { decodeUtf8, NO_BYTES, SECOND_US } from '../../lib/base/index.ts';
+import { explainOn } from '../../bin/serve/why.ts';
+import { createHost } from '../../host/create.ts';
+import { installWorkers } from '../../host/node/worker-threads.ts';
 import builds from '../../../releases/builds.json' with { type: 'json' };
-import type { SimulatedHost } from '../../host/protocol/sim-host';
-import { readRun } from '../../ui/state/run/read-run';
-import type { SharedRun } from '../../ui/state/run/run-link';
-import { IS_GATE } from '../sample';
-import { expectedOf, goldenPath, readGolden, runsOf } from './golden';
+import type { SimulatedHost } from '../../host/protocol/sim-host.ts';
+import { readRun } from '../../ui/state/run/read-run.ts';
+import type { SharedRun } from '../../ui/state/run/run-link.ts';
+import { IS_GATE } from '../sample.ts';
+import { expectedOf, goldenPath, readGolden, runsOf } from './golden.ts';
 
 type Lists = Readonly<Record<string, readonly string[]>>;
 interface Expected {

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { assignmentAt } from '../../bin/class/command';
-import { runGrade } from '../../bin/class/grade';
-import { verifyLabs } from '../../bin/labs/main';
-import { explainOn } from '../../bin/serve/why';
-import { createHost } from '../../host/create';
-import { partsOf } from '../../labs/class';
-import { outputOf, scratchFolder } from './commands';
-import { goldenPath, readGolden } from './golden';
+import { assignmentAt } from '../../bin/class/command.ts';
+import { runGrade } from '../../bin/class/grade.ts';
+import { verifyLabs } from '../../bin/labs/main.ts';
+import { explainOn } from '../../bin/serve/why.ts';
+import { createHost } from '../../host/create.ts';
+import { partsOf } from '../../labs/class/index.ts';
+import { outputOf, scratchFolder } from './commands.ts';
+import { goldenPath, readGolden } from './golden.ts';
 
 const RELEASE = '4c6615744';
 const SLOW = { tags: ['slow'] };

@@ -1,12 +1,12 @@
 /** Tests that the trials on which grades depend keep their lines and their meaning. */
 import { expect, test } from 'vitest';
-import type { Trial } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { parseLab } from '../../labs/format/read-lab';
-import { checkStore, trialText, violationText } from '../../labs/search';
-import { trialsOfSearch } from '../../labs/search/varied';
-import { PORT, deployStore, durable, searchOn } from '../stores/deploy';
-import { readGolden } from './golden';
+import type { Trial } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import { checkStore, trialText, violationText } from '../../labs/search/index.ts';
+import { trialsOfSearch } from '../../labs/search/varied.ts';
+import { PORT, deployStore, durable, searchOn } from '../stores/deploy.ts';
+import { readGolden } from './golden.ts';
 
 const SLOW = { tags: ['slow'] };
 const nodes = (length: number) => Array.from({ length }, (_, i) => `node${i + 1}`);

@@ -2,12 +2,12 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runGrade } from '../../bin/class/grade';
-import { readAssignment, studentCopy } from '../../labs/class';
-import { readLab } from '../../labs/format/read-lab';
-import * as gradebook from '../../labs/gradebook';
-import { outputOf, scratchFolder } from './commands';
-import { goldenPath, readGolden } from './golden';
+import { runGrade } from '../../bin/class/grade.ts';
+import { readAssignment, studentCopy } from '../../labs/class/index.ts';
+import { readLab } from '../../labs/format/read-lab.ts';
+import * as gradebook from '../../labs/gradebook/index.ts';
+import { outputOf, scratchFolder } from './commands.ts';
+import { goldenPath, readGolden } from './golden.ts';
 
 const pathOf = (file: string) => goldenPath('written-1', file);
 const read = (file: string) => readGolden('written-1', file);

@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { fileURLToPath } from 'node:url';
-import { Fingerprint } from '../../lib/base';
-import { generateCase } from './generate';
-import { ordinaryCases, type NamedCase } from './ordinary';
+import { Fingerprint } from '../../lib/base/index.ts';
+import { generateCase } from './generate.ts';
+import { ordinaryCases, type NamedCase } from './ordinary.ts';
 
 export const FOLDER = fileURLToPath(new URL('../../../e2e/recordings/compose', import.meta.url));
 /** The recording of the Compose version that each Docker release comes with. */

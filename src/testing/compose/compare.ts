@@ -2,8 +2,8 @@
  * Normalizes the output of the real and the simulated Compose for comparison, and lists the known
  * differences.
  */
-import type { Release } from '../../api/versions';
-import type { ConfigCase, ConfigResult } from './run-config';
+import type { Release } from '../../api/versions/index.ts';
+import type { ConfigCase, ConfigResult } from './run-config.ts';
 
 /** Options of `docker compose config` for which the real program prints its lines in random order. */
 const UNORDERED = ['--services', '--volumes', '--images', '--networks', '--variables'];

@@ -1,8 +1,8 @@
 /** Tests that `docker compose config` prints what real Compose printed for the same files. */
 import { describe, expect, test } from 'vitest';
-import { allCases, keyOf, readAnswers } from './answers';
-import { answerText, knownDifference } from './compare';
-import { runConfig } from './run-config';
+import { allCases, keyOf, readAnswers } from './answers.ts';
+import { answerText, knownDifference } from './compare.ts';
+import { runConfig } from './run-config.ts';
 
 const CASES_MIN = 500;
 

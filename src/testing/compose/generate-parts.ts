@@ -2,8 +2,8 @@
  * Generator of random Compose projects whose files are spread over several folders and include, extend, reset
  * and override each other.
  */
-import type { RandomStream } from '../../lib/base';
-import type { ConfigCase } from './run-config';
+import type { RandomStream } from '../../lib/base/index.ts';
+import type { ConfigCase } from './run-config.ts';
 
 const FOLDERS = ['', 'infra/', 'shared/deep/'];
 

@@ -1,8 +1,8 @@
 /** Generator of random Compose files. The same seed always produces the same files. */
-import { RandomStream } from '../../lib/base';
-import { generateParts } from './generate-parts';
-import type { ConfigCase } from './run-config';
-import { SECTIONS, SERVICE, WRONG_LINES, WRONG_SERVICE } from './snippets';
+import { RandomStream } from '../../lib/base/index.ts';
+import { generateParts } from './generate-parts.ts';
+import type { ConfigCase } from './run-config.ts';
+import { SECTIONS, SERVICE, WRONG_LINES, WRONG_SERVICE } from './snippets.ts';
 
 const ENV_FILES: Readonly<Record<string, string>> = {
   '.env.web':

@@ -3,9 +3,9 @@
  * `SEEDS=1-5000 npx vitest run src/testing/compose/odd.test.ts` tries many more files.
  */
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../lib/base';
-import { generateCase } from './generate';
-import { runConfig } from './run-config';
+import { RandomStream } from '../../lib/base/index.ts';
+import { generateCase } from './generate.ts';
+import { runConfig } from './run-config.ts';
 
 const [FIRST = 1, LAST = 150] = (process.env['SEEDS'] ?? '1-150').split('-').map(Number);
 const PIECES = [

@@ -5,7 +5,7 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ConfigCase } from './run-config';
+import type { ConfigCase } from './run-config.ts';
 
 export interface NamedCase extends ConfigCase {
   readonly name: string;

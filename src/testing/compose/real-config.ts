@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { FOLDER, HOME, type ConfigCase, type ConfigResult } from './run-config';
+import { FOLDER, HOME, type ConfigCase, type ConfigResult } from './run-config.ts';
 
 /** A socket that nothing listens on, so that the program can't reach this computer's engine. */
 const DOCKER_HOST = `unix://${HOME}/none.sock`;

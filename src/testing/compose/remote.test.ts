@@ -1,6 +1,6 @@
 /** Tests that remote Compose files, which the real client would download, are rejected. */
 import { expect, test } from 'vitest';
-import { runConfig } from './run-config';
+import { runConfig } from './run-config.ts';
 
 const REFUSED = /^not simulated: remote Compose files/;
 const extending = (file: string) => `services: {web: {extends: {file: "${file}", service: web}}}`;

@@ -1,11 +1,11 @@
 /** Runs our `docker compose config` on in-memory files, implementing the few system calls that it makes. */
-import type { Release } from '../../api/versions';
-import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../../lib/base';
-import { CONFIG_LISTS, configText } from '../../docker/cli/compose/config-text';
-import { CliError } from '../../docker/cli/errors';
-import { joinPath } from '../../lib/go-compat';
-import { SysError, type FileStat, type Sys, type Syscall } from '../../linux/kernel';
-import { asRelease } from '../../docker/cli/release';
+import type { Release } from '../../api/versions/index.ts';
+import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../../lib/base/index.ts';
+import { CONFIG_LISTS, configText } from '../../docker/cli/compose/config-text.ts';
+import { CliError } from '../../docker/cli/errors.ts';
+import { joinPath } from '../../lib/go-compat/index.ts';
+import { SysError, type FileStat, type Sys, type Syscall } from '../../linux/kernel/index.ts';
+import { asRelease } from '../../docker/cli/release.ts';
 
 /**
  * One invocation of `docker compose config`: its files, the arguments after `config`, its environment and its

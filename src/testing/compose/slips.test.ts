@@ -2,14 +2,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { RELEASES } from '../../api/versions';
-import { allLabs } from '../../labs/built-in/every-lab';
-import { encodeUtf8, RandomStream } from '../../lib/base';
-import { verdictOn, type Project } from '../../model/why/mistakes/project';
-import { diagnose } from '../../model/why/mistakes/search';
-import { mistakeText } from '../../model/why/mistakes/words';
-import { IS_GATE } from '../sample';
-import { SLIPS } from './slips';
+import { RELEASES } from '../../api/versions/index.ts';
+import { allLabs } from '../../labs/built-in/every-lab.ts';
+import { encodeUtf8, RandomStream } from '../../lib/base/index.ts';
+import { verdictOn, type Project } from '../../model/why/mistakes/project.ts';
+import { diagnose } from '../../model/why/mistakes/search.ts';
+import { mistakeText } from '../../model/why/mistakes/words.ts';
+import { IS_GATE } from '../sample.ts';
+import { SLIPS } from './slips.ts';
 
 const PATH = '/root/shop/compose.yaml';
 /** Slips of each kind for each file and loader. */

@@ -1,5 +1,5 @@
 /** Slips that a learner makes in a Compose or stack file. Each changes one line, or one key with its block. */
-import type { RandomStream } from '../../lib/base';
+import type { RandomStream } from '../../lib/base/index.ts';
 
 export interface Slipped {
   readonly lines: readonly string[];

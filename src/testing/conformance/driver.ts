@@ -2,10 +2,10 @@
  * The driver that the conformance runners use for a simulated cluster: one thread, with virtual time advanced
  * manually. Nothing here waits for the wall clock.
  */
-import type { ApiHead, ApiRequest } from '../../api';
-import { releaseOf } from '../../api/versions';
-import { SECOND_US } from '../../lib/base';
-import { InlineCluster } from '../../host/inline';
+import type { ApiHead, ApiRequest } from '../../api/index.ts';
+import { releaseOf } from '../../api/versions/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
 
 export interface ExecResult {
   readonly stdout: string;

@@ -1,5 +1,5 @@
 /** Conversion of an Engine API response to the format of the recordings in `e2e/recordings/api`. */
-import type { OpenExchange } from './driver';
+import type { OpenExchange } from './driver.ts';
 
 export interface Answer {
   readonly status: number;

@@ -2,8 +2,8 @@ import { basename, dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { compareRecordings } from './compare/exchanges.mjs';
 import { compare } from './compare/transcripts.mjs';
-import { Excuses, type Difference } from './known-differences';
-import { DIFFERENCES, recordingsOf } from './recordings';
+import { Excuses, type Difference } from './known-differences.ts';
+import { DIFFERENCES, recordingsOf } from './recordings.ts';
 
 const RECORDED = 'usage\nprose\nmore prose\nerror\nprose\nend\n';
 

@@ -2,9 +2,9 @@
  * Scenarios about CPU sharing, overload and updates, which are measured the same way on a real engine and on the
  * simulator. Each runs on one new node. Those about overload use the rates and limits of the demos about load.
  */
-import { sumOfCounts } from '../../api';
-import type { LabCluster } from '../../labs/writing';
-import { SECOND_US } from '../../lib/base';
+import { sumOfCounts } from '../../api/index.ts';
+import type { LabCluster } from '../../labs/writing.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
 
 type Engine = Pick<LabCluster, 'now' | 'exec' | 'chaos' | 'runFor' | 'requests'>;
 

@@ -7,9 +7,9 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { KINDS } from './kinds';
-import { play, recordingsOf } from './recordings';
-import type { OracleOptions } from './runner';
+import { KINDS } from './kinds.ts';
+import { play, recordingsOf } from './recordings.ts';
+import type { OracleOptions } from './runner.ts';
 
 const USAGE = `Usage:  npm run test:conformance -- [OPTIONS] [KIND [FILE...]]
 

@@ -2,7 +2,7 @@
  * Replays `raft` cases (scenarios of etcd-io/raft's behavior as implementation-neutral data) on the Raft
  * core. Members are connected by FIFO links without delay; every value in an `expect` must match.
  */
-import { RandomStream } from '../../lib/base';
+import { RandomStream } from '../../lib/base/index.ts';
 import {
   EMPTY_SNAPSHOT,
   RaftNode,
@@ -13,7 +13,7 @@ import {
   type RaftMessage,
   type Snapshot,
   type StoredState,
-} from '../../cluster/raft';
+} from '../../cluster/raft/index.ts';
 
 type LogPair = readonly [number, string];
 export interface CaseConfig {

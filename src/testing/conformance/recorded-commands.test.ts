@@ -1,4 +1,4 @@
 /** Conformance tests against commands recorded on real engines and swarms. */
-import { playRecordings } from './testdata/play-recordings';
+import { playRecordings } from './testdata/play-recordings.ts';
 
 playRecordings('transcript', { files: 26 });

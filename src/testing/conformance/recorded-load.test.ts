@@ -1,10 +1,10 @@
 /** Compares CPU sharing, capacity, overload and updates with a real engine's (e2e/recordings/load). */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { sample } from '../sample';
-import { LOAD_SCENARIOS, playLoad, recordingOf, type Readings } from './load-scenarios';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { sample } from '../sample.ts';
+import { LOAD_SCENARIOS, playLoad, recordingOf, type Readings } from './load-scenarios.ts';
 
 const around = (real: number, by: number) => [real - by, real + by] as const;
 

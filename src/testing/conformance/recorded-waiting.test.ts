@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { sample } from '../sample';
-import { BUILD_GO, TABLES, WAITING_FOLDER } from './waiting-tables';
-import type { Place, Runtime, Table } from './waiting-tables';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { sample } from '../sample.ts';
+import { BUILD_GO, TABLES, WAITING_FOLDER } from './waiting-tables.ts';
+import type { Place, Runtime, Table } from './waiting-tables.ts';
 
 const IMAGES: Readonly<Record<Runtime, string>> = {
   python: 'python-with-packages',

@@ -6,10 +6,10 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
-import { takeFaults } from '../../lib/base';
-import { KINDS } from './kinds';
-import { Excuses, type Difference } from './known-differences';
-import type { OracleOptions } from './runner';
+import { takeFaults } from '../../lib/base/index.ts';
+import { KINDS } from './kinds.ts';
+import { Excuses, type Difference } from './known-differences.ts';
+import type { OracleOptions } from './runner.ts';
 
 const ROOT = join(import.meta.dirname, '../../../e2e/recordings');
 /** Files next to the recordings that contain no cases. */

@@ -1,11 +1,11 @@
 /** `npm run test:conformance -- api`: raw exchanges with the Engine API, compared with a real engine's. */
 import { STATUS_CODES } from 'node:http';
-import type { ApiRequest } from '../../api';
+import type { ApiRequest } from '../../api/index.ts';
 import { compareRecordings } from './compare/exchanges.mjs';
-import { Driver, type OpenExchange } from './driver';
-import { recordAnswer, pick, type Answer } from './exchange';
-import type { OracleRunner } from './runner';
-import { waitFor } from '../../bin/serve/conditions';
+import { Driver, type OpenExchange } from './driver.ts';
+import { recordAnswer, pick, type Answer } from './exchange.ts';
+import type { OracleRunner } from './runner.ts';
+import { waitFor } from '../../bin/serve/conditions.ts';
 
 interface RecordedRequest {
   readonly method: string;

@@ -8,7 +8,7 @@ import {
   checkBuildKitExpansion,
   checkBuildKitResults,
   checkPlain,
-} from './dockerfile/buildkit-checkers';
+} from './dockerfile/buildkit-checkers.ts';
 import {
   checkCache,
   checkErrors,
@@ -17,9 +17,9 @@ import {
   type DockerfileCase,
   type Head,
   type Checker,
-} from './dockerfile/checkers';
-import { DockerfileWorld } from './dockerfile/world';
-import type { OracleRunner } from './runner';
+} from './dockerfile/checkers.ts';
+import { DockerfileWorld } from './dockerfile/world.ts';
+import type { OracleRunner } from './runner.ts';
 
 interface CaseFile {
   readonly topic?: string;

@@ -3,8 +3,8 @@
  * modeled clusters. Formulas must match exactly. Dissemination and failure detection are compared by mean and
  * percentiles, and the timings of real clusters by their range.
  */
-import type { GossipCase } from './gossip/case';
-import { detectionCases, lossyCrowdCases, type DetectionRecord } from './gossip/detection-cases';
+import type { GossipCase } from './gossip/case.ts';
+import { detectionCases, lossyCrowdCases, type DetectionRecord } from './gossip/detection-cases.ts';
 import {
   defaultCases,
   lossCases,
@@ -12,10 +12,10 @@ import {
   valueCases,
   type LossRecord,
   type MemberlistValues,
-} from './gossip/formula-cases';
-import { spreadCases, type SpreadRecord } from './gossip/spread-cases';
-import { PROMISES, loopbackCases, type LoopbackRecord } from './gossip/whole-cluster-cases';
-import type { OracleRunner } from './runner';
+} from './gossip/formula-cases.ts';
+import { spreadCases, type SpreadRecord } from './gossip/spread-cases.ts';
+import { PROMISES, loopbackCases, type LoopbackRecord } from './gossip/whole-cluster-cases.ts';
+import type { OracleRunner } from './runner.ts';
 
 interface GossipFigures {
   readonly format: string;

@@ -6,9 +6,9 @@
  * the recording host knows.
  */
 import { readFileSync } from 'node:fs';
-import { layersLab, type TarEntry } from '../../docker/engine';
-import { checkCase, type RecordedCase } from './layers/checker';
-import type { OracleOptions, OracleRunner } from './runner';
+import { layersLab, type TarEntry } from '../../docker/engine/index.ts';
+import { checkCase, type RecordedCase } from './layers/checker.ts';
+import type { OracleOptions, OracleRunner } from './runner.ts';
 
 interface Entry {
   readonly name: string;

@@ -3,13 +3,13 @@
  * is the engine's union filesystem. Results, merged view and upper directory must match exactly; a trace fails
  * at its first difference. Recordings with "handmade" in their file name also get their own summary line.
  */
-import { Runtime } from '../../lib/base';
-import { UnionFs } from '../../docker/engine/files/union-fs';
-import { Kernel, type Sys } from '../../linux/kernel';
-import { Operations } from './overlay/operations';
-import { mergedView, upperView } from './overlay/picture';
-import { layerTree, type Checkpoint, type Trace, type TraceEntry } from './overlay/trace';
-import type { OracleOptions, OracleRunner } from './runner';
+import { Runtime } from '../../lib/base/index.ts';
+import { UnionFs } from '../../docker/engine/files/union-fs.ts';
+import { Kernel, type Sys } from '../../linux/kernel/index.ts';
+import { Operations } from './overlay/operations.ts';
+import { mergedView, upperView } from './overlay/picture.ts';
+import { layerTree, type Checkpoint, type Trace, type TraceEntry } from './overlay/trace.ts';
+import type { OracleOptions, OracleRunner } from './runner.ts';
 
 /** File times from this Unix time on were set during the test, rather than taken from its image layers. */
 const NOW_FROM = 1_500_000_000;

@@ -1,6 +1,6 @@
 /** `npm run test:conformance -- raft`: runs the Raft test cases and counts how many pass. */
-import type { OracleRunner } from './runner';
-import { isRaftFile, observeRaftCase, runRaftCase } from './raft';
+import type { OracleRunner } from './runner.ts';
+import { isRaftFile, observeRaftCase, runRaftCase } from './raft.ts';
 
 export const runRaftFile: OracleRunner = (file, content, options) => {
   if (!isRaftFile(content)) return undefined;

@@ -3,9 +3,9 @@
  * becomes of the node. The steps follow `e2e/recordings/swarm-folder/record.mjs`.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { SECOND_US } from '../../lib/base';
-import { InlineCluster } from '../../host/inline';
-import type { OracleRunner } from './runner';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import type { OracleRunner } from './runner.ts';
 
 const FOLDER = '/var/lib/docker/swarm';
 const INIT = 'docker swarm init --advertise-addr eth0';

@@ -3,14 +3,14 @@
  * prints both side by side. Measurements that the simulator cannot make are listed as skipped and not
  * counted.
  */
-import type { OracleRunner } from './runner';
-import { FAULT_SCENARIOS } from './timing/fault-scenarios';
-import { GOSSIP_SCENARIOS } from './timing/gossip-scenarios';
-import { checker, median, TIMER_SEEDS, type Measurement } from './timing/checker';
-import { QUORUM_SCENARIOS } from './timing/quorum-scenarios';
-import type { Base, Scenario } from './timing/scenario';
-import { SERVICE_SCENARIOS } from './timing/service-scenarios';
-import { World, type Figures } from './timing/world';
+import type { OracleRunner } from './runner.ts';
+import { FAULT_SCENARIOS } from './timing/fault-scenarios.ts';
+import { GOSSIP_SCENARIOS } from './timing/gossip-scenarios.ts';
+import { checker, median, TIMER_SEEDS, type Measurement } from './timing/checker.ts';
+import { QUORUM_SCENARIOS } from './timing/quorum-scenarios.ts';
+import type { Base, Scenario } from './timing/scenario.ts';
+import { SERVICE_SCENARIOS } from './timing/service-scenarios.ts';
+import { World, type Figures } from './timing/world.ts';
 
 const SCENARIOS = [
   ...SERVICE_SCENARIOS,

@@ -3,9 +3,9 @@
  * clusters'.
  */
 import { compare } from './compare/transcripts.mjs';
-import { Driver } from './driver';
-import type { OracleRunner } from './runner';
-import { waitFor, type Asked } from '../../bin/serve/conditions';
+import { Driver } from './driver.ts';
+import type { OracleRunner } from './runner.ts';
+import { waitFor, type Asked } from '../../bin/serve/conditions.ts';
 
 interface Step {
   readonly node?: string;

@@ -1,5 +1,5 @@
 /** The runner interface for every kind of conformance data. */
-import type { Excuses } from './known-differences';
+import type { Excuses } from './known-differences.ts';
 
 /** Options for running one kind of conformance data. */
 export interface OracleOptions {

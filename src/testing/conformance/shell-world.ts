@@ -3,7 +3,7 @@
  * kernel with a Debian or BusyBox root, hostname `box`, starting in /tmp/x. Runs in virtual time until it is
  * idle or has exited.
  */
-import { decodeUtf8, encodeUtf8, fromBase64, Runtime } from '../../lib/base';
+import { decodeUtf8, encodeUtf8, fromBase64, Runtime } from '../../lib/base/index.ts';
 import {
   Kernel,
   type ExitStatus,
@@ -12,8 +12,8 @@ import {
   type ProcessListener,
   type Terminal,
   type TerminalListener,
-} from '../../linux/kernel';
-import { busyboxApplets, debianTools, shellPrograms } from '../../linux/tools/programs';
+} from '../../linux/kernel/index.ts';
+import { busyboxApplets, debianTools, shellPrograms } from '../../linux/tools/programs.ts';
 
 /**
  * A file in a case: its content, or an object with more detail. Null is a directory (its name ends in a

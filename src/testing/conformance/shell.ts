@@ -4,13 +4,13 @@
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ExitStatus } from '../../linux/kernel';
-import { signalNumber } from '../../linux/kernel';
-import { describeSignal } from '../../linux/tools/programs';
-import type { Excuses } from './known-differences';
-import type { OracleRunner } from './runner';
-import { Picture } from './shell-picture';
-import { ShellWorld, type CaseFile } from './shell-world';
+import type { ExitStatus } from '../../linux/kernel/index.ts';
+import { signalNumber } from '../../linux/kernel/index.ts';
+import { describeSignal } from '../../linux/tools/programs.ts';
+import type { Excuses } from './known-differences.ts';
+import type { OracleRunner } from './runner.ts';
+import { Picture } from './shell-picture.ts';
+import { ShellWorld, type CaseFile } from './shell-world.ts';
 
 interface ScriptCase {
   readonly name: string;

@@ -3,7 +3,7 @@
  * has its own images.
  */
 import { expect, it } from 'vitest';
-import { Driver } from './driver';
+import { Driver } from './driver.ts';
 
 const ID = "docker images --no-trunc --format '{{.ID}}' alpine";
 

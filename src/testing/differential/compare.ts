@@ -1,6 +1,6 @@
 /** Comparison of real and simulated runs, with repeats that tell a difference from a race. */
-import { ASPECTS, type Aspect, type Run } from './play';
-import type { Scenario } from './scenario';
+import { ASPECTS, type Aspect, type Run } from './play.ts';
+import type { Scenario } from './scenario.ts';
 
 export interface Players {
   real(scenario: Scenario): Promise<Run>;

@@ -1,14 +1,14 @@
 /** The parts of the differential fuzzer that need no real engine. */
 import { describe, expect, test } from 'vitest';
-import { sample } from '../sample';
-import { playTranscript } from '../transcripts/play';
-import { readTranscript } from '../transcripts/transcript';
-import { compare, firstDifference, type Players } from './compare';
-import { simulate, type Run } from './play';
-import { commandsOf, generate, type Scenario } from './scenario';
-import { SETTINGS, namesOf } from './settings';
-import { shrink } from './shrink';
-import { transcriptOf } from './transcript';
+import { sample } from '../sample.ts';
+import { playTranscript } from '../transcripts/play.ts';
+import { readTranscript } from '../transcripts/transcript.ts';
+import { compare, firstDifference, type Players } from './compare.ts';
+import { simulate, type Run } from './play.ts';
+import { commandsOf, generate, type Scenario } from './scenario.ts';
+import { SETTINGS, namesOf } from './settings.ts';
+import { shrink } from './shrink.ts';
+import { transcriptOf } from './transcript.ts';
 
 const VERSION = '20.10.24';
 const runOf = (...updates: string[]): Run =>

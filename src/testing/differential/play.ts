@@ -1,12 +1,12 @@
 /** The scenario player. It runs the same commands and probes on real and simulated nodes. */
-import { withTokens } from '../../host/run/play-script';
-import { tokenCommand } from '../../sim/script';
+import { withTokens } from '../../host/run/play-script.ts';
+import { tokenCommand } from '../../sim/script/index.ts';
 import { setImmediate } from 'node:timers/promises';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US, takeFaults } from '../../lib/base';
-import { renewed } from '../transcripts/expected';
-import { MANAGER, SERVICE, commandsOf, setupOf, type Command, type Scenario } from './scenario';
-import { settle, type Polled } from './settle';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US, takeFaults } from '../../lib/base/index.ts';
+import { renewed } from '../transcripts/expected.ts';
+import { MANAGER, SERVICE, commandsOf, setupOf, type Command, type Scenario } from './scenario.ts';
+import { settle, type Polled } from './settle.ts';
 
 interface Output {
   readonly text: string;

@@ -1,12 +1,12 @@
 /** Real engines for the differential fuzzer: a new cluster for each run, a limited number at a time. */
 import { setTimeout } from 'node:timers/promises';
-import { jsonRequest } from '../../api';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import type { Prepared } from '../../backend/cluster/prepare';
-import { ask } from '../../backend/engine/exchange';
-import { makeCluster } from '../real/test-cluster';
-import type { Cluster } from './play';
-import { MANAGER } from './scenario';
+import { jsonRequest } from '../../api/index.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import type { Prepared } from '../../backend/cluster/prepare.ts';
+import { ask } from '../../backend/engine/exchange.ts';
+import { makeCluster } from '../real/test-cluster.ts';
+import type { Cluster } from './play.ts';
+import { MANAGER } from './scenario.ts';
 
 const TIMEOUT_MS = 60_000;
 

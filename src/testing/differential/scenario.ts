@@ -1,8 +1,8 @@
 /** Seeded scenarios for the differential fuzzer: one service, and a few changes to it or to its nodes. */
-import { RandomStream } from '../../lib/base';
-import { nodeAddress, nodeName } from '../../sim/loop';
-import { IMAGE, SERVER, SETTINGS, flagsOf, namesOf, stackFileOf } from './settings';
-import type { SettingName, Settings } from './settings';
+import { RandomStream } from '../../lib/base/index.ts';
+import { nodeAddress, nodeName } from '../../sim/loop/index.ts';
+import { IMAGE, SERVER, SETTINGS, flagsOf, namesOf, stackFileOf } from './settings.ts';
+import type { SettingName, Settings } from './settings.ts';
 
 /** A shell command on a node, or a `chaos` command. */
 export type Command = { readonly node: string; readonly line: string } | { readonly chaos: string };

@@ -1,7 +1,7 @@
 /** Detection of a settled swarm. It goes by state, because real engines are slow on a busy host. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Node, Service, Task } from '../../api';
-import { EXITING } from './settings';
+import type { Node, Service, Task } from '../../api/index.ts';
+import { EXITING } from './settings.ts';
 
 export interface Polled {
   /** Sends a GET request to the manager's Engine API. */

@@ -2,10 +2,10 @@
  * Shrinking of a scenario that differs. A real run takes about a minute, so each round tries all
  * simplifications concurrently, and then combines those that kept the difference.
  */
-import { nodeName } from '../../sim/loop';
-import { compare, compareOnce, type Finding, type Players } from './compare';
-import type { Scenario, Step } from './scenario';
-import { namesOf, type SettingName } from './settings';
+import { nodeName } from '../../sim/loop/index.ts';
+import { compare, compareOnce, type Finding, type Players } from './compare.ts';
+import type { Scenario, Step } from './scenario.ts';
+import { namesOf, type SettingName } from './settings.ts';
 
 /** A removable part of a scenario: a step, a setting of a step, the stack file or the unnamed workers. */
 type Part = { readonly step: number; readonly setting?: SettingName } | 'stack' | 'workers';

@@ -1,7 +1,7 @@
 /** Conversion of a finding to a transcript test whose expected values come from the real engines. */
-import type { Finding } from './compare';
-import { ASPECTS, PROBES } from './play';
-import { MANAGER, commandsOf, setupOf, type Command } from './scenario';
+import type { Finding } from './compare.ts';
+import { ASPECTS, PROBES } from './play.ts';
+import { MANAGER, commandsOf, setupOf, type Command } from './scenario.ts';
 
 const actionOf = (command: Command) =>
   'chaos' in command ? `chaos ${command.chaos}` : `${command.node}$ ${command.line} >/dev/null`;

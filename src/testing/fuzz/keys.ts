@@ -1,6 +1,6 @@
 /** Random keystrokes: control keys, complete and broken escape sequences, text in many scripts, and pastes. */
-import type { RandomStream } from '../../lib/base';
-import { randomLine } from './lines';
+import type { RandomStream } from '../../lib/base/index.ts';
+import { randomLine } from './lines.ts';
 
 const ESC = '\u001b';
 const SEQUENCES = [

@@ -2,8 +2,8 @@
  * Generator of random command lines for fuzzing: docker commands built from the CLI's command definitions,
  * shell words and constructs, and mutations of both.
  */
-import type { RandomStream } from '../../lib/base';
-import { dockerCommands, type Command, type Flag, type Group } from '../../docker/cli';
+import type { RandomStream } from '../../lib/base/index.ts';
+import { dockerCommands, type Command, type Flag, type Group } from '../../docker/cli/index.ts';
 
 interface Known {
   readonly path: string;

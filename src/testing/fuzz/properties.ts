@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
-import { tool } from '../tools';
+import { tool } from '../tools.ts';
 
 /**
  * The import path that marks a test file as property-based. Such a test gets its seed from testing/properties.ts,

@@ -1,6 +1,6 @@
 /** Random Engine API requests: real paths, wrong methods, malformed bodies and headers. */
-import type { ApiRequest } from '../../api';
-import { encodeUtf8, type RandomStream } from '../../lib/base';
+import type { ApiRequest } from '../../api/index.ts';
+import { encodeUtf8, type RandomStream } from '../../lib/base/index.ts';
 
 const METHODS = [
   'GET',

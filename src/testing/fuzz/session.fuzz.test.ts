@@ -3,7 +3,7 @@
  * swarm.
  */
 import { expect, it } from 'vitest';
-import { FuzzFailure, FuzzSession, formSwarm } from './session';
+import { FuzzFailure, FuzzSession, formSwarm } from './session.ts';
 
 const SEEDS = [1, 2, 3, 4];
 const INPUTS = 40;

@@ -2,11 +2,11 @@
  * One seed of the fuzzer: random input sent to the terminals and APIs of a three-node swarm. Whatever is
  * typed, the shell must respond again after ^C, no node may throw, and virtual time must keep advancing.
  */
-import { RandomStream, SECOND_US } from '../../lib/base';
-import { InlineCluster, type TypedTerminal } from '../../host/inline';
-import { randomKeys } from './keys';
-import { randomLine } from './lines';
-import { randomRequest } from './requests';
+import { RandomStream, SECOND_US } from '../../lib/base/index.ts';
+import { InlineCluster, type TypedTerminal } from '../../host/inline/index.ts';
+import { randomKeys } from './keys.ts';
+import { randomLine } from './lines.ts';
+import { randomRequest } from './requests.ts';
 
 /** An input to the cluster, as it appears in a report. */
 export interface Given {

@@ -1,6 +1,6 @@
 /** Everything that a reader can get out of a link or a file, by undoing each layer of packing. */
 import { inflateSync, unzipSync } from 'fflate';
-import { sourceTreeOf } from '../../api';
+import { sourceTreeOf } from '../../api/index.ts';
 
 const BASE64 = /[\w+/-]{16,}/g;
 

@@ -1,9 +1,9 @@
 /** A project with random tokens in its env files and ignored files. */
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
-import { decoded } from './decode';
-import type { Files } from './marked';
-import { envLine, token } from './tokens';
+import { decoded } from './decode.ts';
+import type { Files } from './marked.ts';
+import { envLine, token } from './tokens.ts';
 
 const COMPOSE = `services:
   app:

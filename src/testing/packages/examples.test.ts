@@ -1,9 +1,9 @@
 /** Tests that packages print the same output in a simulated container as the real ones did. */
 import { expect, test } from 'vitest';
-import { sample } from '../sample';
-import { allExamples, type Example } from './example';
-import { Player } from './play';
-import { npmArchive } from './real';
+import { sample } from '../sample.ts';
+import { allExamples, type Example } from './example.ts';
+import { Player } from './play.ts';
+import { npmArchive } from './real.ts';
 
 const PATIENCE = { timeout: 900_000 };
 const isForNode = ({ settings }: Example) => !settings.has('pip');

@@ -1,7 +1,7 @@
 /** Runs an example in a container on a simulated node. */
-import { encodeUtf8, SECOND_US } from '../../lib/base';
-import { InlineCluster } from '../../host/inline';
-import { steady, type Example } from './example';
+import { encodeUtf8, SECOND_US } from '../../lib/base/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { steady, type Example } from './example.ts';
 
 const SERVERS: Readonly<Record<string, string>> = {
   postgres: '-e POSTGRES_PASSWORD=secret postgres:16',

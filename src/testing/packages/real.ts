@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { installPinned } from '../install-pinned.mjs';
-import { FOLDER, steady, type Example } from './example';
+import { FOLDER, steady, type Example } from './example.ts';
 
 /** Installs the packages of `e2e/packages/package.json`, unless an earlier run did, and returns their folder. */
 function installed(): string {

@@ -1,9 +1,9 @@
 /** Builds the projects in `e2e/projects` on a simulated node and checks the results. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { encodeUtf8 } from '../../lib/base';
-import { InlineCluster } from '../../host/inline';
-import { readProjects, type Project } from './read';
+import { encodeUtf8 } from '../../lib/base/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { readProjects, type Project } from './read.ts';
 
 const FOLDER = fileURLToPath(new URL('../../../e2e/projects/', import.meta.url));
 

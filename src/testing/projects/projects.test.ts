@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALL_PROJECTS, mistakes, newMachine } from './play';
+import { ALL_PROJECTS, mistakes, newMachine } from './play.ts';
 
 /** The gate has the cheapest file. */
 const IN_GATE = 'php.txt';

@@ -1,9 +1,9 @@
 /** One project's trial: starts it on a new simulated node, and checks its containers and ports. */
 import { lstatSync, readFileSync, readlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { newMachine } from '../projects/play';
-import type { Project } from './find';
-import { APP, failed, probePort, quoted, type Shell, type Verdict } from './probe';
+import { newMachine } from '../projects/play.ts';
+import type { Project } from './find.ts';
+import { APP, failed, probePort, quoted, type Shell, type Verdict } from './probe.ts';
 
 export interface Trial {
   /** Commands that the project's instructions tell the user to run first. */

@@ -9,16 +9,16 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { jsonRequest } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import type { ClusterHost, ClusterUpdate } from '../../host';
-import { READ_ONLY } from '../../backend/attach/permitted';
-import { run } from '../../backend/cluster/command';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import { Checks, until } from './checks';
-import { joinBackend } from './member';
-import { TEST_STATE, makeCluster, shell, withGround } from './test-cluster';
-import { exitOnHelp } from '../usage';
+import { jsonRequest } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import type { ClusterHost, ClusterUpdate } from '../../host/index.ts';
+import { READ_ONLY } from '../../backend/attach/permitted.ts';
+import { run } from '../../backend/cluster/command.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { Checks, until } from './checks.ts';
+import { joinBackend } from './member.ts';
+import { TEST_STATE, makeCluster, shell, withGround } from './test-cluster.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:attach
 

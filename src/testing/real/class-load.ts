@@ -6,21 +6,21 @@
 import { cpus, loadavg, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import { verifyLab, type LabCluster } from '../../labs/writing';
-import { Checks } from './checks';
-import { TEST_STATE, shell, withGround } from './test-cluster';
-import { realMachines } from '../../bin/compare/real-machines';
-import type { Prepared } from '../../backend/cluster/prepare';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import { HostDriver } from '../../backend/cluster/host-driver';
-import { readOptions } from '../../backend/options';
-import { Audit } from '../../backend/server/audit';
-import { readCpu } from '../../backend/server/cpu-pressure';
-import { PageLink, type PageSession } from '../../backend/server/page-link';
-import { Roster } from '../../backend/server/roster';
-import { Sessions } from '../../backend/server/sessions';
-import { ownLab } from '../own-labs';
-import { parseCommandLine } from '../usage';
+import { verifyLab, type LabCluster } from '../../labs/writing.ts';
+import { Checks } from './checks.ts';
+import { TEST_STATE, shell, withGround } from './test-cluster.ts';
+import { realMachines } from '../../bin/compare/real-machines.ts';
+import type { Prepared } from '../../backend/cluster/prepare.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { HostDriver } from '../../backend/cluster/host-driver.ts';
+import { readOptions } from '../../backend/options.ts';
+import { Audit } from '../../backend/server/audit.ts';
+import { readCpu } from '../../backend/server/cpu-pressure.ts';
+import { PageLink, type PageSession } from '../../backend/server/page-link.ts';
+import { Roster } from '../../backend/server/roster.ts';
+import { Sessions } from '../../backend/server/sessions.ts';
+import { ownLab } from '../own-labs.ts';
+import { parseCommandLine } from '../usage.ts';
 
 const USAGE = `Usage:  npm run real:load -- --students N [--minutes N]
         npm run real:load -- [CLUSTERS]
@@ -63,7 +63,7 @@ const slowness = Math.min(MAX_SLOWNESS, Math.max(2, students / cores / STUDENTS_
 const first = ownLab('01-swarm');
 const lab = { ...first, steps: [...first.steps, ...ownLab('01-swarm-at-work').steps] };
 const checks = new Checks();
-if (given === undefined) await import('./load');
+if (given === undefined) await import('./load.ts');
 else if (!(minutes > 0 && minutes <= DAY_MINUTES))
   checks.check(`--minutes must be above 0 and at most ${DAY_MINUTES}`, false, values.minutes);
 else if (Number.isInteger(students) && students > 0 && students <= 1000) await withGround(teach);

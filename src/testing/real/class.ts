@@ -4,17 +4,17 @@
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClassList, ClassRoster } from '../../host';
-import { Access } from '../../backend/server/access';
-import { tooManyNodes } from '../../backend/cluster/cluster';
-import { LINK_ENDED } from '../../backend/server/http';
-import { TIME_USED_UP } from '../../backend/server/roster';
-import { SHUTS_DOWN } from '../../backend/server/session';
-import { Checks, happens } from './checks';
-import { comeTo, enter, typeAt } from './member';
-import { endBackend, startBackend } from './own-backend';
-import { TEST_STATE } from './test-cluster';
-import { exitOnHelp } from '../usage';
+import type { ClassList, ClassRoster } from '../../host/index.ts';
+import { Access } from '../../backend/server/access.ts';
+import { tooManyNodes } from '../../backend/cluster/cluster.ts';
+import { LINK_ENDED } from '../../backend/server/http.ts';
+import { TIME_USED_UP } from '../../backend/server/roster.ts';
+import { SHUTS_DOWN } from '../../backend/server/session.ts';
+import { Checks, happens } from './checks.ts';
+import { comeTo, enter, typeAt } from './member.ts';
+import { endBackend, startBackend } from './own-backend.ts';
+import { TEST_STATE } from './test-cluster.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:class
 

@@ -1,8 +1,8 @@
 /** Checks for a three-node cluster, wherever its nodes run: a swarm, its faults, a terminal. */
-import { BRIDGE_ADDRESS } from '../../backend/cluster/lan';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import { happens, type Checks } from './checks';
-import { shell } from './test-cluster';
+import { BRIDGE_ADDRESS } from '../../backend/cluster/lan.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { happens, type Checks } from './checks.ts';
+import { shell } from './test-cluster.ts';
 
 export async function formSwarm(cluster: ManagedCluster, others: readonly string[], role: string) {
   await shell(cluster, 'node1', 'docker swarm init --advertise-addr eth0');

@@ -7,17 +7,17 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { RandomStream, decodeUtf8 } from '../../lib/base';
-import { jsonRequest } from '../../api';
-import type { ClusterHost } from '../../host';
-import { ControlGroups } from '../../backend/cluster/control-groups';
-import { groupOf } from '../../backend/cluster/prepare';
-import { NODE_ROOT } from '../../backend/cluster/user-namespace';
-import { until } from './checks';
-import { enter, joinBackend } from './member';
-import { endBackend, startBackend } from './own-backend';
-import { TEST_STATE } from './test-cluster';
-import { exitOnHelp } from '../usage';
+import { RandomStream, decodeUtf8 } from '../../lib/base/index.ts';
+import { jsonRequest } from '../../api/index.ts';
+import type { ClusterHost } from '../../host/index.ts';
+import { ControlGroups } from '../../backend/cluster/control-groups.ts';
+import { groupOf } from '../../backend/cluster/prepare.ts';
+import { NODE_ROOT } from '../../backend/cluster/user-namespace.ts';
+import { until } from './checks.ts';
+import { enter, joinBackend } from './member.ts';
+import { endBackend, startBackend } from './own-backend.ts';
+import { TEST_STATE } from './test-cluster.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:crash -- [ROUNDS [SEED]]
 

@@ -4,14 +4,14 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { run } from '../../backend/cluster/command';
-import { diskSpaceAt, shareDisk } from '../../backend/cluster/disk-share';
-import { HostDriver } from '../../backend/cluster/host-driver';
-import { prepareGround } from '../../backend/cluster/prepare';
-import { ManagedCluster } from '../../backend/cluster/cluster';
-import { Checks } from './checks';
-import { LIMITS, shell } from './test-cluster';
-import { exitOnHelp } from '../usage';
+import { run } from '../../backend/cluster/command.ts';
+import { diskSpaceAt, shareDisk } from '../../backend/cluster/disk-share.ts';
+import { HostDriver } from '../../backend/cluster/host-driver.ts';
+import { prepareGround } from '../../backend/cluster/prepare.ts';
+import { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { Checks } from './checks.ts';
+import { LIMITS, shell } from './test-cluster.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:disk
 

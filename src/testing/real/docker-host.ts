@@ -2,10 +2,10 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { DockerHost } from '../../backend/containers/docker-host';
-import { HOST_ENVIRONMENT } from '../../backend/cluster/command';
-import { happens, type Checks } from './checks';
-import { TEST_STATE } from './test-cluster';
+import { DockerHost } from '../../backend/containers/docker-host.ts';
+import { HOST_ENVIRONMENT } from '../../backend/cluster/command.ts';
+import { happens, type Checks } from './checks.ts';
+import { TEST_STATE } from './test-cluster.ts';
 
 export interface OwnDockerHost {
   readonly environment: { readonly DOCKER_HOST: string };

@@ -4,14 +4,14 @@
  * their backend exits, and that nothing is left behind.
  */
 import { join } from 'node:path';
-import { prepareDockerHost } from '../../backend/containers/prepare';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import { Checks, happens } from './checks';
-import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
-import { FAR_PLAN, STRAY, checkEmpty, namesOn, startDockerHost } from './docker-host';
-import { outliveBackend } from './outlive';
-import { LIMITS, TEST_STATE, openCluster, shell, withGround } from './test-cluster';
-import { exitOnHelp } from '../usage';
+import { prepareDockerHost } from '../../backend/containers/prepare.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { Checks, happens } from './checks.ts';
+import { breakThings, formSwarm, leaveTerminal } from './cluster-checks.ts';
+import { FAR_PLAN, STRAY, checkEmpty, namesOn, startDockerHost } from './docker-host.ts';
+import { outliveBackend } from './outlive.ts';
+import { LIMITS, TEST_STATE, openCluster, shell, withGround } from './test-cluster.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:docker
 

@@ -1,13 +1,13 @@
 /** Each `--driver`, set up on Docker hosts that the test starts and removes. */
 import { join } from 'node:path';
-import type { Driver } from '../../backend/cluster/driver';
-import { HostDriver } from '../../backend/cluster/host-driver';
-import type { Prepared } from '../../backend/cluster/prepare';
-import { findImage, prepareDockerHost, type FarPlan } from '../../backend/containers/prepare';
-import type { Options } from '../../backend/options';
-import { FAR_PLAN, startDockerHost, type OwnDockerHost } from './docker-host';
-import { SWARM_PLAN, bringImage, startOuterSwarm } from './outer-swarm';
-import { TEST_STATE } from './test-cluster';
+import type { Driver } from '../../backend/cluster/driver.ts';
+import { HostDriver } from '../../backend/cluster/host-driver.ts';
+import type { Prepared } from '../../backend/cluster/prepare.ts';
+import { findImage, prepareDockerHost, type FarPlan } from '../../backend/containers/prepare.ts';
+import type { Options } from '../../backend/options.ts';
+import { FAR_PLAN, startDockerHost, type OwnDockerHost } from './docker-host.ts';
+import { SWARM_PLAN, bringImage, startOuterSwarm } from './outer-swarm.ts';
+import { TEST_STATE } from './test-cluster.ts';
 
 type Work = (driver: Driver) => Promise<void>;
 

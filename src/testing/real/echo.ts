@@ -5,13 +5,13 @@
 import { cpus, loadavg } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
-import { jsonRequest } from '../../api';
-import type { ClusterHost } from '../../host';
-import { decodeUtf8 } from '../../lib/base';
-import type { ImageConfig } from '../../model/host/image-archive';
-import { exitOnHelp } from '../usage';
-import { comeTo, typeAt } from './member';
-import { endBackend, startBackend } from './own-backend';
+import { jsonRequest } from '../../api/index.ts';
+import type { ClusterHost } from '../../host/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import type { ImageConfig } from '../../model/host/image-archive.ts';
+import { exitOnHelp } from '../usage.ts';
+import { comeTo, typeAt } from './member.ts';
+import { endBackend, startBackend } from './own-backend.ts';
 
 exitOnHelp(`Usage:  npm run real:echo
 

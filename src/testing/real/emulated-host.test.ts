@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { isEmulated } from './emulated-host';
-import { verdictOn } from './escapes';
+import { isEmulated } from './emulated-host.ts';
+import { verdictOn } from './escapes.ts';
 
 it('recognizes the emulated host by its name and its lack of outside connectivity', () => {
   expect(isEmulated({ product: 'drydock-emulated-host', cards: [] })).toBe(true);

@@ -3,11 +3,11 @@
  * three managers and a worker, polled repeatedly as a person would.
  */
 import { setTimeout } from 'node:timers/promises';
-import { Driver, type ExecResult } from '../conformance/driver';
-import { makeCluster } from './test-cluster';
-import type { Prepared } from '../../backend/cluster/prepare';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import { runIn } from './real-replay';
+import { Driver, type ExecResult } from '../conformance/driver.ts';
+import { makeCluster } from './test-cluster.ts';
+import type { Prepared } from '../../backend/cluster/prepare.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { runIn } from './real-replay.ts';
 
 interface Side {
   readonly nowSeconds: number;

@@ -1,15 +1,15 @@
 /** `npm run real:fuzz`: the command line of the differential fuzzer (../differential). */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { messageOf } from '../../backend/faults';
-import { compare, type Finding, type Players } from '../differential/compare';
-import { play, simulate } from '../differential/play';
-import { RealEngines } from '../differential/real-engines';
-import { generate } from '../differential/scenario';
-import { shrink } from '../differential/shrink';
-import { indented, transcriptOf } from '../differential/transcript';
-import { parseCommandLine } from '../usage';
-import { withGround } from './test-cluster';
+import { messageOf } from '../../backend/faults.ts';
+import { compare, type Finding, type Players } from '../differential/compare.ts';
+import { play, simulate } from '../differential/play.ts';
+import { RealEngines } from '../differential/real-engines.ts';
+import { generate } from '../differential/scenario.ts';
+import { shrink } from '../differential/shrink.ts';
+import { indented, transcriptOf } from '../differential/transcript.ts';
+import { parseCommandLine } from '../usage.ts';
+import { withGround } from './test-cluster.ts';
 
 const USAGE = `Usage:  npm run real:fuzz -- [OPTIONS] [SEED|FIRST-LAST...]
 

@@ -3,13 +3,13 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { childrenOf } from '../../backend/cluster/command';
-import { IDLE_AFTER_MS } from '../../backend/engine/idleness';
-import { parseCommandLine } from '../usage';
-import { Checks } from './checks';
-import { comeTo, typeAt } from './member';
-import { endBackend, startProgram, type OwnBackend } from './own-backend';
-import { TEST_STATE } from './test-cluster';
+import { childrenOf } from '../../backend/cluster/command.ts';
+import { IDLE_AFTER_MS } from '../../backend/engine/idleness.ts';
+import { parseCommandLine } from '../usage.ts';
+import { Checks } from './checks.ts';
+import { comeTo, typeAt } from './member.ts';
+import { endBackend, startProgram, type OwnBackend } from './own-backend.ts';
+import { TEST_STATE } from './test-cluster.ts';
 
 const USAGE = `Usage:  npm run real:idle -- [CHECKOUT...]
 

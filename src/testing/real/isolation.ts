@@ -7,18 +7,18 @@ import { spawn, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { decodeUtf8 } from '../../lib/base';
-import { jsonRequest } from '../../api';
-import { lookAt } from '../../backend/engine/look';
-import { attempt, run } from '../../backend/cluster/command';
-import { isAlive } from '../../backend/cluster/handover';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import { Checks, happens } from './checks';
-import { insistOnEmulatedHost } from './emulated-host';
-import { ATTEMPTS, BAIT, LIMITS, SECRET, SECRET_FILE, verdictOn } from './escapes';
-import type { Attempt, Targets } from './escapes';
-import { makeCluster, shell, withGround } from './test-cluster';
-import { exitOnHelp } from '../usage';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { jsonRequest } from '../../api/index.ts';
+import { lookAt } from '../../backend/engine/look.ts';
+import { attempt, run } from '../../backend/cluster/command.ts';
+import { isAlive } from '../../backend/cluster/handover.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { Checks, happens } from './checks.ts';
+import { insistOnEmulatedHost } from './emulated-host.ts';
+import { ATTEMPTS, BAIT, LIMITS, SECRET, SECRET_FILE, verdictOn } from './escapes.ts';
+import type { Attempt, Targets } from './escapes.ts';
+import { makeCluster, shell, withGround } from './test-cluster.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:kernel -- 12|13 isolation
 

@@ -4,19 +4,19 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { jsonRequest } from '../../api';
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import type { ClusterHost } from '../../host';
-import { run } from '../../backend/cluster/command';
-import { ControlGroups } from '../../backend/cluster/control-groups';
-import { groupOf } from '../../backend/cluster/prepare';
-import { SHUTS_DOWN } from '../../backend/server/session';
-import { TIME_LIMIT } from '../../backend/server/sessions';
-import { Checks, happens } from './checks';
-import { comeTo, enter, typeAt } from './member';
-import { endBackend, startBackend } from './own-backend';
-import { TEST_STATE } from './test-cluster';
-import { exitOnHelp } from '../usage';
+import { jsonRequest } from '../../api/index.ts';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import type { ClusterHost } from '../../host/index.ts';
+import { run } from '../../backend/cluster/command.ts';
+import { ControlGroups } from '../../backend/cluster/control-groups.ts';
+import { groupOf } from '../../backend/cluster/prepare.ts';
+import { SHUTS_DOWN } from '../../backend/server/session.ts';
+import { TIME_LIMIT } from '../../backend/server/sessions.ts';
+import { Checks, happens } from './checks.ts';
+import { comeTo, enter, typeAt } from './member.ts';
+import { endBackend, startBackend } from './own-backend.ts';
+import { TEST_STATE } from './test-cluster.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:keep
 

@@ -5,11 +5,11 @@
 import { readFileSync } from 'node:fs';
 import { release } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { RequestFinder } from '../../backend/engine/requests';
-import { ControlGroups } from '../../backend/cluster/control-groups';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import { Checks, happens } from './checks';
-import { makeCluster, shell, withGround } from './test-cluster';
+import { RequestFinder } from '../../backend/engine/requests.ts';
+import { ControlGroups } from '../../backend/cluster/control-groups.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { Checks, happens } from './checks.ts';
+import { makeCluster, shell, withGround } from './test-cluster.ts';
 
 /** A test: its description, node, command and expected output. */
 type Trial = readonly [what: string, node: string, line: string, seen: RegExp];

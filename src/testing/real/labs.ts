@@ -5,18 +5,18 @@
  */
 import { cpus, loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
-import type { LabPlay } from '../../labs/authoring/plays';
-import { realLimit, realVariation } from '../../labs/built-in/real-limits';
-import { verifyLab } from '../../labs/writing';
-import { Checks } from './checks';
-import { LIMITS, TEST_STATE, makeCluster, withGround } from './test-cluster';
-import { realMachines } from '../../bin/compare/real-machines';
-import type { Prepared } from '../../backend/cluster/prepare';
-import { openDialer } from '../../backend/online/check';
-import { Gateway } from '../../backend/online/gateway';
-import { readOptions } from '../../backend/options';
-import { pathLabIds, ownPlays } from '../own-labs';
-import { exitOnHelp } from '../usage';
+import type { LabPlay } from '../../labs/authoring/plays.ts';
+import { realLimit, realVariation } from '../../labs/built-in/real-limits.ts';
+import { verifyLab } from '../../labs/writing.ts';
+import { Checks } from './checks.ts';
+import { LIMITS, TEST_STATE, makeCluster, withGround } from './test-cluster.ts';
+import { realMachines } from '../../bin/compare/real-machines.ts';
+import type { Prepared } from '../../backend/cluster/prepare.ts';
+import { openDialer } from '../../backend/online/check.ts';
+import { Gateway } from '../../backend/online/gateway.ts';
+import { readOptions } from '../../backend/options.ts';
+import { pathLabIds, ownPlays } from '../own-labs.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:labs -- [OPTIONS] [LAB...]
 

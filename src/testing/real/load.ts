@@ -2,8 +2,8 @@
  * `npm run real:load [-- SESSIONS]`: runs that many three-node clusters at once, each with a swarm and a
  * service with three tasks. Reports their startup time and memory usage.
  */
-import { withGround, makeCluster, shell } from './test-cluster';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
+import { withGround, makeCluster, shell } from './test-cluster.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
 
 const NODES = 3;
 const WAIT =

@@ -8,11 +8,11 @@ import { connect, type AddressInfo, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { Gateway, dialerFor } from '../../backend/online/gateway';
-import { proxyOf } from '../../backend/online/proxy';
-import { Upstream } from '../../backend/online/upstream';
-import type { Wire } from '../../backend/online/wire';
-import { readOptions } from '../../backend/options';
+import { Gateway, dialerFor } from '../../backend/online/gateway.ts';
+import { proxyOf } from '../../backend/online/proxy.ts';
+import { Upstream } from '../../backend/online/upstream.ts';
+import type { Wire } from '../../backend/online/wire.ts';
+import { readOptions } from '../../backend/options.ts';
 
 /** Starts a server on loopback until the test ends, and returns its port. */
 export async function listen(server: Server): Promise<number> {

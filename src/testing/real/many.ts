@@ -3,13 +3,13 @@
  * uses one kernel key, so this works only because each cluster runs as its own user. As a negative control, one
  * more cluster then shares another cluster's user, and must exceed the quota.
  */
-import { hostLimits } from '../../backend/host-limits';
-import { HostDriver } from '../../backend/cluster/host-driver';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import type { HostSite } from '../../backend/cluster/driver';
-import { Checks } from './checks';
-import { LIMITS, openCluster, shell, withGround } from './test-cluster';
-import { exitOnHelp } from '../usage';
+import { hostLimits } from '../../backend/host-limits.ts';
+import { HostDriver } from '../../backend/cluster/host-driver.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import type { HostSite } from '../../backend/cluster/driver.ts';
+import { Checks } from './checks.ts';
+import { LIMITS, openCluster, shell, withGround } from './test-cluster.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:many
 

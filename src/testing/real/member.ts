@@ -3,8 +3,8 @@
  * cluster as the page does.
  */
 import { WebSocket } from 'ws';
-import type { ClusterHost } from '../../host';
-import { createRealHost } from '../../host/create';
+import type { ClusterHost } from '../../host/index.ts';
+import { createRealHost } from '../../host/create.ts';
 
 /** Opens an access link and returns the session cookie that the backend sets. */
 export async function enter(link: string): Promise<string> {

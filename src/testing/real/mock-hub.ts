@@ -3,11 +3,11 @@ import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
-import { Accounts } from '../../backend/hub/accounts';
-import { Answers } from '../../backend/hub/answers';
-import { Store } from '../../backend/hub/store';
-import { ARCHITECTURE, digestOf } from '../../backend/online/manifests';
-import { LoopbackNetwork, listen } from './loopback-network';
+import { Accounts } from '../../backend/hub/accounts.ts';
+import { Answers } from '../../backend/hub/answers.ts';
+import { Store } from '../../backend/hub/store.ts';
+import { ARCHITECTURE, digestOf } from '../../backend/online/manifests.ts';
+import { LoopbackNetwork, listen } from './loopback-network.ts';
 
 export const FLAGS = '--online images --hub http://mirror.test';
 export const CHALLENGE = { 'WWW-Authenticate': 'Bearer realm="http://auth.test/",service="hub"' };

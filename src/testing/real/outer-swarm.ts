@@ -1,11 +1,11 @@
 /** The outer Swarm of two Docker hosts on which the integration tests run `--driver swarm`. */
 import { join } from 'node:path';
-import { run } from '../../backend/cluster/command';
-import { ControlGroups } from '../../backend/cluster/control-groups';
-import { createLan } from '../../backend/cluster/host-lan';
-import { groupOf } from '../../backend/cluster/prepare';
-import { startDockerHost, type OwnDockerHost } from './docker-host';
-import { TEST_STATE } from './test-cluster';
+import { run } from '../../backend/cluster/command.ts';
+import { ControlGroups } from '../../backend/cluster/control-groups.ts';
+import { createLan } from '../../backend/cluster/host-lan.ts';
+import { groupOf } from '../../backend/cluster/prepare.ts';
+import { startDockerHost, type OwnDockerHost } from './docker-host.ts';
+import { TEST_STATE } from './test-cluster.ts';
 
 type Hosts = readonly OwnDockerHost[];
 

@@ -4,13 +4,13 @@
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterHost } from '../../host';
-import { ROOT_RISK } from '../../backend/containers/driver';
-import { happens, type Checks } from './checks';
-import { checkEmpty, namesOn, type OwnDockerHost } from './docker-host';
-import { comeTo, enter, typeAt } from './member';
-import { endBackend, startBackendAt, type OwnBackend } from './own-backend';
-import { TEST_STATE } from './test-cluster';
+import type { ClusterHost } from '../../host/index.ts';
+import { ROOT_RISK } from '../../backend/containers/driver.ts';
+import { happens, type Checks } from './checks.ts';
+import { checkEmpty, namesOn, type OwnDockerHost } from './docker-host.ts';
+import { comeTo, enter, typeAt } from './member.ts';
+import { endBackend, startBackendAt, type OwnBackend } from './own-backend.ts';
+import { TEST_STATE } from './test-cluster.ts';
 
 const WORK = 'echo of a pupil >work; docker run -d --name web --restart always -p 80:80 nginx';
 /** A command that prints the start time of the engine's process, in kernel ticks. */

@@ -1,10 +1,10 @@
 /** `npm run real:overload`: records the scenarios of `conformance/load-scenarios.ts` on a real engine. */
 import { writeFileSync } from 'node:fs';
-import type { Prepared } from '../../backend/cluster/prepare';
-import { realMachines } from '../../bin/compare/real-machines';
-import { LOAD_SCENARIOS, playLoad, recordingOf } from '../conformance/load-scenarios';
-import { exitOnHelp } from '../usage';
-import { makeCluster, shell, withGround } from './test-cluster';
+import type { Prepared } from '../../backend/cluster/prepare.ts';
+import { realMachines } from '../../bin/compare/real-machines.ts';
+import { LOAD_SCENARIOS, playLoad, recordingOf } from '../conformance/load-scenarios.ts';
+import { exitOnHelp } from '../usage.ts';
+import { makeCluster, shell, withGround } from './test-cluster.ts';
 
 exitOnHelp(`Usage:  npm run real:overload -- [SCENARIO...]
 

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { TEST_STATE } from './test-cluster';
+import { TEST_STATE } from './test-cluster.ts';
 
 const MAIN = fileURLToPath(new URL('../../backend/main.ts', import.meta.url));
 const ENTER = fileURLToPath(new URL('enter.sh', import.meta.url));

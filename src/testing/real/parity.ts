@@ -6,13 +6,13 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { compare } from '../conformance/compare/transcripts.mjs';
-import { Driver } from '../conformance/driver';
-import { Replay, isTranscript } from '../conformance/run-transcript';
-import { compareFaults } from './fault-times';
-import { compareOutages } from './outages/compare';
-import { makeCluster, withGround } from './test-cluster';
-import { replayOn } from './real-replay';
-import { exitOnHelp } from '../usage';
+import { Driver } from '../conformance/driver.ts';
+import { Replay, isTranscript } from '../conformance/run-transcript.ts';
+import { compareFaults } from './fault-times.ts';
+import { compareOutages } from './outages/compare.ts';
+import { makeCluster, withGround } from './test-cluster.ts';
+import { replayOn } from './real-replay.ts';
+import { exitOnHelp } from '../usage.ts';
 
 const USAGE = `Usage:  npm run real:parity -- FILE...|faults|outages
 

@@ -6,13 +6,13 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { run } from '../../backend/cluster/command';
-import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
-import { Checks } from './checks';
-import { insistOnEmulatedHost } from './emulated-host';
-import { comeTo, enter, typeAt } from './member';
-import { endBackend, startBackend } from './own-backend';
-import { TEST_STATE } from './test-cluster';
+import { run } from '../../backend/cluster/command.ts';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file.ts';
+import { Checks } from './checks.ts';
+import { insistOnEmulatedHost } from './emulated-host.ts';
+import { comeTo, enter, typeAt } from './member.ts';
+import { endBackend, startBackend } from './own-backend.ts';
+import { TEST_STATE } from './test-cluster.ts';
 
 insistOnEmulatedHost('power-cut');
 

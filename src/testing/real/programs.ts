@@ -1,12 +1,12 @@
 /** `npm run real:programs`: tests the programs that Drydock gives real nodes and their images. */
 import { parseArgs } from 'node:util';
-import { run } from '../../backend/cluster/command';
-import type { Driver } from '../../backend/cluster/driver';
-import { readSnapshots } from '../../backend/snapshots/read';
-import { exitOnHelp } from '../usage';
-import { Checks } from './checks';
-import { WITH_DRIVER } from './drivers';
-import { openCluster, shell, withGround } from './test-cluster';
+import { run } from '../../backend/cluster/command.ts';
+import type { Driver } from '../../backend/cluster/driver.ts';
+import { readSnapshots } from '../../backend/snapshots/read.ts';
+import { exitOnHelp } from '../usage.ts';
+import { Checks } from './checks.ts';
+import { WITH_DRIVER } from './drivers.ts';
+import { openCluster, shell, withGround } from './test-cluster.ts';
 
 exitOnHelp(`Usage:  npm run real:programs -- [--driver local|docker|swarm]
 

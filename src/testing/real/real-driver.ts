@@ -4,8 +4,8 @@
  * requests; the cluster's thread must keep running, because it serves the Hub.
  */
 import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
-import type { ExecOptions, ExecResult } from '../conformance/driver';
-import type { ReplayDriver } from '../conformance/run-transcript';
+import type { ExecOptions, ExecResult } from '../conformance/driver.ts';
+import type { ReplayDriver } from '../conformance/run-transcript.ts';
 
 type Power = Parameters<ReplayDriver['power']>[1];
 

@@ -1,11 +1,11 @@
 /** Replays a transcript on a real cluster, from the cluster's own thread. */
 import { MessageChannel, Worker } from 'node:worker_threads';
-import type { ExecResult } from '../conformance/driver';
-import type { Transcript } from '../conformance/run-transcript';
-import type { Machine } from '../../backend/cluster/machine';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import type { Ask } from './real-driver';
-import type { ReplayWork } from './replay-thread';
+import type { ExecResult } from '../conformance/driver.ts';
+import type { Transcript } from '../conformance/run-transcript.ts';
+import type { Machine } from '../../backend/cluster/machine.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import type { Ask } from './real-driver.ts';
+import type { ReplayWork } from './replay-thread.ts';
 
 /** The exit code that `timeout` uses. */
 const TIMED_OUT = 124;

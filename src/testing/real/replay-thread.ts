@@ -1,7 +1,7 @@
 /** The thread that replays a transcript on real nodes; see real-driver.ts. */
 import { workerData, type MessagePort } from 'node:worker_threads';
-import { Replay, type Transcript } from '../conformance/run-transcript';
-import { RealDriver } from './real-driver';
+import { Replay, type Transcript } from '../conformance/run-transcript.ts';
+import { RealDriver } from './real-driver.ts';
 
 export interface ReplayWork {
   readonly transcript: Transcript;

@@ -4,18 +4,18 @@
  * clusters must keep running after their backend exits, and everything must be cleaned up at the end.
  */
 import { text } from 'node:stream/consumers';
-import { prepareDockerHost } from '../../backend/containers/prepare';
-import type { Driver } from '../../backend/cluster/driver';
-import type { Prepared } from '../../backend/cluster/prepare';
-import type { ManagedCluster } from '../../backend/cluster/cluster';
-import { Checks, happens } from './checks';
-import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
-import { FAR_PLAN, STRAY, checkEmpty, namesOn, type OwnDockerHost } from './docker-host';
-import { SWARM_PLAN, bringImage, startOuterSwarm } from './outer-swarm';
-import { outliveBackend } from './outlive';
-import { startBackendAt } from './own-backend';
-import { openCluster, shell, withGround } from './test-cluster';
-import { exitOnHelp } from '../usage';
+import { prepareDockerHost } from '../../backend/containers/prepare.ts';
+import type { Driver } from '../../backend/cluster/driver.ts';
+import type { Prepared } from '../../backend/cluster/prepare.ts';
+import type { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import { Checks, happens } from './checks.ts';
+import { breakThings, formSwarm, leaveTerminal } from './cluster-checks.ts';
+import { FAR_PLAN, STRAY, checkEmpty, namesOn, type OwnDockerHost } from './docker-host.ts';
+import { SWARM_PLAN, bringImage, startOuterSwarm } from './outer-swarm.ts';
+import { outliveBackend } from './outlive.ts';
+import { startBackendAt } from './own-backend.ts';
+import { openCluster, shell, withGround } from './test-cluster.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:swarm
 

@@ -4,14 +4,14 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkHost } from '../../backend/host-check';
-import type { Driver } from '../../backend/cluster/driver';
-import { HostDriver } from '../../backend/cluster/host-driver';
-import type { MachineLimits } from '../../backend/cluster/machine';
-import { prepareGround, type Prepared } from '../../backend/cluster/prepare';
-import { ManagedCluster } from '../../backend/cluster/cluster';
-import type { Uplink } from '../../backend/online/uplink';
-import type { SourceSnapshot } from '../../host/node/snapshots';
+import { checkHost } from '../../backend/host-check.ts';
+import type { Driver } from '../../backend/cluster/driver.ts';
+import { HostDriver } from '../../backend/cluster/host-driver.ts';
+import type { MachineLimits } from '../../backend/cluster/machine.ts';
+import { prepareGround, type Prepared } from '../../backend/cluster/prepare.ts';
+import { ManagedCluster } from '../../backend/cluster/cluster.ts';
+import type { Uplink } from '../../backend/online/uplink.ts';
+import type { SourceSnapshot } from '../../host/node/snapshots.ts';
 
 /** The tests' state folder. Between tests it holds only the template for new nodes' disks, and the images. */
 export const TEST_STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';

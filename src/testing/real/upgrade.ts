@@ -6,14 +6,14 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { ClusterHost } from '../../host';
-import { run } from '../../backend/cluster/command';
-import { ControlGroups } from '../../backend/cluster/control-groups';
-import { groupOf } from '../../backend/cluster/prepare';
-import { Checks, until } from './checks';
-import { comeTo, enter, typeAt } from './member';
-import { endBackend, startBackendIn, type OwnBackend } from './own-backend';
-import { exitOnHelp } from '../usage';
+import type { ClusterHost } from '../../host/index.ts';
+import { run } from '../../backend/cluster/command.ts';
+import { ControlGroups } from '../../backend/cluster/control-groups.ts';
+import { groupOf } from '../../backend/cluster/prepare.ts';
+import { Checks, until } from './checks.ts';
+import { comeTo, enter, typeAt } from './member.ts';
+import { endBackend, startBackendIn, type OwnBackend } from './own-backend.ts';
+import { exitOnHelp } from '../usage.ts';
 
 exitOnHelp(`Usage:  npm run real:upgrade
 

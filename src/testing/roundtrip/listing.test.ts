@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { differences, listArchive } from './listing';
+import { differences, listArchive } from './listing.ts';
 
 function archiveOf(text: string): Buffer {
   const dir = mkdtempSync(join(tmpdir(), 'drydock-listing-'));

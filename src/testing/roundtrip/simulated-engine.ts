@@ -1,7 +1,7 @@
 /** One simulated engine on this thread, accessed through its Engine API like the real one. */
-import { SECOND_US } from '../../lib/base';
-import { InlineCluster } from '../../host/inline';
-import type { Answer } from './real-engine';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import type { Answer } from './real-engine.ts';
 
 const LIMIT_US = 600 * SECOND_US;
 const NODE = 'node1';

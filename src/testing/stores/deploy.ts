@@ -1,14 +1,14 @@
 /** The key-value stores of the labs and of `e2e/stores`, deployed as a global service on three nodes. */
 import { readFileSync } from 'node:fs';
 import { extname } from 'node:path';
-import type { Trial, TrialEvent } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { textOf } from '../../labs/lab/lab';
-import { replicasOf, type SearchOptions, type StoreGoal } from '../../labs/search';
-import { parseEvent } from '../../labs/search/trial-text';
-import { SECOND_US, assert } from '../../lib/base';
-import { ownLab } from '../own-labs';
-import { DURABLE, FLAWS } from './flaws';
+import type { Trial, TrialEvent } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { textOf } from '../../labs/lab/lab.ts';
+import { replicasOf, type SearchOptions, type StoreGoal } from '../../labs/search/index.ts';
+import { parseEvent } from '../../labs/search/trial-text.ts';
+import { SECOND_US, assert } from '../../lib/base/index.ts';
+import { ownLab } from '../own-labs.ts';
+import { DURABLE, FLAWS } from './flaws.ts';
 
 export const PORT = 8000;
 

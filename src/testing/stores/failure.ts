@@ -1,8 +1,8 @@
 /** A made-up result of the search, for tests of its diagram: two primaries acknowledge writes, and one is lost. */
-import type { ReplicaMessage, StoreRequest, TrialRecording } from '../../api';
-import type { Failure } from '../../labs/search';
-import { relevantIn } from '../../labs/search/relevance';
-import { MILLISECOND_US } from '../../lib/base';
+import type { ReplicaMessage, StoreRequest, TrialRecording } from '../../api/index.ts';
+import type { Failure } from '../../labs/search/index.ts';
+import { relevantIn } from '../../labs/search/relevance.ts';
+import { MILLISECOND_US } from '../../lib/base/index.ts';
 
 export const request = (
   kind: StoreRequest['kind'],

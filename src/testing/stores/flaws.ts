@@ -1,6 +1,6 @@
 /** Stores with exactly one classic flaw. Each is a correct store with one edit, so undoing the edit fixes it. */
-import type { StorePromise } from '../../labs/search';
-import { SECOND_US } from '../../lib/base';
+import type { StorePromise } from '../../labs/search/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
 
 export const DURABLE: StorePromise = { kind: 'durable' };
 export const CONVERGENT: StorePromise = { kind: 'convergent', withinUs: 5 * SECOND_US };

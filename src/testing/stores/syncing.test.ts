@@ -1,7 +1,7 @@
 /** Tests every way to sync a file that the languages offer, in a volume and in a container's own layer. */
 import { expect, it } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
 
 const PYTHON = `import os, shelve, sqlite3, subprocess
 def put(name, then=None, **options):

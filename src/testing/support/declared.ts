@@ -1,10 +1,10 @@
 /** The flags and keys that need an option test, read from the CLI's commands and the file schemas. */
-import { RELEASES } from '../../api/versions';
-import type { Command, Flag, Group } from '../../docker/cli/command';
-import { COMPOSE_SPEC, type Rule as ComposeRule } from '../../docker/cli/compose/model/schema';
-import { globalFlags } from '../../docker/cli/global-flags';
-import { COMPOSE, type Rule as StackRule } from '../../docker/cli/stack/rules';
-import { commandsOf } from '../../docker/cli/tree';
+import { RELEASES } from '../../api/versions/index.ts';
+import type { Command, Flag, Group } from '../../docker/cli/command.ts';
+import { COMPOSE_SPEC, type Rule as ComposeRule } from '../../docker/cli/compose/model/schema.ts';
+import { globalFlags } from '../../docker/cli/global-flags.ts';
+import { COMPOSE, type Rule as StackRule } from '../../docker/cli/stack/rules.ts';
+import { commandsOf } from '../../docker/cli/tree.ts';
 
 function* flagsIn(item: Command | Group, path: string): Generator<readonly [string, Flag]> {
   for (const flag of item.flags ?? []) yield [path, flag];

@@ -1,9 +1,9 @@
 /** Runs the option tests in e2e/support. */
 import { describe, expect, test } from 'vitest';
-import type { InlineCluster } from '../../host/inline';
-import { sample } from '../sample';
-import { readSuites } from './cases';
-import { prepare, runCase } from './run';
+import type { InlineCluster } from '../../host/inline/index.ts';
+import { sample } from '../sample.ts';
+import { readSuites } from './cases.ts';
+import { prepare, runCase } from './run.ts';
 
 describe.each(readSuites())('$file', (suite) => {
   let base: InlineCluster | undefined;

@@ -1,7 +1,7 @@
 /** Runner for option tests. A case must pass as written, and fail without any one of its options. */
-import { NOTICES, type NoticeName } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import type { Case, Suite } from './cases';
+import { NOTICES, type NoticeName } from '../../api/index.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import type { Case, Suite } from './cases.ts';
 
 export function prepare({ settings, functions, setup }: Suite): InlineCluster {
   const cluster = new InlineCluster(settings);

@@ -1,8 +1,8 @@
 /** Tests that the support table is complete. */
 import { expect, test } from 'vitest';
-import { NOTICES } from '../../api';
-import { readSuites } from './cases';
-import { entriesOf, missingFrom } from './table';
+import { NOTICES } from '../../api/index.ts';
+import { readSuites } from './cases.ts';
+import { entriesOf, missingFrom } from './table.ts';
 
 const entries = entriesOf(readSuites().flatMap(({ cases }) => cases));
 

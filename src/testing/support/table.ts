@@ -1,8 +1,8 @@
 /** The generator of docs/support.md. Each entry comes from a test case, so every listed option is tested. */
-import { NOTICES, type NoticeName } from '../../api';
-import { DAEMON_OPTIONS } from '../../sim/node/dockerd/options';
-import type { Case, Option, Status } from './cases';
-import { DECLARED, declaredName } from './declared';
+import { NOTICES, type NoticeName } from '../../api/index.ts';
+import { DAEMON_OPTIONS } from '../../sim/node/dockerd/options.ts';
+import type { Case, Option, Status } from './cases.ts';
+import { DECLARED, declaredName } from './declared.ts';
 
 export type Entry = Case & Option;
 

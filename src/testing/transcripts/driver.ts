@@ -1,15 +1,15 @@
 /**
  * The script driver for transcript tests. It has its own cluster, and returns the screen contents for each step.
  */
-import { IMPLIED_VERSION } from '../../api/versions';
+import { IMPLIED_VERSION } from '../../api/versions/index.ts';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { SECOND_US } from '../../lib/base';
-import { InlineCluster, type TypedTerminal } from '../../host/inline';
-import { readSnapshots } from '../../backend/snapshots/read';
-import { ASKING_SECONDS, waitFor } from '../../bin/serve/conditions';
-import { playAction, type ScriptDriver } from '../../host/run/play-script';
-import { CONDITIONS, leaderOf, parseCondition } from '../../sim/conditions';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { InlineCluster, type TypedTerminal } from '../../host/inline/index.ts';
+import { readSnapshots } from '../../backend/snapshots/read.ts';
+import { ASKING_SECONDS, waitFor } from '../../bin/serve/conditions.ts';
+import { playAction, type ScriptDriver } from '../../host/run/play-script.ts';
+import { CONDITIONS, leaderOf, parseCondition } from '../../sim/conditions/index.ts';
 import {
   answerWith,
   failureText,
@@ -17,10 +17,10 @@ import {
   shellName,
   stripControls,
   tokenCommand,
-} from '../../sim/script';
-import type { Action, Shell, Token, Typed } from '../../sim/script';
-import type { Settings, Step } from './transcript';
-import { Screen, TELLING_PROFILE } from './screen';
+} from '../../sim/script/index.ts';
+import type { Action, Shell, Token, Typed } from '../../sim/script/index.ts';
+import type { Settings, Step } from './transcript.ts';
+import { Screen, TELLING_PROFILE } from './screen.ts';
 
 export const DEFAULTS: Settings = {
   nodes: 3,

@@ -1,7 +1,7 @@
 /** Tests of how expected lines match, and how a transcript is updated. */
 import { expect, test } from 'vitest';
-import { readTranscript, writeStep } from './transcript';
-import { allFit, difference, fits, renewed } from './expected';
+import { readTranscript, writeStep } from './transcript.ts';
+import { allFit, difference, fits, renewed } from './expected.ts';
 
 test('an expected line matches literally, as a pattern, or any number of lines', () => {
   expect(fits('a*', 'ab')).toBe(false);

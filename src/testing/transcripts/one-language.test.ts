@@ -2,13 +2,13 @@
  * One script with every spelling, played by each driver. e2e/talks/embed.spec.ts covers the embedded cluster's.
  */
 import { expect, test } from 'vitest';
-import { verifyAll } from '../../bin/labs/inline-machines';
-import { playDemo, playWhatIf } from '../../bin/labs/verify-demo';
-import { InlineCluster } from '../../host/inline';
-import { readDemo, readLab } from '../../labs/texts';
-import { IMPLIED_VERSION } from '../../api/versions';
-import { playTranscript } from './play';
-import { readTranscript } from './transcript';
+import { verifyAll } from '../../bin/labs/inline-machines.ts';
+import { playDemo, playWhatIf } from '../../bin/labs/verify-demo.ts';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { readDemo, readLab } from '../../labs/texts.ts';
+import { IMPLIED_VERSION } from '../../api/versions/index.ts';
+import { playTranscript } from './play.ts';
+import { readTranscript } from './transcript.ts';
 
 /** Each line leaves a trace that a later `wait` needs. */
 const SCRIPT = `node2$ docker swarm leave --force; docker swarm join --token {manager-token} {leader}:2377

@@ -2,11 +2,11 @@
  * Runs and checks a whole transcript test: the output must match the expected text, and no internal simulator
  * error may occur, even a caught one, unless the transcript expects it.
  */
-import { takeFaults } from '../../lib/base';
-import type { SavedRun } from '../../sim/loop';
-import { writeStep, type TranscriptTest, type Settings, type Step } from './transcript';
-import { allFit, difference, renewed } from './expected';
-import { DEFAULTS, TranscriptDriver } from './driver';
+import { takeFaults } from '../../lib/base/index.ts';
+import type { SavedRun } from '../../sim/loop/index.ts';
+import { writeStep, type TranscriptTest, type Settings, type Step } from './transcript.ts';
+import { allFit, difference, renewed } from './expected.ts';
+import { DEFAULTS, TranscriptDriver } from './driver.ts';
 
 export interface Outcome {
   readonly passed: number;

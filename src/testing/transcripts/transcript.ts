@@ -2,10 +2,10 @@
  * The file format of transcript tests (syntax.ts): actions on simulated nodes, each with its
  * output below it. Parsing and writing are inverses, so a file can be updated in place.
  */
-import { parseContainerStart } from '../../api';
-import { versionNamed } from '../../api/versions';
-import type { SnapshotOptions } from '../../host/node/snapshots';
-import { parseScript, problemText, type Action } from '../../sim/script';
+import { parseContainerStart } from '../../api/index.ts';
+import { versionNamed } from '../../api/versions/index.ts';
+import type { SnapshotOptions } from '../../host/node/snapshots.ts';
+import { parseScript, problemText, type Action } from '../../sim/script/index.ts';
 
 /** The lines that only a transcript has. */
 type Directive =

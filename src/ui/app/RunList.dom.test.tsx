@@ -1,10 +1,10 @@
 /** The runs that My runs refuses to delete. */
 import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { answer, button, click, expectAlert, expectText, upload } from '../../testing/dom';
-import { assignmentOf } from '../../testing/class/scripted-student';
-import { SMALL_LAB } from '../../testing/class/small-lab';
-import { readGolden } from '../../testing/compatibility/golden';
+import { answer, button, click, expectAlert, expectText, upload } from '../../testing/dom.ts';
+import { assignmentOf } from '../../testing/class/scripted-student.ts';
+import { SMALL_LAB } from '../../testing/class/small-lab.ts';
+import { readGolden } from '../../testing/compatibility/golden.ts';
 import {
   changeWork,
   EARLIER_ATTEMPT,
@@ -12,10 +12,10 @@ import {
   keepAssignment,
   ownAssignment,
   setAside,
-} from '../class/student/records';
-import { listRuns } from '../runs/my-runs';
-import { holdRun } from '../state/run/open-runs';
-import { RunList } from './RunList';
+} from '../class/student/records.ts';
+import { listRuns } from '../runs/my-runs.ts';
+import { holdRun } from '../state/run/open-runs.ts';
+import { RunList } from './RunList.tsx';
 
 async function listWith(name: string): Promise<string> {
   render(<RunList />);

@@ -12,17 +12,17 @@ import {
   textsOf,
   user,
   valueOf,
-} from '../../testing/dom';
-import { Share } from '../sharing/Share';
-import { simulated, startSession } from '../state/cluster';
-import { currentModel } from '../state/cluster-store';
-import { readRun } from '../state/run/read-run';
-import { AllowPlaceholders } from '../terminal/AllowPlaceholders';
-import { FilePicker } from '../terminal/editor/FilePicker';
-import { NodeFacts } from '../views/inspector/NodeFacts';
-import { openImage } from '../views/layers/images';
-import { openWhatIf } from '../views/what-if/open';
-import { RunsDialog } from '../views/what-if/RunsDialog';
+} from '../../testing/dom.ts';
+import { Share } from '../sharing/Share.tsx';
+import { simulated, startSession } from '../state/cluster.ts';
+import { currentModel } from '../state/cluster-store.ts';
+import { readRun } from '../state/run/read-run.ts';
+import { AllowPlaceholders } from '../terminal/AllowPlaceholders.tsx';
+import { FilePicker } from '../terminal/editor/FilePicker.tsx';
+import { NodeFacts } from '../views/inspector/NodeFacts.tsx';
+import { openImage } from '../views/layers/images.ts';
+import { openWhatIf } from '../views/what-if/open.tsx';
+import { RunsDialog } from '../views/what-if/RunsDialog.tsx';
 
 beforeAll(async () => {
   await startSession({ nodes: 1, seed: 1, kind: 'inline' });

@@ -17,24 +17,24 @@ import {
   user,
   valueOf,
   visited,
-} from '../../testing/dom';
-import { parseRun } from '../../host';
-import { readGolden } from '../../testing/compatibility/golden';
-import { Catalog } from '../catalog/Catalog';
-import { forgetLabs, noteLab, readRecords } from '../lab-state/lab-records';
-import { startSession } from '../state/cluster';
-import { useCluster } from '../state/cluster-store';
-import { usePage } from '../state/page-store';
-import { isAllowed, withProgress } from '../state/registry/dialogs';
-import { readRun } from '../state/run/read-run';
-import type { SharedRun } from '../state/run/run-link';
-import { SizesDialog } from '../views/large/Sizes';
-import { Starting } from '../views/large/Starting';
-import { TopBar } from './bar/TopBar';
-import { Help } from './help/Help';
-import { RunList } from './RunList';
-import { Palette } from './search/Palette';
-import { Header } from './welcome/Header';
+} from '../../testing/dom.ts';
+import { parseRun } from '../../host/index.ts';
+import { readGolden } from '../../testing/compatibility/golden.ts';
+import { Catalog } from '../catalog/Catalog.tsx';
+import { forgetLabs, noteLab, readRecords } from '../lab-state/lab-records.ts';
+import { startSession } from '../state/cluster.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { usePage } from '../state/page-store.ts';
+import { isAllowed, withProgress } from '../state/registry/dialogs.tsx';
+import { readRun } from '../state/run/read-run.ts';
+import type { SharedRun } from '../state/run/run-link.ts';
+import { SizesDialog } from '../views/large/Sizes.tsx';
+import { Starting } from '../views/large/Starting.tsx';
+import { TopBar } from './bar/TopBar.tsx';
+import { Help } from './help/Help.tsx';
+import { RunList } from './RunList.tsx';
+import { Palette } from './search/Palette.tsx';
+import { Header } from './welcome/Header.tsx';
 
 /** The page without its workspace, whose terminals and pictures need a browser. */
 function Page() {

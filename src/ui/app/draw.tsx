@@ -1,23 +1,23 @@
 /** Renders the page and opens the run in the URL, if any. */
 import { flushSync } from 'react-dom';
-import { t } from '../../i18n';
-import { App } from './App';
-import { loadFirstRun } from './load-first-run';
-import { wasHome } from './welcome/is-home';
-import { Boundary } from '../errors/Boundary';
-import { reloadWith } from '../errors/reload';
-import { watchPage } from '../errors/watch-page';
-import { viewLeft, type TabRun } from '../state/run/tab-run';
-import { showView } from '../runs/view';
-import { reopen as reloadWithRun } from '../runs/way-back';
-import { followLargeCluster } from '../views/large/follow-lazily';
-import { currentMode, host } from '../state/cluster';
-import { hasClass } from '../state/mode';
-import { CATALOG_HASH, deskInUrl, setCatalog, setDesk } from '../state/page-store';
-import { followBranches } from '../state/branches';
-import { followSeeks } from '../state/seek';
-import { frontTerminal } from '../terminal/terminal-session';
-import { renderPage } from '../kit/render';
+import { t } from '../../i18n/index.ts';
+import { App } from './App.tsx';
+import { loadFirstRun } from './load-first-run.ts';
+import { wasHome } from './welcome/is-home.ts';
+import { Boundary } from '../errors/Boundary.tsx';
+import { reloadWith } from '../errors/reload.ts';
+import { watchPage } from '../errors/watch-page.ts';
+import { viewLeft, type TabRun } from '../state/run/tab-run.ts';
+import { showView } from '../runs/view.ts';
+import { reopen as reloadWithRun } from '../runs/way-back.ts';
+import { followLargeCluster } from '../views/large/follow-lazily.ts';
+import { currentMode, host } from '../state/cluster.ts';
+import { hasClass } from '../state/mode.ts';
+import { CATALOG_HASH, deskInUrl, setCatalog, setDesk } from '../state/page-store.ts';
+import { followBranches } from '../state/branches.ts';
+import { followSeeks } from '../state/seek.ts';
+import { frontTerminal } from '../terminal/terminal-session.ts';
+import { renderPage } from '../kit/render.tsx';
 
 /** Opens a new cluster's first shell, so that it starts while the page renders. */
 export async function startShell(): Promise<void> {
@@ -48,7 +48,7 @@ export function draw(place: HTMLElement, run?: TabRun): void {
   addEventListener('popstate', () => wasHome() && location.reload());
   void loadFirstRun(run, left);
   if (currentMode() === 'real' && host().can.own && !hasClass())
-    void import('../class/real-mode/report-progress').then((m) => m.reportProgress());
+    void import('../class/real-mode/report-progress.ts').then((m) => m.reportProgress());
 }
 
 /** Reloads when a link is pasted into the URL of an open page. The current run stays saved. */

@@ -1,15 +1,15 @@
 /** The faults and repairs that menus and the inspector offer, on a simulated swarm. */
 import { render, screen } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { expectText, textsOf } from '../../testing/dom';
-import { SECOND_US } from '../../lib/base';
-import { simulated, startSession } from '../state/cluster';
-import { currentModel, useCluster } from '../state/cluster-store';
-import { syncState } from '../state/cluster-waits';
-import { select, type Selection } from '../state/page-store';
-import { Inspector } from '../views/inspector/Inspector';
-import { ActionMenu } from '../views/menu/ActionMenu';
-import { actionsOn } from '../views/menu/object-actions';
+import { expectText, textsOf } from '../../testing/dom.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { simulated, startSession } from '../state/cluster.ts';
+import { currentModel, useCluster } from '../state/cluster-store.ts';
+import { syncState } from '../state/cluster-waits.ts';
+import { select, type Selection } from '../state/page-store.ts';
+import { Inspector } from '../views/inspector/Inspector.tsx';
+import { ActionMenu } from '../views/menu/ActionMenu.tsx';
+import { actionsOn } from '../views/menu/object-actions.ts';
 
 const slow = { tags: ['slow' as const] };
 const web = () => currentModel().services[0]!;

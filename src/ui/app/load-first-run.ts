@@ -1,11 +1,11 @@
 /** Loading of the run that the page starts with, and the start of autosave. */
-import { whileRunLoads } from '../guide/setup/lab-loading';
-import { goOn, keepRun } from '../runs/go-on';
-import { currentMode, host } from '../state/cluster';
-import { useCluster } from '../state/cluster-store';
-import { writeLab } from '../state/page-store';
-import { saveRunNow } from '../state/run/change-run';
-import type { TabRun } from '../state/run/tab-run';
+import { whileRunLoads } from '../guide/setup/lab-loading.ts';
+import { goOn, keepRun } from '../runs/go-on.ts';
+import { currentMode, host } from '../state/cluster.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { writeLab } from '../state/page-store.ts';
+import { saveRunNow } from '../state/run/change-run.ts';
+import type { TabRun } from '../state/run/tab-run.ts';
 
 const LINK = '#run=';
 
@@ -20,7 +20,7 @@ export async function loadFirstRun(run: TabRun | undefined, left: unknown): Prom
   openEditorIfAsked();
   const isExample = new URLSearchParams(location.search).get('example') === 'layers';
   if (isExample && !run && !isShared && currentMode() === 'simulated')
-    await (await import('./welcome/layers-example')).openLayersExample();
+    await (await import('./welcome/layers-example.ts')).openLayersExample();
 }
 
 /** `?write` applies once, or else the editor would cover each lab and run that is opened from here. */
@@ -33,7 +33,7 @@ function openEditorIfAsked(): void {
 }
 
 async function openShared(hash: string): Promise<void> {
-  const { openLink } = await import('../sharing/open-run');
+  const { openLink } = await import('../sharing/open-run.ts');
   if (!useCluster.getState().ready) {
     await new Promise<void>((resolve) => {
       const stop = useCluster.subscribe(({ ready }) => {

@@ -10,12 +10,12 @@ import {
   settled,
   visit,
   type Page,
-} from '../../testing/browser-tab';
-import { jsonRequest, type FolderEntry } from '../../api';
-import { labCard } from '../../labs/built-in/catalog-index';
-import { decodeUtf8, encodeUtf8, SECOND_US } from '../../lib/base';
-import { fc } from '../../testing/properties';
-import { linkOf } from '../guide/lab-editor/lab-files';
+} from '../../testing/browser-tab.ts';
+import { jsonRequest, type FolderEntry } from '../../api/index.ts';
+import { labCard } from '../../labs/built-in/catalog-index.ts';
+import { decodeUtf8, encodeUtf8, SECOND_US } from '../../lib/base/index.ts';
+import { fc } from '../../testing/properties.ts';
+import { linkOf } from '../guide/lab-editor/lab-files.ts';
 
 const LESSON = '01-first-container';
 const CHALLENGE = '11-port-taken';

@@ -1,15 +1,15 @@
 /** Buttons and menus that type a command, on a simulated swarm with its terminals. */
 import { render, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { click, expectText } from '../../testing/dom';
-import { simulated, startSession } from '../state/cluster';
-import { currentModel } from '../state/cluster-store';
-import { chaos } from '../state/session';
-import { select, setShells, usePage } from '../state/page-store';
-import { firstShells, frontShell, nameOf } from '../state/shells';
-import { frontTerminal, keepTerminals, terminalOf } from '../terminal/terminal-session';
-import { Inspector } from '../views/inspector/Inspector';
-import { runCommand, runLabCommand } from '../lab-state/run-command';
+import { click, expectText } from '../../testing/dom.ts';
+import { simulated, startSession } from '../state/cluster.ts';
+import { currentModel } from '../state/cluster-store.ts';
+import { chaos } from '../state/session.ts';
+import { select, setShells, usePage } from '../state/page-store.ts';
+import { firstShells, frontShell, nameOf } from '../state/shells.ts';
+import { frontTerminal, keepTerminals, terminalOf } from '../terminal/terminal-session.ts';
+import { Inspector } from '../views/inspector/Inspector.tsx';
+import { runCommand, runLabCommand } from '../lab-state/run-command.ts';
 
 const front = () => nameOf(frontShell(usePage.getState().shells));
 const printed = (text: string | RegExp) =>

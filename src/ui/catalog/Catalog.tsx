@@ -1,29 +1,29 @@
 /** The lab catalog: the learning paths, search, and the learner's progress. */
-import { form, plural, t } from '../../i18n';
-import { splitList } from '../../i18n/words';
+import { form, plural, t } from '../../i18n/index.ts';
+import { splitList } from '../../i18n/words.ts';
 import { Search } from 'lucide-react';
 import { useRef, useState, type RefObject } from 'react';
-import { labText } from '../../labs';
-import { LAB_INDEX, labCard, PRACTICE_TASKS } from '../../labs/built-in/catalog-index';
-import { taskUrl } from '../guide/practice/links';
-import { Dialog } from '../kit/controls/Dialog';
-import type { LabRecords } from '../lab-state/lab-records';
-import { useLabRecords } from '../lab-state/use-lab-records';
-import { useIsNarrow, useIsPhone } from '../kit/use-is-phone';
-import { SiteHeader } from '../runs/SiteHeader';
-import { setCatalog } from '../state/page-store';
-import { countOf, useSiteLabs } from '../guide/lab-editor/site-labs';
-import { addressOf } from '../guide/lab-editor/Collection';
+import { labText } from '../../labs/index.ts';
+import { LAB_INDEX, labCard, PRACTICE_TASKS } from '../../labs/built-in/catalog-index.ts';
+import { taskUrl } from '../guide/practice/links.ts';
+import { Dialog } from '../kit/controls/Dialog.tsx';
+import type { LabRecords } from '../lab-state/lab-records.ts';
+import { useLabRecords } from '../lab-state/use-lab-records.ts';
+import { useIsNarrow, useIsPhone } from '../kit/use-is-phone.ts';
+import { SiteHeader } from '../runs/SiteHeader.tsx';
+import { setCatalog } from '../state/page-store.ts';
+import { countOf, useSiteLabs } from '../guide/lab-editor/site-labs.ts';
+import { addressOf } from '../guide/lab-editor/Collection.tsx';
 import './catalog.css';
-import { Continue } from './Continue';
-import { LabList } from './LabList';
-import { chosenLab, openLab } from '../guide/setup/open-lab';
-import { Paths } from './Paths';
-import { ProgressFooter } from './ProgressFooter';
-import { searchLabs, similarQueries } from './search';
-import { mainPages, pagesMatching, useFoundPages } from './site-pages';
-import { SiteCourses, SiteLabs } from './SiteLabs';
-import { suggestedLab } from './suggested-lab';
+import { Continue } from './Continue.tsx';
+import { LabList } from './LabList.tsx';
+import { chosenLab, openLab } from '../guide/setup/open-lab.ts';
+import { Paths } from './Paths.tsx';
+import { ProgressFooter } from './ProgressFooter.tsx';
+import { searchLabs, similarQueries } from './search.ts';
+import { mainPages, pagesMatching, useFoundPages } from './site-pages.ts';
+import { SiteCourses, SiteLabs } from './SiteLabs.tsx';
+import { suggestedLab } from './suggested-lab.ts';
 
 // translators: Search suggestions, separated by commas. Use words from the labs' titles or search terms.
 const popularQueries = () =>

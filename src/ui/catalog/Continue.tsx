@@ -1,19 +1,19 @@
 /** The card that leads the catalog: one lab to continue or start, and a link to a practice task if one is due. */
 import { ArrowRight } from 'lucide-react';
-import { inContext, t } from '../../i18n';
-import { labText } from '../../labs';
-import { LAB_INDEX } from '../../labs/built-in/catalog-index';
-import { formatStep, statusOf } from '../guide/progress/next-lab';
-import { dueTasks } from '../guide/practice/choose';
-import { taskUrl } from '../guide/practice/links';
-import { taskTarget } from '../guide/practice/Offers';
-import type { LabRecords } from '../lab-state/lab-records';
+import { inContext, t } from '../../i18n/index.ts';
+import { labText } from '../../labs/index.ts';
+import { LAB_INDEX } from '../../labs/built-in/catalog-index.ts';
+import { formatStep, statusOf } from '../guide/progress/next-lab.ts';
+import { dueTasks } from '../guide/practice/choose.ts';
+import { taskUrl } from '../guide/practice/links.ts';
+import { taskTarget } from '../guide/practice/Offers.tsx';
+import type { LabRecords } from '../lab-state/lab-records.ts';
 import './continue.css';
-import { LabLink } from './LabLink';
-import { RealMark } from './LabList';
-import { chosenLab } from '../guide/setup/open-lab';
-import { suggestedLab } from './suggested-lab';
-import { Thumbnail } from './thumbnail/Thumbnail';
+import { LabLink } from './LabLink.tsx';
+import { RealMark } from './LabList.tsx';
+import { chosenLab } from '../guide/setup/open-lab.ts';
+import { suggestedLab } from './suggested-lab.ts';
+import { Thumbnail } from './thumbnail/Thumbnail.tsx';
 
 export function Continue({ records }: { readonly records: LabRecords }) {
   const lab = suggestedLab(records, chosenLab());

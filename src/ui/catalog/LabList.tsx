@@ -1,17 +1,17 @@
 /** A list of labs as rows: the titles of a chapter, or search results with their details. */
-import { form, inContext, localized, plural, t } from '../../i18n';
-import { labText } from '../../labs';
+import { form, inContext, localized, plural, t } from '../../i18n/index.ts';
+import { labText } from '../../labs/index.ts';
 import { Check } from 'lucide-react';
 import { createElement } from 'react';
-import { labCard, type LabCard } from '../../labs/built-in/catalog-index';
-import { realLimit, realVariation } from '../../labs/built-in/real-limits';
-import { currentMode } from '../state/cluster';
-import type { LabRecords } from '../lab-state/lab-records';
+import { labCard, type LabCard } from '../../labs/built-in/catalog-index.ts';
+import { realLimit, realVariation } from '../../labs/built-in/real-limits.ts';
+import { currentMode } from '../state/cluster.ts';
+import type { LabRecords } from '../lab-state/lab-records.ts';
 import './lab-list.css';
-import { LabLink } from './LabLink';
-import { formatStep, statusOf } from '../guide/progress/next-lab';
-import { Thumbnail } from './thumbnail/Thumbnail';
-import { topicIcon } from './thumbnail/topic-icons';
+import { LabLink } from './LabLink.tsx';
+import { formatStep, statusOf } from '../guide/progress/next-lab.ts';
+import { Thumbnail } from './thumbnail/Thumbnail.tsx';
+import { topicIcon } from './thumbnail/topic-icons.ts';
 
 interface Item {
   readonly lab: LabCard;

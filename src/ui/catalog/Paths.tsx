@@ -1,16 +1,16 @@
 /** A tab for each learning path, and the chapters of the selected path. */
-import { t } from '../../i18n';
-import { isIncident } from '../../labs';
-import { LAB_PATHS } from '../../labs/built-in/catalog-index';
-import { SERIES_PATH } from '../../labs/built-in/puzzle-labs';
-import { hasManual } from '../kit/manual/links';
-import { PuzzleList } from '../guide/puzzles/PuzzleList';
-import { Tabs } from '../kit/controls/Tabs';
-import type { LabRecords } from '../lab-state/lab-records';
-import { GoOnCall } from '../guide/incident/GoOnCall';
-import { chaptersOf, type Chapter } from './chapters';
-import { LabList } from './LabList';
-import { Skills } from './Skills';
+import { t } from '../../i18n/index.ts';
+import { isIncident } from '../../labs/index.ts';
+import { LAB_PATHS } from '../../labs/built-in/catalog-index.ts';
+import { SERIES_PATH } from '../../labs/built-in/puzzle-labs.ts';
+import { hasManual } from '../kit/manual/links.ts';
+import { PuzzleList } from '../guide/puzzles/PuzzleList.tsx';
+import { Tabs } from '../kit/controls/Tabs.tsx';
+import type { LabRecords } from '../lab-state/lab-records.ts';
+import { GoOnCall } from '../guide/incident/GoOnCall.tsx';
+import { chaptersOf, type Chapter } from './chapters.ts';
+import { LabList } from './LabList.tsx';
+import { Skills } from './Skills.tsx';
 
 interface Props {
   readonly records: LabRecords;

@@ -1,14 +1,14 @@
 /** Export, import and reset of lab progress. */
 import { ClipboardList, Download, RotateCcw, Upload } from 'lucide-react';
 import { useState } from 'react';
-import { t } from '../../i18n';
-import { forgetLabs, type LabRecords } from '../lab-state/lab-records';
-import { offerStoredStep } from '../guide/steps/lab-steps';
-import { confirmLoss } from '../kit/controls/confirm-loss';
-import { EvictionWarning } from '../kit/EvictionWarning';
-import { requestPersistence } from '../kit/persistence';
-import { setCatalog, setDesk } from '../state/page-store';
-import { downloadProgress, importProgress } from '../guide/progress/progress-file';
+import { t } from '../../i18n/index.ts';
+import { forgetLabs, type LabRecords } from '../lab-state/lab-records.ts';
+import { offerStoredStep } from '../guide/steps/lab-steps.ts';
+import { confirmLoss } from '../kit/controls/confirm-loss.tsx';
+import { EvictionWarning } from '../kit/EvictionWarning.tsx';
+import { requestPersistence } from '../kit/persistence.ts';
+import { setCatalog, setDesk } from '../state/page-store.ts';
+import { downloadProgress, importProgress } from '../guide/progress/progress-file.ts';
 
 interface Props {
   readonly records: LabRecords;

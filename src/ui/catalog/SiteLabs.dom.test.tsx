@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { SiteCourses } from './SiteLabs';
+import { SiteCourses } from './SiteLabs.tsx';
 
 test("the catalog offers the site's own courses, in the term that the student has opened", async () => {
   const index = [

@@ -1,8 +1,8 @@
 /** The catalog's sections for the courses and labs that the site's owner has added. */
-import { t } from '../../i18n';
-import { Collection } from '../guide/lab-editor/Collection';
-import { useSiteLabs } from '../guide/lab-editor/site-labs';
-import { takeCourseUrl, useOwnCourses } from './courses';
+import { t } from '../../i18n/index.ts';
+import { Collection } from '../guide/lab-editor/Collection.tsx';
+import { useSiteLabs } from '../guide/lab-editor/site-labs.ts';
+import { takeCourseUrl, useOwnCourses } from './courses.ts';
 
 export function SiteCourses() {
   const courses = useOwnCourses();

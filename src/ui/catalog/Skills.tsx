@@ -1,12 +1,12 @@
 /** The skills of a learning path, as links to their practice tasks. */
 import { CircleCheck, CircleDashed } from 'lucide-react';
-import { t } from '../../i18n';
-import { labText } from '../../labs';
-import { labCard, PRACTICE_TASKS, type LabCard } from '../../labs/built-in/catalog-index';
-import { placementUrl, taskUrl } from '../guide/practice/links';
-import { taskTarget } from '../guide/practice/Offers';
-import { practiceIn } from '../guide/practice/schedule';
-import type { LabRecords } from '../lab-state/lab-records';
+import { t } from '../../i18n/index.ts';
+import { labText } from '../../labs/index.ts';
+import { labCard, PRACTICE_TASKS, type LabCard } from '../../labs/built-in/catalog-index.ts';
+import { placementUrl, taskUrl } from '../guide/practice/links.ts';
+import { taskTarget } from '../guide/practice/Offers.tsx';
+import { practiceIn } from '../guide/practice/schedule.ts';
+import type { LabRecords } from '../lab-state/lab-records.ts';
 import './skills.css';
 
 export function Skills({ path, records }: { readonly path: string; readonly records: LabRecords }) {

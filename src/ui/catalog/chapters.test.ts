@@ -1,7 +1,7 @@
 /** Tests for the chapters of the learning paths. */
 import { expect, test } from 'vitest';
-import { LAB_INDEX, LAB_PATHS } from '../../labs/built-in/catalog-index';
-import { chaptersOf, chapterTitles } from './chapters';
+import { LAB_INDEX, LAB_PATHS } from '../../labs/built-in/catalog-index.ts';
+import { chaptersOf, chapterTitles } from './chapters.ts';
 
 test('the chapters list every lab in order, at most six at a time', () => {
   const chapters = LAB_PATHS.flatMap(chaptersOf);

@@ -1,6 +1,6 @@
 /** The chapters of the learning paths: a few consecutive labs under one heading. */
-import { t } from '../../i18n';
-import type { LabCard, LabPath } from '../../labs/built-in/catalog-index';
+import { t } from '../../i18n/index.ts';
+import type { LabCard, LabPath } from '../../labs/built-in/catalog-index.ts';
 
 export interface Chapter {
   readonly title: string;

@@ -4,10 +4,10 @@ import {
   COURSE_INDEX,
   type Course,
   type CourseEntry,
-} from '../../labs/format/course';
-import { hasCourses, hasManual } from '../kit/manual/links';
-import { stored } from '../lab-state/lab-records';
-import { downloadHook, fetchJson } from './download-hook';
+} from '../../labs/format/course.ts';
+import { hasCourses, hasManual } from '../kit/manual/links.ts';
+import { stored } from '../lab-state/lab-records.ts';
+import { downloadHook, fetchJson } from './download-hook.ts';
 
 /** `plan` is a week's ID for its plan, '' for the teacher's overview, and undefined for the students' page. */
 export function courseUrl(

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { activate } from '../../i18n';
-import { translatorOf } from '../../i18n/catalog';
-import { withoutAccents } from '../../i18n/words';
-import { labText, loadContent } from '../../labs';
-import { LAB_INDEX } from '../../labs/built-in/catalog-index';
-import { explainWords } from '../guide/text/explain';
-import { searchLabs } from './search';
+import { activate } from '../../i18n/index.ts';
+import { translatorOf } from '../../i18n/catalog.ts';
+import { withoutAccents } from '../../i18n/words.ts';
+import { labText, loadContent } from '../../labs/index.ts';
+import { LAB_INDEX } from '../../labs/built-in/catalog-index.ts';
+import { explainWords } from '../guide/text/explain.ts';
+import { searchLabs } from './search.ts';
 
 const found = (query: string) =>
   searchLabs(query)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { searchLabs, similarQueries } from './search';
-import { ERROR_MESSAGES, SYNONYMS } from './search-terms';
+import { searchLabs, similarQueries } from './search.ts';
+import { ERROR_MESSAGES, SYNONYMS } from './search-terms.ts';
 
 const idsFor = (query: string) => searchLabs(query).map(({ lab }) => lab.id);
 

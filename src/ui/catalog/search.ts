@@ -1,12 +1,12 @@
 /** Lab search over titles, keywords, summaries, commands and error messages. */
-import { english, language, translated } from '../../i18n';
-import { memoized } from '../../lib/base';
-import { splitList, wordsOf } from '../../i18n/words';
-import { labText } from '../../labs';
-import { distance, nearest } from '../../lib/base';
-import { LAB_INDEX, type LabCard } from '../../labs/built-in/catalog-index';
-import { commandsIn } from '../../labs/built-in/lab-card';
-import { ERROR_MESSAGES, SYNONYMS } from './search-terms';
+import { english, language, translated } from '../../i18n/index.ts';
+import { memoized } from '../../lib/base/index.ts';
+import { splitList, wordsOf } from '../../i18n/words.ts';
+import { labText } from '../../labs/index.ts';
+import { distance, nearest } from '../../lib/base/index.ts';
+import { LAB_INDEX, type LabCard } from '../../labs/built-in/catalog-index.ts';
+import { commandsIn } from '../../labs/built-in/lab-card.ts';
+import { ERROR_MESSAGES, SYNONYMS } from './search-terms.ts';
 
 export interface LabMatch {
   readonly lab: LabCard;

@@ -1,14 +1,20 @@
 /** Search of the site's other pages: courses, puzzles, the teacher's page, the stack test and the manual. */
 import { useMemo } from 'react';
-import { t } from '../../i18n';
-import { wordsOf } from '../../i18n/words';
-import { puzzleWords, seriesWords } from '../../model/puzzles';
-import { PUZZLES } from '../../sim/experiments/puzzles/catalog';
-import { puzzleUrl } from '../guide/puzzles/links';
-import { hasCourses, hasManual, heldManual, manualAddress, manualUrl } from '../kit/manual/links';
-import type { SearchEntry } from '../kit/reader/search';
-import { takeCourseUrl, useCourses } from './courses';
-import { downloadHook, fetchJson } from './download-hook';
+import { t } from '../../i18n/index.ts';
+import { wordsOf } from '../../i18n/words.ts';
+import { puzzleWords, seriesWords } from '../../model/puzzles/index.ts';
+import { PUZZLES } from '../../sim/experiments/puzzles/catalog.ts';
+import { puzzleUrl } from '../guide/puzzles/links.ts';
+import {
+  hasCourses,
+  hasManual,
+  heldManual,
+  manualAddress,
+  manualUrl,
+} from '../kit/manual/links.ts';
+import type { SearchEntry } from '../kit/reader/search.ts';
+import { takeCourseUrl, useCourses } from './courses.ts';
+import { downloadHook, fetchJson } from './download-hook.ts';
 
 export interface SitePage {
   readonly group: string;
@@ -51,7 +57,7 @@ const useManualSearch = downloadHook(async () => {
   const held = JSON.parse(heldManual()?.textContent ?? '""') as string;
   const [, json] = /id="manual\.entries">([^<]*)/.exec(held) ?? [];
   const [{ searchIn }, entries] = await Promise.all([
-    import('../kit/reader/search'),
+    import('../kit/reader/search.ts'),
     json ? (JSON.parse(json) as SearchEntry[]) : fetchJson<SearchEntry[]>('manual/search.json'),
   ]);
   return searchIn(entries);

@@ -1,7 +1,7 @@
 /** Tests for the lab that the catalog leads with. */
 import { expect, test } from 'vitest';
-import { LAB_INDEX } from '../../labs/built-in/catalog-index';
-import { suggestedLab } from './suggested-lab';
+import { LAB_INDEX } from '../../labs/built-in/catalog-index.ts';
+import { suggestedLab } from './suggested-lab.ts';
 
 const begun = (touched: number) => ({ step: 1, steps: 5, title: '', isDone: false, touched });
 const done = (touched: number) => ({ ...begun(touched), isDone: true });

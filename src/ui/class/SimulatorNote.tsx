@@ -1,6 +1,6 @@
 /** A note for pages that real mode serves, where an assignment's link leaves the real engines. */
-import { t } from '../../i18n';
-import { hasBackend } from '../state/mode';
+import { t } from '../../i18n/index.ts';
+import { hasBackend } from '../state/mode.ts';
 
 export function SimulatorNote() {
   if (!hasBackend()) return null;

@@ -1,5 +1,5 @@
 /** WebSockets to the class server, which also served this page. */
-import { FILES_PATH } from '../../labs/class';
+import { FILES_PATH } from '../../labs/class/index.ts';
 
 const ANSWER_MS = 5000;
 

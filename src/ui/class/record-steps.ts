@@ -1,12 +1,18 @@
 /** Records a student's work on the open lab: when each check passed, hints, time and errors. */
-import { errorMessage, failingText, isComplete, recordWork, shortened } from '../../labs/class';
-import type { StepWork, WorkByStep } from '../../labs/class';
-import { failureOf } from '../../model';
-import { useShownHints } from '../guide/steps/Hints';
-import { isCatchingUp, useLab, type LabState } from '../lab-state/lab-store';
-import { useWhy, whyHintsIn } from '../lab-state/why-store';
-import { useCluster } from '../state/cluster-store';
-import { typedFacts, typedLines, useCommands } from '../state/command-store';
+import {
+  errorMessage,
+  failingText,
+  isComplete,
+  recordWork,
+  shortened,
+} from '../../labs/class/index.ts';
+import type { StepWork, WorkByStep } from '../../labs/class/index.ts';
+import { failureOf } from '../../model/index.ts';
+import { useShownHints } from '../guide/steps/Hints.tsx';
+import { isCatchingUp, useLab, type LabState } from '../lab-state/lab-store.ts';
+import { useWhy, whyHintsIn } from '../lab-state/why-store.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { typedFacts, typedLines, useCommands } from '../state/command-store.ts';
 
 const TICK_MS = 2000;
 

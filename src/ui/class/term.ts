@@ -1,5 +1,5 @@
 /** The teacher's current term, which courses and new assignments start with. */
-import { store, stored } from '../lab-state/lab-records';
+import { store, stored } from '../lab-state/lab-records.ts';
 
 const KEY = 'drydock.term';
 

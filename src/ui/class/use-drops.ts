@@ -1,6 +1,6 @@
 /** Files and folders that are dropped anywhere on the teacher's page. */
 import { useEffect } from 'react';
-import { gatherFiles } from '../kit/dropped-files';
+import { gatherFiles } from '../kit/dropped-files.ts';
 
 export interface Drop {
   /** The name of the first file or folder. */

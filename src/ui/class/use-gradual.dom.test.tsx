@@ -1,6 +1,6 @@
 import { act, renderHook, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { useGradual } from './use-gradual';
+import { useGradual } from './use-gradual.ts';
 
 test('a long table starts with one step of rows, and grows until it has them all', async () => {
   const { result } = renderHook(() => useGradual(25, () => 10));

@@ -1,8 +1,8 @@
 /** The question with which a demo ends. */
-import type { Demo } from '../../host';
-import { t } from '../../i18n';
-import { readWhatIf } from '../../labs/texts';
-import { shownText } from '../views/what-if/words';
+import type { Demo } from '../../host/index.ts';
+import { t } from '../../i18n/index.ts';
+import { readWhatIf } from '../../labs/texts.ts';
+import { shownText } from '../views/what-if/words.ts';
 
 /** Undefined if the demo has no what-if. */
 export function whatIfQuestion(demo: Demo): string | undefined {

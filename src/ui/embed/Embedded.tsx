@@ -1,30 +1,30 @@
 /** An embedded cluster: its view, its terminals, and a footer with controls. */
 import { ExternalLink, Pause, Play, RotateCcw } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { rich } from '../kit/language';
-import { t, translated } from '../../i18n';
-import { Canvas } from '../workspace/Canvas';
-import { Boundary } from '../errors/Boundary';
-import { lazyPart } from '../errors/lazy-part';
-import { AdviserPlace } from '../guide/adviser/AdviserPlace';
-import { Why } from '../guide/why/Why';
-import { LazyInspector } from '../views/inspector/LazyInspector';
-import { WaitingNote } from '../sharing/StallNotice';
-import { watchCluster } from '../sharing/waiting';
-import { useCluster } from '../state/cluster-store';
-import { usePage } from '../state/page-store';
-import { TerminalPanel } from '../terminal/TerminalPanel';
-import { useFoldsPicture } from '../terminal/use-work';
-import { CALLS } from './calls';
+import { rich } from '../kit/language.ts';
+import { t, translated } from '../../i18n/index.ts';
+import { Canvas } from '../workspace/Canvas.tsx';
+import { Boundary } from '../errors/Boundary.tsx';
+import { lazyPart } from '../errors/lazy-part.tsx';
+import { AdviserPlace } from '../guide/adviser/AdviserPlace.tsx';
+import { Why } from '../guide/why/Why.tsx';
+import { LazyInspector } from '../views/inspector/LazyInspector.tsx';
+import { WaitingNote } from '../sharing/StallNotice.tsx';
+import { watchCluster } from '../sharing/waiting.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { usePage } from '../state/page-store.ts';
+import { TerminalPanel } from '../terminal/TerminalPanel.tsx';
+import { useFoldsPicture } from '../terminal/use-work.ts';
+import { CALLS } from './calls.ts';
 import './embed.css';
-import { useMistakes } from './mistakes';
-import type { EmbedOptions } from './options';
-import { stopTime, usePace } from './pace';
-import { noteReset } from './reader-input';
-import { beginAgain, startedAt } from './start-state';
-import { LanguageMenu } from '../kit/translation/LanguageMenu';
+import { useMistakes } from './mistakes.ts';
+import type { EmbedOptions } from './options.ts';
+import { stopTime, usePace } from './pace.ts';
+import { noteReset } from './reader-input.ts';
+import { beginAgain, startedAt } from './start-state.ts';
+import { LanguageMenu } from '../kit/translation/LanguageMenu.tsx';
 
-const WebPage = lazyPart(() => import('../terminal/web/WebPage').then((m) => m.WebPage));
+const WebPage = lazyPart(() => import('../terminal/web/WebPage.tsx').then((m) => m.WebPage));
 
 export function Embedded({ options }: { readonly options: EmbedOptions }) {
   const { view, hasTerminal, caption, commands, run } = options;

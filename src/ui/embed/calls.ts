@@ -1,16 +1,16 @@
 /** The calls that a host page's scripts can make to an embedded cluster. */
-import { simulated } from '../state/cluster';
-import { usePage } from '../state/page-store';
-import { linkTo } from '../state/run/run-link';
-import { runSoFar } from '../state/seek';
-import { clusterState } from './cluster-state';
-import type { ClusterCalls } from './protocol';
-import { screenOf, sessionOf } from './hands';
-import { stopTime, whileItRuns } from './pace';
-import { play } from './play';
-import { noteScripted } from './reader-input';
-import { beginAgain, goTo, hasLeftStart, startedAt } from './start-state';
-import { forgetPrinted, waitFor } from './wait-for';
+import { simulated } from '../state/cluster.ts';
+import { usePage } from '../state/page-store.ts';
+import { linkTo } from '../state/run/run-link.ts';
+import { runSoFar } from '../state/seek.ts';
+import { clusterState } from './cluster-state.ts';
+import type { ClusterCalls } from './protocol.ts';
+import { screenOf, sessionOf } from './hands.ts';
+import { stopTime, whileItRuns } from './pace.ts';
+import { play } from './play.ts';
+import { noteScripted } from './reader-input.ts';
+import { beginAgain, goTo, hasLeftStart, startedAt } from './start-state.ts';
+import { forgetPrinted, waitFor } from './wait-for.ts';
 
 /** The same calls, which may be asynchronous. */
 type Calls = {

@@ -1,7 +1,7 @@
 /** A summary of the cluster for the host page's scripts. */
-import { activeRole } from '../../model';
-import { useCluster } from '../state/cluster-store';
-import type { ClusterState } from './embed-api';
+import { activeRole } from '../../model/index.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import type { ClusterState } from './embed-api.ts';
 
 export function clusterState(): ClusterState {
   const { clock, model } = useCluster.getState();

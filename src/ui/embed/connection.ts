@@ -3,11 +3,11 @@
  * connect, because an embed is new and holds no user data.
  * Untranslated: the embed API's errors are for programmers.
  */
-import { askForLanguage } from '../kit/translation/choice';
-import { showTheme } from '../state/page-store';
-import type { ClusterEvents } from './embed-api';
-import type { Call, ClusterCalls, FrameMessage } from './protocol';
-import { onTurnKeys } from './turn-keys';
+import { askForLanguage } from '../kit/translation/choice.ts';
+import { showTheme } from '../state/page-store.ts';
+import type { ClusterEvents } from './embed-api.ts';
+import type { Call, ClusterCalls, FrameMessage } from './protocol.ts';
+import { onTurnKeys } from './turn-keys.ts';
 
 export type Emit = <Name extends keyof ClusterEvents>(
   name: Name,

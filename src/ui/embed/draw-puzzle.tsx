@@ -1,14 +1,14 @@
 /** An embedded puzzle. It has no cluster, and stores nothing. */
 import { createRef, useImperativeHandle } from 'react';
 import { flushSync } from 'react-dom';
-import { t } from '../../i18n';
-import { formatMoves, puzzleNamed, type Puzzle } from '../../sim/experiments/puzzles';
-import { Boundary } from '../errors/Boundary';
-import { renderPage } from '../kit/render';
-import { puzzleUrl, unknownText } from '../guide/puzzles/links';
-import { Player } from '../guide/puzzles/Player';
-import { usePlay, type Play } from '../guide/puzzles/use-play';
-import { connect } from './connection';
+import { t } from '../../i18n/index.ts';
+import { formatMoves, puzzleNamed, type Puzzle } from '../../sim/experiments/puzzles/index.ts';
+import { Boundary } from '../errors/Boundary.tsx';
+import { renderPage } from '../kit/render.tsx';
+import { puzzleUrl, unknownText } from '../guide/puzzles/links.ts';
+import { Player } from '../guide/puzzles/Player.tsx';
+import { usePlay, type Play } from '../guide/puzzles/use-play.ts';
+import { connect } from './connection.ts';
 import './embed.css';
 
 const shown = createRef<Play>();

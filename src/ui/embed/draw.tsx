@@ -1,23 +1,23 @@
 /** Renders an embed: a view, a terminal or both, with its own cluster. */
-import { t } from '../../i18n';
-import { isLarge } from '../../api';
-import { Boundary } from '../errors/Boundary';
-import { reloadWith } from '../errors/reload';
-import { watchPage } from '../errors/watch-page';
-import { startSession } from '../state/cluster';
-import { setView, showTerminal } from '../state/page-store';
-import { followBranches } from '../state/branches';
-import { followSeeks } from '../state/seek';
-import { reopen } from '../runs/way-back';
-import { followLargeCluster } from '../views/large/follow-lazily';
-import { Embedded } from './Embedded';
-import { checkAttributes } from './mistakes';
-import { embedOptions } from './options';
-import { firstWanted, keepPace, watchSight } from './pace';
-import { listenToPage } from './port';
-import { begin } from './start-state';
-import { listenToTerminals } from './wait-for';
-import { renderPage } from '../kit/render';
+import { t } from '../../i18n/index.ts';
+import { isLarge } from '../../api/index.ts';
+import { Boundary } from '../errors/Boundary.tsx';
+import { reloadWith } from '../errors/reload.ts';
+import { watchPage } from '../errors/watch-page.ts';
+import { startSession } from '../state/cluster.ts';
+import { setView, showTerminal } from '../state/page-store.ts';
+import { followBranches } from '../state/branches.ts';
+import { followSeeks } from '../state/seek.ts';
+import { reopen } from '../runs/way-back.ts';
+import { followLargeCluster } from '../views/large/follow-lazily.ts';
+import { Embedded } from './Embedded.tsx';
+import { checkAttributes } from './mistakes.ts';
+import { embedOptions } from './options.ts';
+import { firstWanted, keepPace, watchSight } from './pace.ts';
+import { listenToPage } from './port.ts';
+import { begin } from './start-state.ts';
+import { listenToTerminals } from './wait-for.ts';
+import { renderPage } from '../kit/render.tsx';
 
 export function draw(place: HTMLElement): void {
   const options = embedOptions(location);
@@ -31,7 +31,7 @@ export function draw(place: HTMLElement): void {
     const { run, session } = options;
     if (
       isLarge(session.nodes) &&
-      !(await import('../views/large/admit')).admit(place, session.nodes)
+      !(await import('../views/large/admit.tsx')).admit(place, session.nodes)
     )
       // untranslated: an error of the embed API
       throw new Error('This cluster is too large for this device.');

@@ -4,12 +4,12 @@
  * (`scripts/build/classic-scripts.ts`).
  * Untranslated: its errors are for programmers.
  */
-import { readTextFile } from '../../host/platform/text-file';
-import { languageFor, tagFor } from '../../i18n/standalone';
-import type * as limits from '../../labs/files';
-import { followTheme, themeAround } from './host-theme';
-import type { Call, ClusterCalls, ClusterElement, Kept, FrameMessage } from './protocol';
-import type { ClusterState, CommandAnswer } from './embed-api';
+import { readTextFile } from '../../host/platform/text-file.ts';
+import { languageFor, tagFor } from '../../i18n/standalone.ts';
+import type * as limits from '../../labs/files/index.ts';
+import { followTheme, themeAround } from './host-theme.ts';
+import type { Call, ClusterCalls, ClusterElement, Kept, FrameMessage } from './protocol.ts';
+import type { ClusterState, CommandAnswer } from './embed-api.ts';
 
 interface Waiting {
   readonly call: Call;

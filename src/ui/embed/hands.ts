@@ -2,12 +2,12 @@
  * Terminal input and screen reading for scripts and initial commands.
  * Untranslated: the embed API's errors are for programmers.
  */
-import { keysOfLine, type ScriptDriver } from '../../host/run/play-script';
-import { currentModel, useCluster } from '../state/cluster-store';
-import { usePage } from '../state/page-store';
-import { terminalOf, type TerminalSession } from '../terminal/terminal-session';
-import { promptWatcher } from './prompt-watcher';
-import { noteScripted } from './reader-input';
+import { keysOfLine, type ScriptDriver } from '../../host/run/play-script.ts';
+import { currentModel, useCluster } from '../state/cluster-store.ts';
+import { usePage } from '../state/page-store.ts';
+import { terminalOf, type TerminalSession } from '../terminal/terminal-session.ts';
+import { promptWatcher } from './prompt-watcher.ts';
+import { noteScripted } from './reader-input.ts';
 
 /** How long to wait for a command, in virtual time. */
 const PATIENCE_US = 120_000_000;

@@ -3,10 +3,10 @@
  * Untranslated: syntax errors are for authors.
  */
 import { create } from 'zustand';
-import { NEWEST } from '../../api/versions';
-import { nearest } from '../../lib/base';
-import type { ClusterEvents } from './embed-api';
-import { ATTRIBUTE_NAMES, valueMistake, viewsIn } from './talk/cluster-attributes';
+import { NEWEST } from '../../api/versions/index.ts';
+import { nearest } from '../../lib/base/index.ts';
+import type { ClusterEvents } from './embed-api.ts';
+import { ATTRIBUTE_NAMES, valueMistake, viewsIn } from './talk/cluster-attributes.ts';
 
 type Mistake = ClusterEvents['problem'];
 

@@ -1,9 +1,9 @@
 /** An embed's URL options: `?embed=1&view=raft terminal&nodes=3&commands=...`. */
-import { parseRun } from '../../host';
-import { viewNamed, type ViewName } from '../state/view-names';
-import { readRun } from '../state/run/read-run';
-import type { SharedRun } from '../state/run/run-link';
-import { optionsFromAddress, type SessionOptions } from '../state/cluster';
+import { parseRun } from '../../host/index.ts';
+import { viewNamed, type ViewName } from '../state/view-names.ts';
+import { readRun } from '../state/run/read-run.ts';
+import type { SharedRun } from '../state/run/run-link.ts';
+import { optionsFromAddress, type SessionOptions } from '../state/cluster.ts';
 
 export interface EmbedOptions {
   readonly session: SessionOptions;

@@ -1,6 +1,6 @@
 /** Runs an embedded cluster only while it is visible or a script is waiting on it, unless it has been paused. */
 import { create } from 'zustand';
-import { host } from '../state/cluster';
+import { host } from '../state/cluster.ts';
 
 interface Pace {
   readonly isSeen: boolean;

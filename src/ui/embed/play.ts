@@ -1,17 +1,17 @@
 /** The script driver for an embedded cluster's initial commands, and for its `play` method. */
-import { SECOND_US } from '../../lib/base';
-import { failureText, playAction, type ScriptDriver } from '../../host/run/play-script';
-import { scriptCommand } from '../../labs';
-import { parseCheck, parseScript, problemText } from '../../labs/texts';
-import { commandFacts, failureOf, nodeNamed } from '../../model';
-import { scriptReads } from '../lab-state/script-reads';
-import { simulated } from '../state/cluster';
-import { currentModel, useCluster } from '../state/cluster-store';
-import { syncState } from '../state/cluster-waits';
-import { useCommands } from '../state/command-store';
-import { sessionOf, typeLine } from './hands';
-import { noteScripted } from './reader-input';
-import { pass, waitFor } from './wait-for';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { failureText, playAction, type ScriptDriver } from '../../host/run/play-script.ts';
+import { scriptCommand } from '../../labs/index.ts';
+import { parseCheck, parseScript, problemText } from '../../labs/texts.ts';
+import { commandFacts, failureOf, nodeNamed } from '../../model/index.ts';
+import { scriptReads } from '../lab-state/script-reads.ts';
+import { simulated } from '../state/cluster.ts';
+import { currentModel, useCluster } from '../state/cluster-store.ts';
+import { syncState } from '../state/cluster-waits.ts';
+import { useCommands } from '../state/command-store.ts';
+import { sessionOf, typeLine } from './hands.ts';
+import { noteScripted } from './reader-input.ts';
+import { pass, waitFor } from './wait-for.ts';
 
 /** The timeout for a wait, in seconds of virtual time. */
 const PATIENCE_S = 300;

@@ -1,15 +1,15 @@
 /** The calls and events that an embedded cluster offers its host page. */
-import { useCluster } from '../state/cluster-store';
-import { useCommands } from '../state/command-store';
-import { leaderName } from '../state/session';
-import { CALLS } from './calls';
-import { clusterState } from './cluster-state';
-import { useMistakes } from './mistakes';
-import { whileItRuns } from './pace';
-import { watchReader } from './reader-input';
-import { startedAt } from './start-state';
-import { connect, type Emit } from './connection';
-import type { ClusterState } from './embed-api';
+import { useCluster } from '../state/cluster-store.ts';
+import { useCommands } from '../state/command-store.ts';
+import { leaderName } from '../state/session.ts';
+import { CALLS } from './calls.ts';
+import { clusterState } from './cluster-state.ts';
+import { useMistakes } from './mistakes.ts';
+import { whileItRuns } from './pace.ts';
+import { watchReader } from './reader-input.ts';
+import { startedAt } from './start-state.ts';
+import { connect, type Emit } from './connection.ts';
+import type { ClusterState } from './embed-api.ts';
 
 /** The minimum interval between change events. */
 const CHANGE_MS = 200;

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import { useCluster } from '../state/cluster-store';
-import { promptWatcher } from './prompt-watcher';
+import { useCluster } from '../state/cluster-store.ts';
+import { promptWatcher } from './prompt-watcher.ts';
 
 const { clock } = useCluster.getState();
 afterEach(() => useCluster.setState({ clock }));

@@ -1,7 +1,7 @@
 /** Prompt detection for scripts. A program's question has no marker, so it shows only as a pause in the output. */
-import { endsInPrompt } from '../../labs';
-import { useCluster } from '../state/cluster-store';
-import type { TerminalSession } from '../terminal/terminal-session';
+import { endsInPrompt } from '../../labs/index.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import type { TerminalSession } from '../terminal/terminal-session.ts';
 
 /** Returns a test for whether the shell, or a program in it, is waiting for input. */
 export function promptWatcher(

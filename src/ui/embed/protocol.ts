@@ -1,5 +1,5 @@
 /** The messages between an embedded cluster and its host page. */
-import type { ClusterEvents, ClusterState, CommandAnswer, DrydockCluster } from './embed-api';
+import type { ClusterEvents, ClusterState, CommandAnswer, DrydockCluster } from './embed-api.ts';
 
 /** The calls that the iframe handles. */
 export interface ClusterCalls {

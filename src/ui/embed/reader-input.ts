@@ -1,8 +1,8 @@
 /** The reader's own input in an embed, as opposed to that of its scripts. */
-import { SECOND_US } from '../../lib/base';
-import { simulated } from '../state/cluster';
-import { useCommands } from '../state/command-store';
-import type { ClusterEvents } from './embed-api';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { simulated } from '../state/cluster.ts';
+import { useCommands } from '../state/command-store.ts';
+import type { ClusterEvents } from './embed-api.ts';
 
 type Listener = (input: ClusterEvents['interact']) => void;
 

@@ -1,15 +1,15 @@
 /** Links that are shared during and after a rewind. */
 import { render, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { parseRun } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import { expectText, fill, valueOf } from '../../testing/dom';
-import { CALLS } from './calls';
-import { simulated, startSession } from '../state/cluster';
-import { readRun } from '../state/run/read-run';
-import type { SharedRun } from '../state/run/run-link';
-import { seekTo } from '../state/seek';
-import { Share } from '../sharing/Share';
+import { parseRun } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { expectText, fill, valueOf } from '../../testing/dom.ts';
+import { CALLS } from './calls.ts';
+import { simulated, startSession } from '../state/cluster.ts';
+import { readRun } from '../state/run/read-run.ts';
+import type { SharedRun } from '../state/run/run-link.ts';
+import { seekTo } from '../state/seek.ts';
+import { Share } from '../sharing/Share.tsx';
 
 beforeAll(async () => {
   await startSession({ nodes: 1, seed: 1, kind: 'inline' });

@@ -1,14 +1,14 @@
 /** An embedded cluster's initial state: a saved run, commands typed for the reader, or both. */
-import { forgetCommands, knowLines } from '../state/command-store';
-import { host, hostStarted, simulated } from '../state/cluster';
-import { useCluster } from '../state/cluster-store';
-import { syncState } from '../state/cluster-waits';
-import { showError } from '../state/page-store';
-import { repeating, seeksFinished, seekTo } from '../state/seek';
-import { noteMistake } from './mistakes';
-import type { EmbedOptions } from './options';
-import { stopTime, whileItRuns } from './pace';
-import { cancelPlays, play } from './play';
+import { forgetCommands, knowLines } from '../state/command-store.ts';
+import { host, hostStarted, simulated } from '../state/cluster.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { syncState } from '../state/cluster-waits.ts';
+import { showError } from '../state/page-store.ts';
+import { repeating, seeksFinished, seekTo } from '../state/seek.ts';
+import { noteMistake } from './mistakes.ts';
+import type { EmbedOptions } from './options.ts';
+import { stopTime, whileItRuns } from './pace.ts';
+import { cancelPlays, play } from './play.ts';
 
 /** Undefined until the initial state is reached. */
 let begunAt: number | undefined;

@@ -2,11 +2,11 @@
  * Waits for scripts: until a lab check passes, or a terminal prints some text.
  * Untranslated: the embed API's errors are for programmers.
  */
-import { stripControls } from '../../labs';
-import { parseSentence, plainSentence } from '../../labs/texts';
-import { useCluster } from '../state/cluster-store';
-import { onPrinted } from '../terminal/terminal-session';
-import { checkView } from '../state/check-view';
+import { stripControls } from '../../labs/index.ts';
+import { parseSentence, plainSentence } from '../../labs/texts.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { onPrinted } from '../terminal/terminal-session.ts';
+import { checkView } from '../state/check-view.ts';
 
 /** How much of each terminal's output is kept. */
 const PRINTED_MAX = 20_000;
@@ -47,7 +47,7 @@ export function waitFor(
   check = parseSentence(plainSentence(what)),
 ): Promise<void> {
   if (useCluster.getState().outline)
-    void import('../views/large/follow').then((m) => m.followNodesIn(what));
+    void import('../views/large/follow.ts').then((m) => m.followNodesIn(what));
   const { now } = useCluster.getState().clock;
   const holds = () => {
     if (!check) return Object.values(printed).some((text) => text.includes(what));

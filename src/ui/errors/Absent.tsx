@@ -1,8 +1,8 @@
 /** Shown instead of a component whose code failed to load. It keeps retrying. */
 import { useCallback, useEffect, useState } from 'react';
-import { t } from '../../i18n';
-import type { NotLoaded } from './lazy-part';
-import { reload } from './reload';
+import { t } from '../../i18n/index.ts';
+import type { NotLoaded } from './lazy-part.tsx';
+import { reload } from './reload.ts';
 
 const AGAIN_MS = 10_000;
 

@@ -1,10 +1,10 @@
 /** An error boundary: a failed component shows a message in its place, and the rest of the page keeps working. */
 import { Component, type ReactNode } from 'react';
-import { t } from '../../i18n';
-import { Absent } from './Absent';
-import { CopyReport } from './CopyReport';
-import { noteViewFault } from '../state/fault-store';
-import { NotLoaded } from './lazy-part';
+import { t } from '../../i18n/index.ts';
+import { Absent } from './Absent.tsx';
+import { CopyReport } from './CopyReport.tsx';
+import { noteViewFault } from '../state/fault-store.ts';
+import { NotLoaded } from './lazy-part.tsx';
 import './faults.css';
 
 interface Props {

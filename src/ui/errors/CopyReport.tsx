@@ -1,9 +1,9 @@
 /** The button that copies a bug report with all recorded faults, and the link to the form that takes it. */
 import { useState } from 'react';
-import { localized, t } from '../../i18n';
-import { copyText } from '../kit/clipboard';
-import { useFaults } from '../state/fault-store';
-import { reportOf } from './report';
+import { localized, t } from '../../i18n/index.ts';
+import { copyText } from '../kit/clipboard.ts';
+import { useFaults } from '../state/fault-store.ts';
+import { reportOf } from './report.ts';
 
 const WORDS = localized(
   () =>

@@ -1,8 +1,8 @@
 /** The notice for a node that crashed because of a bug in Drydock, with a button to restart it. */
-import { t } from '../../i18n';
-import { nodeNamed } from '../../model';
-import { useModel } from '../state/cluster-store';
-import { chaos } from '../state/session';
+import { t } from '../../i18n/index.ts';
+import { nodeNamed } from '../../model/index.ts';
+import { useModel } from '../state/cluster-store.ts';
+import { chaos } from '../state/session.ts';
 import './faults.css';
 
 /** Sends the same input as powering on after a power cut. */

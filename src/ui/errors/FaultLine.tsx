@@ -1,8 +1,8 @@
 /** A status line for contained Drydock bugs that aren't reported anywhere else. */
 import { X } from 'lucide-react';
-import { t } from '../../i18n';
-import { CopyReport } from './CopyReport';
-import { closeFaults, faultText, useFaults } from '../state/fault-store';
+import { t } from '../../i18n/index.ts';
+import { CopyReport } from './CopyReport.tsx';
+import { closeFaults, faultText, useFaults } from '../state/fault-store.ts';
 import './faults.css';
 
 export function FaultLine() {

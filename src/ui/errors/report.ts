@@ -2,12 +2,12 @@
  * The text of a bug report: version, browser, error messages, and a link to the run.
  * Untranslated: reports are for Drydock's maintainers.
  */
-import { inEnglish } from '../../i18n';
-import { currentMode, host } from '../state/cluster';
-import { additionsIn } from '../state/run/private-additions';
-import { wholeRun } from '../state/seek';
-import { formatClock } from '../state/virtual-time';
-import { faultText, type SeenFault } from '../state/fault-store';
+import { inEnglish } from '../../i18n/index.ts';
+import { currentMode, host } from '../state/cluster.ts';
+import { additionsIn } from '../state/run/private-additions.ts';
+import { wholeRun } from '../state/seek.ts';
+import { formatClock } from '../state/virtual-time.ts';
+import { faultText, type SeenFault } from '../state/fault-store.ts';
 
 /** Issue trackers reject longer texts. */
 const LINK_MAX = 50_000;
@@ -35,8 +35,8 @@ async function linkToRun(): Promise<string> {
     // Reports go to a public tracker.
     if (additionsIn(run.run).length > 0)
       return 'left out, because it contains private files or values that were added after a drop';
-    const { addressOf } = await import('../state/run/run-link');
-    const { masked } = await import('../state/run/mask-run');
+    const { addressOf } = await import('../state/run/run-link.ts');
+    const { masked } = await import('../state/run/mask-run.ts');
     const link = addressOf(location.href, await masked(run));
     return link.length > LINK_MAX ? 'too long for a report; use Share to save it as a file' : link;
   } catch (error) {

@@ -1,6 +1,6 @@
 /** Records errors outside React rendering, such as in event handlers and promises. */
-import { t } from '../../i18n';
-import { noteViewFault } from '../state/fault-store';
+import { t } from '../../i18n/index.ts';
+import { noteViewFault } from '../state/fault-store.ts';
 
 /** These types indicate bugs. Expected failures, such as network errors, use other types. */
 const isMistake = (error: unknown) =>

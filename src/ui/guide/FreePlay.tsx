@@ -1,10 +1,10 @@
 /** A phone's guide while no lab is open. */
-import { markdownHtml } from '../../labs/markdown';
+import { markdownHtml } from '../../labs/markdown.ts';
 import { ArrowRight } from 'lucide-react';
-import { t } from '../../i18n';
-import { useModel } from '../state/cluster-store';
-import { setCatalog } from '../state/page-store';
-import { ProseHtml } from './text/Prose';
+import { t } from '../../i18n/index.ts';
+import { useModel } from '../state/cluster-store.ts';
+import { setCatalog } from '../state/page-store.ts';
+import { ProseHtml } from './text/Prose.tsx';
 
 export function FreePlay() {
   const hasSwarm = useModel(({ swarms }) => swarms.length > 0);

@@ -1,32 +1,32 @@
 /** A lab in the guide, one step at a time. */
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { t, translated } from '../../i18n';
-import { isDocument, openCard } from '../../labs';
-import type { ClusterModel } from '../../model';
-import { lazyPart } from '../errors/lazy-part';
-import { currentMode } from '../state/cluster';
-import { currentModel } from '../state/cluster-store';
-import { Announcer } from './steps/Announcer';
-import { useDirectedScreen } from './screen/direct-screen';
-import { ForeignNote } from './setup/ForeignNote';
-import { loadText } from './setup/lab-loading';
-import { DRAFT, useLab, type LabState } from '../lab-state/lab-store';
-import { recordAttempt } from './practice/record-attempt';
-import { useSpotlight } from './screen/spotlight';
-import { StepActions } from './steps/StepActions';
-import { Steps } from './steps/Steps';
-import { StepHelp, StepText } from './steps/StepText';
-import { useCardInView } from './steps/use-card-in-view';
+import { t, translated } from '../../i18n/index.ts';
+import { isDocument, openCard } from '../../labs/index.ts';
+import type { ClusterModel } from '../../model/index.ts';
+import { lazyPart } from '../errors/lazy-part.tsx';
+import { currentMode } from '../state/cluster.ts';
+import { currentModel } from '../state/cluster-store.ts';
+import { Announcer } from './steps/Announcer.tsx';
+import { useDirectedScreen } from './screen/direct-screen.ts';
+import { ForeignNote } from './setup/ForeignNote.tsx';
+import { loadText } from './setup/lab-loading.ts';
+import { DRAFT, useLab, type LabState } from '../lab-state/lab-store.ts';
+import { recordAttempt } from './practice/record-attempt.ts';
+import { useSpotlight } from './screen/spotlight.ts';
+import { StepActions } from './steps/StepActions.tsx';
+import { Steps } from './steps/Steps.tsx';
+import { StepHelp, StepText } from './steps/StepText.tsx';
+import { useCardInView } from './steps/use-card-in-view.ts';
 
-const Finished = lazyPart(() => import('./progress/Finished').then((m) => m.Finished));
-const Elsewhere = lazyPart(() => import('./lab-editor/Elsewhere').then((m) => m.Elsewhere));
-const Lacks = lazyPart(() => import('./lab-editor/Lacks').then((m) => m.Lacks));
-const Preparation = lazyPart(() => import('./setup/Preparation').then((m) => m.Preparation));
-const CleanStart = lazyPart(() => import('./real-mode/CleanStart').then((m) => m.CleanStart));
-const RealLimit = lazyPart(() => import('./real-mode/RealLimit').then((m) => m.RealLimit));
+const Finished = lazyPart(() => import('./progress/Finished.tsx').then((m) => m.Finished));
+const Elsewhere = lazyPart(() => import('./lab-editor/Elsewhere.tsx').then((m) => m.Elsewhere));
+const Lacks = lazyPart(() => import('./lab-editor/Lacks.tsx').then((m) => m.Lacks));
+const Preparation = lazyPart(() => import('./setup/Preparation.tsx').then((m) => m.Preparation));
+const CleanStart = lazyPart(() => import('./real-mode/CleanStart.tsx').then((m) => m.CleanStart));
+const RealLimit = lazyPart(() => import('./real-mode/RealLimit.tsx').then((m) => m.RealLimit));
 
 const LessonDocument = lazyPart(() =>
-  import('./document/LessonDocument').then((m) => m.LessonDocument),
+  import('./document/LessonDocument.tsx').then((m) => m.LessonDocument),
 );
 
 useLab.subscribe(recordAttempt);

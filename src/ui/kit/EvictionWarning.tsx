@@ -1,7 +1,7 @@
 /** A warning for browsers that have not granted persistent storage. */
 import { useEffect, useState, type ReactNode } from 'react';
-import { t } from '../../i18n';
-import { isPersistent } from './persistence';
+import { t } from '../../i18n/index.ts';
+import { isPersistent } from './persistence.ts';
 
 interface Props {
   readonly what: string;

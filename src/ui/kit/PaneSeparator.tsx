@@ -1,5 +1,5 @@
 /** The divider between two panes. A double-click maximizes one pane, and another restores the layout. */
-import { t } from '../../i18n';
+import { t } from '../../i18n/index.ts';
 import { Separator } from 'react-resizable-panels';
 
 interface Props {

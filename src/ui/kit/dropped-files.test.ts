@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { entriesOf } from '../../testing/dropped-entries';
-import { gatherFiles } from './dropped-files';
+import { entriesOf } from '../../testing/dropped-entries.ts';
+import { gatherFiles } from './dropped-files.ts';
 
 /** A dropped folder as Chromium lists it, 100 entries at a time. */
 function dropped(count: number, size: number) {

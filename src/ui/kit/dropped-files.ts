@@ -1,7 +1,7 @@
 /** The files of a dropped folder, and the limits on their number and size. */
-import { t } from '../../i18n';
-import { inBatches } from './in-slices';
-import type { Choice, ChoiceOptions } from '../../labs/folders';
+import { t } from '../../i18n/index.ts';
+import { inBatches } from './in-slices.ts';
+import type { Choice, ChoiceOptions } from '../../labs/folders/index.ts';
 
 const FILES_MAX = 2000;
 export const BYTES_MAX = 32 << 20;
@@ -39,7 +39,7 @@ async function gather(
   options: Omit<ChoiceOptions, 'filesMax'>,
 ): Promise<Gathered> {
   const { bulkiestFolder, chooseFiles, readAsync, TooManyFiles } =
-    await import('../../labs/folders');
+    await import('../../labs/folders/index.ts');
   const known = new Map<string, FileSystemEntry>();
   const list = async (path: string) => {
     const max = options.isTracked ? LISTED_MAX.tracked : LISTED_MAX.any;
@@ -87,7 +87,7 @@ export async function gatherListed(
   listed: readonly Found[],
   include: readonly string[] = [],
 ): Promise<Gathered> {
-  const { chooseFiles, folderOfFiles, readAsync } = await import('../../labs/folders');
+  const { chooseFiles, folderOfFiles, readAsync } = await import('../../labs/folders/index.ts');
   const byPath = new Map(listed.map((found) => [found.path, found]));
   const folder = folderOfFiles(byPath.keys(), () => undefined);
   const choice = await readAsync(chooseFiles({ filesMax: Infinity, include }), {

@@ -1,6 +1,6 @@
 /** Translation in components. */
 import { createElement, Fragment, useSyncExternalStore, type ReactNode } from 'react';
-import { language, onLanguageChange, partsOf } from '../../i18n';
+import { language, onLanguageChange, partsOf } from '../../i18n/index.ts';
 
 /** A message that contains elements: rich`Press ${<kbd>Enter</kbd>} to run it.` */
 export const rich = (texts: readonly string[], ...values: ReactNode[]): ReactNode =>

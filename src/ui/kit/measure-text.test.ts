@@ -6,7 +6,7 @@ import {
   shortenByWords,
   textWidth,
   unbreakable,
-} from './measure-text';
+} from './measure-text.ts';
 
 test('a Chinese character is as wide as it is high', () => {
   expect([textWidth('容器网络'), codeWidth('容器', 20)]).toEqual([48, 40]);

@@ -1,8 +1,8 @@
 /** React roots that redraw when the language changes. Their components keep their state. */
 import { useLayoutEffect, type ReactNode } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
-import { useLanguage } from './language';
-import { LanguageTrouble } from './translation/LanguageMenu';
+import { useLanguage } from './language.ts';
+import { LanguageTrouble } from './translation/LanguageMenu.tsx';
 
 /** A function, because React skips elements that it has seen before. */
 type View = () => ReactNode;

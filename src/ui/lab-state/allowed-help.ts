@@ -1,8 +1,8 @@
 /** The help that the open lab allows now, from the table in `labs/progress/help.ts`. */
-import { allows, type Help, type Standing } from '../../labs';
-import { termsIn } from '../../labs/variants/terms';
-import { usePage } from '../state/page-store';
-import { DRAFT, isResolved, useLab, type LabState } from './lab-store';
+import { allows, type Help, type Standing } from '../../labs/index.ts';
+import { termsIn } from '../../labs/variants/terms.ts';
+import { usePage } from '../state/page-store.ts';
+import { DRAFT, isResolved, useLab, type LabState } from './lab-store.ts';
 
 function standingOf(state: LabState, isSetAside: boolean): Standing | undefined {
   const { lab, progress, isHinted, isStarted, trouble, files } = state;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseLab } from '../../labs/texts';
-import { isLabFault } from './lab-faults';
+import { parseLab } from '../../labs/texts.ts';
+import { isLabFault } from './lab-faults.ts';
 
 test("a lab's fault is the lab's, unless the learner typed it", () => {
   const lab = parseLab('x', '## One\n```chaos\nat 5s crash node2\n```\n');

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { LAB_CATALOG } from '../../labs';
-import { forgetLabs, noteLab, readRecords } from './lab-records';
+import { LAB_CATALOG } from '../../labs/index.ts';
+import { forgetLabs, noteLab, readRecords } from './lab-records.ts';
 
 /** The current position of a learner who was at a first-edition step, or past the last one. */
 function place(id: string, old: number) {

@@ -1,7 +1,7 @@
 /** Progress in each built-in lab, in localStorage. It is keyed by lab ID, which is stable across releases. */
-import { EDITION, LAB_CATALOG, renumberStep, SEQUELS } from '../../labs';
-import type { TabRun } from '../state/run/tab-run';
-import { ownKey } from '../kit/own-storage';
+import { EDITION, LAB_CATALOG, renumberStep, SEQUELS } from '../../labs/index.ts';
+import type { TabRun } from '../state/run/tab-run.ts';
+import { ownKey } from '../kit/own-storage.ts';
 
 /** The latest attempt at a practice task. */
 export interface PracticeRecord {

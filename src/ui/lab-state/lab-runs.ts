@@ -2,12 +2,12 @@
  * The saved run that each lab is tied to. A built-in lab's is part of its progress. External labs have no
  * progress, so theirs are stored by the lab's address.
  */
-import { inSequel } from '../../labs';
-import { Fingerprint } from '../../lib/base';
-import { foreignIdIn, LINKED } from '../state/cluster';
-import type { TabRun } from '../state/run/tab-run';
-import { EXTERNAL_RUNS, noteLab, readRecords, store, stored, writeRecords } from './lab-records';
-import type { SavedLab } from './saved-lab';
+import { inSequel } from '../../labs/index.ts';
+import { Fingerprint } from '../../lib/base/index.ts';
+import { foreignIdIn, LINKED } from '../state/cluster.ts';
+import type { TabRun } from '../state/run/tab-run.ts';
+import { EXTERNAL_RUNS, noteLab, readRecords, store, stored, writeRecords } from './lab-records.ts';
+import type { SavedLab } from './saved-lab.ts';
 
 export interface LabKey {
   /** A built-in lab's ID, a hosted lab's URL, or a hash of a link that contains a lab. */

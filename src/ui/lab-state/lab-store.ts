@@ -1,6 +1,6 @@
 /** The current lab and its progress. Its settings are available at startup, and its text loads lazily. */
 import { create } from 'zustand';
-import { english } from '../../i18n';
+import { english } from '../../i18n/index.ts';
 import {
   LAB_CATALOG,
   noteAnswer,
@@ -11,11 +11,11 @@ import {
   type FirstAnswer,
   type Lab,
   type LabEntry,
-} from '../../labs';
-import { termsIn } from '../../labs/variants/terms';
-import { asksForRealEngines, foreignIdIn, LINKED } from '../state/cluster';
-import { LAST_LAB, stored } from './lab-records';
-import type { LabFileList, LabWork } from './saved-lab';
+} from '../../labs/index.ts';
+import { termsIn } from '../../labs/variants/terms.ts';
+import { asksForRealEngines, foreignIdIn, LINKED } from '../state/cluster.ts';
+import { LAST_LAB, stored } from './lab-records.ts';
+import type { LabFileList, LabWork } from './saved-lab.ts';
 
 /** The default lab for a new user. */
 export const FIRST = '01-swarm';

@@ -1,17 +1,17 @@
 /** Links and progress from every release, opened in today's labs (CONTRIBUTING.md#edit-a-released-lab). */
 import { expect, test } from 'vitest';
-import { EDITION, outlineOf } from '../../labs';
+import { EDITION, outlineOf } from '../../labs/index.ts';
 import {
   currentStep,
   linkedStep,
   numberedSteps,
   stepToResume,
-} from '../../labs/progress/released-steps';
-import { readLabArchive } from '../../bin/labs/built-in';
-import { LAB_RELEASES } from '../../labs/released/releases';
-import { parseLab } from '../../labs/texts';
-import { ownLab, ownLabIds } from '../../testing/own-labs';
-import { readSavedLab } from './saved-lab';
+} from '../../labs/progress/released-steps.ts';
+import { readLabArchive } from '../../bin/labs/built-in.ts';
+import { LAB_RELEASES } from '../../labs/released/releases.ts';
+import { parseLab } from '../../labs/texts.ts';
+import { ownLab, ownLabIds } from '../../testing/own-labs.ts';
+import { readSavedLab } from './saved-lab.ts';
 
 const LABS = new Map(ownLabIds().map((id) => [id, ownLab(id)]));
 

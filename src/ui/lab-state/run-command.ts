@@ -2,20 +2,20 @@
  * Types commands into terminals. A button or a menu uses a free shell on the node (`runCommand`). A lab's command
  * continues in the shell that the lab names, which may be a container's (`runLabCommand`).
  */
-import { t } from '../../i18n';
-import { encodeUtf8, joinLines } from '../../lib/base';
-import { isEndless, type LabCommand, type LabFile, type LabShell } from '../../labs';
-import { nodeNamed } from '../../model';
-import { currentMode, host } from '../state/cluster';
-import { currentModel, useCluster } from '../state/cluster-store';
-import { sleep, syncState, waitInCluster } from '../state/cluster-waits';
-import { useCommands } from '../state/command-store';
-import { fillTokens, lacksToken, leaderName } from '../state/session';
-import { showError, setShells, showCard, usePage } from '../state/page-store';
-import { frontShell, openShell } from '../state/shells';
-import { whenInputIsOpen } from '../terminal/input-gate';
-import { startBefore, terminalOf, type TerminalSession } from '../terminal/terminal-session';
-import { hasOpenQuote } from '../terminal/typed-line';
+import { t } from '../../i18n/index.ts';
+import { encodeUtf8, joinLines } from '../../lib/base/index.ts';
+import { isEndless, type LabCommand, type LabFile, type LabShell } from '../../labs/index.ts';
+import { nodeNamed } from '../../model/index.ts';
+import { currentMode, host } from '../state/cluster.ts';
+import { currentModel, useCluster } from '../state/cluster-store.ts';
+import { sleep, syncState, waitInCluster } from '../state/cluster-waits.ts';
+import { useCommands } from '../state/command-store.ts';
+import { fillTokens, lacksToken, leaderName } from '../state/session.ts';
+import { showError, setShells, showCard, usePage } from '../state/page-store.ts';
+import { frontShell, openShell } from '../state/shells.ts';
+import { whenInputIsOpen } from '../terminal/input-gate.ts';
+import { startBefore, terminalOf, type TerminalSession } from '../terminal/terminal-session.ts';
+import { hasOpenQuote } from '../terminal/typed-line.ts';
 
 const PATIENCE_MS = 3000;
 /** Most commands end within this time, and the next one then needs no tab of its own. */

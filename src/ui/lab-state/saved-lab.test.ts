@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { EDITION, mistakesIn, NOT_YET, outlineOf } from '../../labs';
-import { linkedStep, REPLACED_STEPS, stepToResume } from '../../labs/progress/released-steps';
-import { parseLab } from '../../labs/texts';
-import { ownLab } from '../../testing/own-labs';
-import { fc } from '../../testing/properties';
-import { readRun } from '../state/run/read-run';
-import type { SharedRun } from '../state/run/run-link';
-import { filesIn, labToShare, readSavedLab } from './saved-lab';
+import { EDITION, mistakesIn, NOT_YET, outlineOf } from '../../labs/index.ts';
+import { linkedStep, REPLACED_STEPS, stepToResume } from '../../labs/progress/released-steps.ts';
+import { parseLab } from '../../labs/texts.ts';
+import { ownLab } from '../../testing/own-labs.ts';
+import { fc } from '../../testing/properties.ts';
+import { readRun } from '../state/run/read-run.ts';
+import type { SharedRun } from '../state/run/run-link.ts';
+import { filesIn, labToShare, readSavedLab } from './saved-lab.ts';
 
 const block = (kind: string, text: string) => `\`\`\`${kind}\n${text}\n\`\`\`\n`;
 const CHECK = block('check', 'node1 printed "x"');

@@ -3,7 +3,7 @@
  * reading it validates every field, and finds its steps again in a lab that has since been edited.
  */
 import * as z from 'zod/mini';
-import { english } from '../../i18n';
+import { english } from '../../i18n/index.ts';
 import {
   cardsReached,
   goToStep,
@@ -14,9 +14,9 @@ import {
   type Lab,
   type LabOutline,
   type LabProgress,
-} from '../../labs';
-import { TERMS_FILE } from '../../labs/variants/terms';
-import { currentStep, RELEASED_STEPS } from '../../labs/progress/released-steps';
+} from '../../labs/index.ts';
+import { TERMS_FILE } from '../../labs/variants/terms.ts';
+import { currentStep, RELEASED_STEPS } from '../../labs/progress/released-steps.ts';
 
 /** A fault that a lab has scheduled. `at` is in virtual microseconds. */
 export interface DueFault {

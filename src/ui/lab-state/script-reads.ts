@@ -1,7 +1,7 @@
 /** The part of a script driver that reads the page's cluster. The guide and embedded clusters share it. */
-import { answerWith, type ScriptDriver } from '../../host/run/play-script';
-import { currentModel } from '../state/cluster-store';
-import { lacksToken, leaderName, showTokens } from '../state/session';
+import { answerWith, type ScriptDriver } from '../../host/run/play-script.ts';
+import { currentModel } from '../state/cluster-store.ts';
+import { lacksToken, leaderName, showTokens } from '../state/session.ts';
 
 /** `sync` waits until the page has the cluster's current state. */
 export const scriptReads = (

@@ -1,8 +1,8 @@
 /** Types for a show, which a presenter steps through on the stage: a failure demo, a lab or a shared moment. */
-import type { DemoBeat } from '../../api';
-import type { Beat, Demo } from '../../host';
-import type { Cue } from '../kit/playhead';
-import type { BeatLook } from '../state/run/moment';
+import type { DemoBeat } from '../../api/index.ts';
+import type { Beat, Demo } from '../../host/index.ts';
+import type { Cue } from '../kit/playhead.ts';
+import type { BeatLook } from '../state/run/moment.ts';
 
 /** A line of a caption. */
 export type CaptionLine = {

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
-import type { Show } from './show';
-import { isAtTitle, lowerCurtain, putOn, raiseCurtain, turn, useStage } from './stage-store';
+import type { Show } from './show.ts';
+import { isAtTitle, lowerCurtain, putOn, raiseCurtain, turn, useStage } from './stage-store.ts';
 
-vi.mock('../state/page-store', () => ({ showError: () => undefined }));
-vi.mock('../state/cluster', () => ({ host: () => ({ can: { rewind: true } }) }));
+vi.mock('../state/page-store.ts', () => ({ showError: () => undefined }));
+vi.mock('../state/cluster.ts', () => ({ host: () => ({ can: { rewind: true } }) }));
 
 async function prepare(...presses: (1 | -1)[]) {
   await putOn(undefined);

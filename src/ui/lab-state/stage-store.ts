@@ -1,11 +1,11 @@
 /** Stage state: the show, the position in it, and the layout. */
 import { create } from 'zustand';
-import { t, translated } from '../../i18n';
-import type { Demo } from '../../host';
-import { Playhead } from '../kit/playhead';
-import { host } from '../state/cluster';
-import { setStage, showError } from '../state/page-store';
-import type { Show } from './show';
+import { t, translated } from '../../i18n/index.ts';
+import type { Demo } from '../../host/index.ts';
+import { Playhead } from '../kit/playhead.ts';
+import { host } from '../state/cluster.ts';
+import { setStage, showError } from '../state/page-store.ts';
+import type { Show } from './show.ts';
 
 /** Before the first moment. */
 export const TITLE = -1;

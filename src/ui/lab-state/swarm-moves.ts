@@ -1,13 +1,13 @@
 /** The actions on a live swarm's messages, timers and leader. Each is an ordinary input of the run. */
-import type { Flight } from '../../host';
-import { t } from '../../i18n';
-import { managerNamed, nodeReference } from '../../model';
-import { host, simulated } from '../state/cluster';
-import { currentModel, useCluster } from '../state/cluster-store';
-import { chaos } from '../state/session';
-import { stayPaused } from '../state/stepping';
-import { PROMPT_US } from '../terminal/paused-prompt';
-import { freeShellOn, runCommand } from './run-command';
+import type { Flight } from '../../host/index.ts';
+import { t } from '../../i18n/index.ts';
+import { managerNamed, nodeReference } from '../../model/index.ts';
+import { host, simulated } from '../state/cluster.ts';
+import { currentModel, useCluster } from '../state/cluster-store.ts';
+import { chaos } from '../state/session.ts';
+import { stayPaused } from '../state/stepping.ts';
+import { PROMPT_US } from '../terminal/paused-prompt.ts';
+import { freeShellOn, runCommand } from './run-command.ts';
 
 /** Real engines and the simulator builds of earlier releases have neither the steps nor the timer commands. */
 export const canMove = (): boolean => host().can.pacing && !host().isOlder;

@@ -1,6 +1,6 @@
 /** Progress for a component that stays open while labs and puzzles are solved in other tabs. */
 import { useEffect, useState } from 'react';
-import { readRecords, type LabRecords } from './lab-records';
+import { readRecords, type LabRecords } from './lab-records.ts';
 
 /** A frozen tab, or a page that Back restores, has missed the storage events. */
 const EVENTS = ['storage', 'visibilitychange', 'pageshow'];

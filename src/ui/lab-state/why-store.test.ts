@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest';
-import { TERMS_FILE } from '../../labs/variants/terms';
-import { parseLab } from '../../labs/format/read-lab';
-import { switchLab, useLab } from './lab-store';
-import { askWhy, closeWhy, useWhy, whyHintsIn } from './why-store';
+import { TERMS_FILE } from '../../labs/variants/terms.ts';
+import { parseLab } from '../../labs/format/read-lab.ts';
+import { switchLab, useLab } from './lab-store.ts';
+import { askWhy, closeWhy, useWhy, whyHintsIn } from './why-store.ts';
 
 vi.hoisted(() => vi.stubGlobal('location', { search: '', hash: '' }));
-vi.mock('../state/page-store', () => ({
+vi.mock('../state/page-store.ts', () => ({
   showCard: () => undefined,
   usePage: { getState: () => ({ guide: 'lab' }) },
 }));

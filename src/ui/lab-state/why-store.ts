@@ -1,11 +1,11 @@
 /** The open Why? question, and the questions that have counted as hints. */
 import { create } from 'zustand';
-import type { LabStep } from '../../labs';
-import type { Subject } from '../../model';
-import type { Chain } from '../../model/why';
-import { showCard } from '../state/page-store';
-import { allowsHelp } from './allowed-help';
-import { noteHinted, useLab } from './lab-store';
+import type { LabStep } from '../../labs/index.ts';
+import type { Subject } from '../../model/index.ts';
+import type { Chain } from '../../model/why/index.ts';
+import { showCard } from '../state/page-store.ts';
+import { allowsHelp } from './allowed-help.ts';
+import { noteHinted, useLab } from './lab-store.ts';
 
 export interface Question {
   /** Without a subject, the question is about the latest failure. */

@@ -3,8 +3,8 @@
  * or a rewind can't change them, and a shared link doesn't contain them.
  */
 import { create } from 'zustand';
-import { store, stored, WRITTEN } from './lab-records';
-import type { LabState } from './lab-store';
+import { store, stored, WRITTEN } from './lab-records.ts';
+import type { LabState } from './lab-store.ts';
 
 /** Where the answer to one question is kept. */
 export interface AnswerPlace {

@@ -1,10 +1,10 @@
 /** The logo, which links to the first page without losing this page's run. */
 import type { MouseEvent } from 'react';
-import { t } from '../../i18n';
-import { hasBackend } from '../state/mode';
-import { saveRunNow } from '../state/run/change-run';
-import { useRuns } from '../state/run/runs-state';
-import { setTabRun, tabRun } from '../state/run/tab-run';
+import { t } from '../../i18n/index.ts';
+import { hasBackend } from '../state/mode.ts';
+import { saveRunNow } from '../state/run/change-run.ts';
+import { useRuns } from '../state/run/runs-state.ts';
+import { setTabRun, tabRun } from '../state/run/tab-run.ts';
 import './logo.css';
 
 const HOME = '?home';

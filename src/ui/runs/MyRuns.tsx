@@ -1,14 +1,14 @@
 /** The list of runs saved in this browser: open, rename, export, import and delete. */
 import { Download, GitBranch, Pencil, Plus, Trash2, Upload } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { form, formatNumber, plural, t, translated } from '../../i18n';
-import { groupBy } from '../../model';
-import { Dialog } from '../kit/controls/Dialog';
-import { setRuns } from '../state/page-store';
-import { formatClock } from '../state/virtual-time';
-import { EvictionWarning } from '../kit/EvictionWarning';
-import { currentRun, formatDate, nameOf } from './go-on';
-import { groupOf, type KeptRun } from './kept-run';
+import { form, formatNumber, plural, t, translated } from '../../i18n/index.ts';
+import { groupBy } from '../../model/index.ts';
+import { Dialog } from '../kit/controls/Dialog.tsx';
+import { setRuns } from '../state/page-store.ts';
+import { formatClock } from '../state/virtual-time.ts';
+import { EvictionWarning } from '../kit/EvictionWarning.tsx';
+import { currentRun, formatDate, nameOf } from './go-on.ts';
+import { groupOf, type KeptRun } from './kept-run.ts';
 import {
   askAndDelete,
   explain,
@@ -19,11 +19,11 @@ import {
   openRun,
   renameRun,
   type AssignmentWith,
-} from './my-runs';
-import { RunDrawing } from './RunDrawing';
+} from './my-runs.ts';
+import { RunDrawing } from './RunDrawing.tsx';
 import './runs.css';
-import { openRuns } from '../state/run/open-runs';
-import { startNewRun } from '../state/run/tab-run';
+import { openRuns } from '../state/run/open-runs.ts';
+import { startNewRun } from '../state/run/tab-run.ts';
 
 export function MyRuns({ assignmentWith }: { readonly assignmentWith: AssignmentWith }) {
   const [runs, setList] = useState<readonly KeptRun[]>();

@@ -1,5 +1,5 @@
 /** A thumbnail of a run's nodes: the leader has a gold ring, and each running container is a dot. */
-import type { RunPicture } from './kept-run';
+import type { RunPicture } from './kept-run.ts';
 
 const WIDTH = 72;
 const HEIGHT = 48;

@@ -1,16 +1,16 @@
 /** Notices about the current run: resumed, paused for inactivity, or not being saved. */
 import { X } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
-import { localized, t } from '../../i18n';
-import { startOver } from '../guide/setup/open-lab';
-import { DRAFT, isAssigned, useLab } from '../lab-state/lab-store';
-import { linesTyped, useCommands } from '../state/command-store';
-import { usePage } from '../state/page-store';
-import { useSeek } from '../state/seek';
-import { keepRunning, useIdle } from './idle';
-import { dismissRefusal, dismissResumed, useRuns } from '../state/run/runs-state';
+import { localized, t } from '../../i18n/index.ts';
+import { startOver } from '../guide/setup/open-lab.ts';
+import { DRAFT, isAssigned, useLab } from '../lab-state/lab-store.ts';
+import { linesTyped, useCommands } from '../state/command-store.ts';
+import { usePage } from '../state/page-store.ts';
+import { useSeek } from '../state/seek.ts';
+import { keepRunning, useIdle } from './idle.ts';
+import { dismissRefusal, dismissResumed, useRuns } from '../state/run/runs-state.ts';
 import './runs.css';
-import { hasLeftRun, startNewRun } from '../state/run/tab-run';
+import { hasLeftRun, startNewRun } from '../state/run/tab-run.ts';
 
 const REFUSALS = localized(
   () =>

@@ -1,12 +1,12 @@
 /** The header of the first page, the labs, the demos and the puzzles: sections, search, language and theme. */
 import { Moon, Search, Sun, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { t } from '../../i18n';
-import { hasManual, manualUrl, teachUrl } from '../kit/manual/links';
-import { LanguageMenu } from '../kit/translation/LanguageMenu';
-import { leaveTo, Logo } from './Logo';
-import { PAGE_ACTIONS } from '../state/page-actions';
-import { CATALOG_HASH, usePage } from '../state/page-store';
+import { t } from '../../i18n/index.ts';
+import { hasManual, manualUrl, teachUrl } from '../kit/manual/links.ts';
+import { LanguageMenu } from '../kit/translation/LanguageMenu.tsx';
+import { leaveTo, Logo } from './Logo.tsx';
+import { PAGE_ACTIONS } from '../state/page-actions.ts';
+import { CATALOG_HASH, usePage } from '../state/page-store.ts';
 import './site-header.css';
 
 export interface SiteHeaderProps {

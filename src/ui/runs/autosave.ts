@@ -2,16 +2,16 @@
  * Autosave for the current run. It writes new inputs shortly after they arrive, and the cluster's time
  * periodically. An unused cluster is not saved.
  */
-import { isPractice } from '../../labs';
-import { t } from '../../i18n';
-import type { RunPart } from '../../host';
-import { followSavedRun, noteBranch, noteClusterInputs } from '../guide/progress/lab-tie';
-import { LAST_LAB, store } from '../lab-state/lab-records';
-import { isAssigned, useLab } from '../lab-state/lab-store';
-import { noteViewFault } from '../state/fault-store';
-import { host } from '../state/cluster';
-import { currentModel, useCluster } from '../state/cluster-store';
-import { everyWhileActive } from '../state/while-active';
+import { isPractice } from '../../labs/index.ts';
+import { t } from '../../i18n/index.ts';
+import type { RunPart } from '../../host/index.ts';
+import { followSavedRun, noteBranch, noteClusterInputs } from '../guide/progress/lab-tie.ts';
+import { LAST_LAB, store } from '../lab-state/lab-records.ts';
+import { isAssigned, useLab } from '../lab-state/lab-store.ts';
+import { noteViewFault } from '../state/fault-store.ts';
+import { host } from '../state/cluster.ts';
+import { currentModel, useCluster } from '../state/cluster-store.ts';
+import { everyWhileActive } from '../state/while-active.ts';
 import {
   followLines,
   linesTyped,
@@ -20,30 +20,30 @@ import {
   typedLines,
   useCommands,
   type CommandRecord,
-} from '../state/command-store';
-import { isQuotaError } from './connection';
-import { useIdle } from './idle';
-import { isWork } from '../state/run/is-work';
-import { knownEvents } from '../state/known-events';
-import { useSeek } from '../state/seek';
-import { newId, sizeOf, type KeptRun, type RunPiece, type TypedLine } from './kept-run';
-import { storyToKeep } from './kept-story';
-import { LeftBranches } from './left-branches';
-import { requestPersistence } from '../kit/persistence';
-import { pictureOf } from './picture';
+} from '../state/command-store.ts';
+import { isQuotaError } from './connection.ts';
+import { useIdle } from './idle.ts';
+import { isWork } from '../state/run/is-work.ts';
+import { knownEvents } from '../state/known-events.ts';
+import { useSeek } from '../state/seek.ts';
+import { newId, sizeOf, type KeptRun, type RunPiece, type TypedLine } from './kept-run.ts';
+import { storyToKeep } from './kept-story.ts';
+import { LeftBranches } from './left-branches.ts';
+import { requestPersistence } from '../kit/persistence.ts';
+import { pictureOf } from './picture.ts';
 import {
   dismissResumed,
   noteCopy,
   noteNotSaved,
   noteSaved,
   useRuns,
-} from '../state/run/runs-state';
-import { NotOurs, ThrownAway, type RunStore, type WholeRun } from './run-store';
-import { holdRun } from '../state/run/open-runs';
-import { leaveView, setTabRun } from '../state/run/tab-run';
-import { SentInputs } from './sent-inputs';
-import { dropUnwritten, leaveUnwritten, type Unwritten } from './unwritten';
-import { currentView, followDrafts, followView, hasNewDrafts } from './view';
+} from '../state/run/runs-state.ts';
+import { NotOurs, ThrownAway, type RunStore, type WholeRun } from './run-store.ts';
+import { holdRun } from '../state/run/open-runs.ts';
+import { leaveView, setTabRun } from '../state/run/tab-run.ts';
+import { SentInputs } from './sent-inputs.ts';
+import { dropUnwritten, leaveUnwritten, type Unwritten } from './unwritten.ts';
+import { currentView, followDrafts, followView, hasNewDrafts } from './view.ts';
 
 type Input = RunPiece['inputs'][number];
 

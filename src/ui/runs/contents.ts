@@ -2,8 +2,8 @@
  * Deduplication of large inputs (files, archives, request bodies). Each is stored once, by digest, and replaced by
  * a reference.
  */
-import { toHex } from '../../lib/base';
-import { inBatches } from '../kit/in-slices';
+import { toHex } from '../../lib/base/index.ts';
+import { inBatches } from '../kit/in-slices.ts';
 
 const LARGE = 4096;
 

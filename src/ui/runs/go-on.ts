@@ -1,21 +1,21 @@
 /** Starts autosave for this page, and resumes the tab's previous run if it had one. */
-import { dateLocale, t } from '../../i18n';
-import { toJson } from '../../lib/base';
-import { inSlices } from '../kit/in-slices';
-import { host, hostStarted } from '../state/cluster';
-import { knowLines } from '../state/command-store';
-import { noteNotSaved, noteResumed } from '../state/run/runs-state';
-import { loadKnown, takeCurrentBuild, useSeek } from '../state/seek';
-import type { KeptRun } from './kept-run';
-import { keptStory } from './kept-story';
-import { Autosave } from './autosave';
-import { setSaver } from '../state/run/change-run';
-import { watchForPeople } from './idle';
-import { beforeLastLine } from './last-line';
-import { openRunStore } from './open-store';
-import type { WholeRun } from './run-store';
-import type { TabRun } from '../state/run/tab-run';
-import { showEditor, showView } from './view';
+import { dateLocale, t } from '../../i18n/index.ts';
+import { toJson } from '../../lib/base/index.ts';
+import { inSlices } from '../kit/in-slices.ts';
+import { host, hostStarted } from '../state/cluster.ts';
+import { knowLines } from '../state/command-store.ts';
+import { noteNotSaved, noteResumed } from '../state/run/runs-state.ts';
+import { loadKnown, takeCurrentBuild, useSeek } from '../state/seek.ts';
+import type { KeptRun } from './kept-run.ts';
+import { keptStory } from './kept-story.ts';
+import { Autosave } from './autosave.ts';
+import { setSaver } from '../state/run/change-run.ts';
+import { watchForPeople } from './idle.ts';
+import { beforeLastLine } from './last-line.ts';
+import { openRunStore } from './open-store.ts';
+import type { WholeRun } from './run-store.ts';
+import type { TabRun } from '../state/run/tab-run.ts';
+import { showEditor, showView } from './view.ts';
 
 let autosave: Autosave | undefined;
 

@@ -3,9 +3,9 @@
  * replay. The next key or click resumes it.
  */
 import { create } from 'zustand';
-import { host } from '../state/cluster';
-import { useCluster } from '../state/cluster-store';
-import { everyWhileActive } from '../state/while-active';
+import { host } from '../state/cluster.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { everyWhileActive } from '../state/while-active.ts';
 
 const IDLE_MS = 3_600_000;
 const LOOK_MS = 30_000;

@@ -2,8 +2,8 @@
  * A run as stored in the browser. Its inputs are stored separately, in pieces, in the saved-run format
  * (sim/loop/saved-run.ts), so every later release can open them.
  */
-import type { RunPart, Speed } from '../../host';
-import type { ClusterEvent } from '../../model';
+import type { RunPart, Speed } from '../../host/index.ts';
+import type { ClusterEvent } from '../../model/index.ts';
 
 type SavedInput = RunPart['run']['inputs'][number];
 

@@ -1,7 +1,7 @@
 /** The story of a stored run's last command. It comes from watching the run, so a replay doesn't recover it. */
-import { toldCommand } from '../state/command-store';
-import { NO_EVENTS, type KnownEvents } from '../state/known-events';
-import type { KeptRun } from './kept-run';
+import { toldCommand } from '../state/command-store.ts';
+import { NO_EVENTS, type KnownEvents } from '../state/known-events.ts';
+import type { KeptRun } from './kept-run.ts';
 
 /** The record is written every few seconds. */
 const MAX_EVENTS = 300;

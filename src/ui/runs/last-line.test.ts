@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { RunPiece } from './kept-run';
-import { beforeLastLine } from './last-line';
+import type { RunPiece } from './kept-run.ts';
+import { beforeLastLine } from './last-line.ts';
 
 const typed = (text: string): RunPiece['inputs'] =>
   [...text].map((data, i) => ({

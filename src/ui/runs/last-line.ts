@@ -1,5 +1,5 @@
 /** Finds where to truncate a run to remove its last command. */
-import type { RunPiece } from './kept-run';
+import type { RunPiece } from './kept-run.ts';
 
 type Inputs = RunPiece['inputs'];
 

@@ -2,15 +2,15 @@
  * Storage of the branches that the page's run leaves. Each becomes a run of its own, in the same group.
  * A name that the user gave moves with the work: to the branch that is left, and back on a return.
  */
-import { onBranch, type Branch } from '../state/branches';
-import { typedLines } from '../state/command-store';
-import { isWork } from '../state/run/is-work';
-import { runOfText } from '../state/run/large-runs';
-import { groupOf, newId, sizeOf, type KeptRun, type RunPiece } from './kept-run';
-import { storyToKeep } from './kept-story';
-import { pictureOf } from './picture';
-import type { RunStore } from './run-store';
-import { currentView } from './view';
+import { onBranch, type Branch } from '../state/branches.ts';
+import { typedLines } from '../state/command-store.ts';
+import { isWork } from '../state/run/is-work.ts';
+import { runOfText } from '../state/run/large-runs.ts';
+import { groupOf, newId, sizeOf, type KeptRun, type RunPiece } from './kept-run.ts';
+import { storyToKeep } from './kept-story.ts';
+import { pictureOf } from './picture.ts';
+import type { RunStore } from './run-store.ts';
+import { currentView } from './view.ts';
 
 interface Unsaved {
   readonly branch: Branch;

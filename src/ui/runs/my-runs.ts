@@ -1,23 +1,23 @@
 /** Operations on saved runs, for the My runs list. */
-import { t } from '../../i18n';
-import { labText } from '../../labs';
-import { labCard } from '../../labs/built-in/catalog-index';
-import { savedLabId, untieRun } from '../lab-state/lab-runs';
-import { labToShare, type SavedLab } from '../lab-state/saved-lab';
-import { confirmLoss } from '../kit/controls/confirm-loss';
-import { download } from '../kit/download';
-import { maskInputs } from '../state/run/mask-run';
-import { additionsText } from '../state/run/private-additions';
-import { fileOfRun, runOfFile } from '../state/run/large-runs';
-import { checkRun } from '../state/run/write-run';
-import { isQuotaError } from './connection';
-import { nameOf } from './go-on';
-import { openRunStore } from './open-store';
-import { newId, type KeptRun } from './kept-run';
-import { requestPersistence } from '../kit/persistence';
-import { openRuns } from '../state/run/open-runs';
-import { openTabRun } from '../state/run/tab-run';
-import { labIn } from './view';
+import { t } from '../../i18n/index.ts';
+import { labText } from '../../labs/index.ts';
+import { labCard } from '../../labs/built-in/catalog-index.ts';
+import { savedLabId, untieRun } from '../lab-state/lab-runs.ts';
+import { labToShare, type SavedLab } from '../lab-state/saved-lab.ts';
+import { confirmLoss } from '../kit/controls/confirm-loss.tsx';
+import { download } from '../kit/download.ts';
+import { maskInputs } from '../state/run/mask-run.ts';
+import { additionsText } from '../state/run/private-additions.ts';
+import { fileOfRun, runOfFile } from '../state/run/large-runs.ts';
+import { checkRun } from '../state/run/write-run.ts';
+import { isQuotaError } from './connection.ts';
+import { nameOf } from './go-on.ts';
+import { openRunStore } from './open-store.ts';
+import { newId, type KeptRun } from './kept-run.ts';
+import { requestPersistence } from '../kit/persistence.ts';
+import { openRuns } from '../state/run/open-runs.ts';
+import { openTabRun } from '../state/run/tab-run.ts';
+import { labIn } from './view.ts';
 
 export async function listRuns(): Promise<KeptRun[]> {
   return (await openRunStore()).list();
@@ -92,7 +92,7 @@ async function labToExport({ view }: KeptRun): Promise<unknown> {
   const lab = labToShare(labIn(view)) as Pick<SavedLab, 'files'> | null | undefined;
   const files = new Map(lab?.files);
   if (files.size < 2) return lab;
-  const { LAB_FILE, sortOutFiles } = await import('../../labs/texts');
+  const { LAB_FILE, sortOutFiles } = await import('../../labs/texts.ts');
   if (!files.has(LAB_FILE)) return lab;
   return { ...lab, files: [...sortOutFiles(files, LAB_FILE).files] };
 }

@@ -1,6 +1,6 @@
 /** The page's connection to the run store. */
-import { RunStore } from './run-store';
-import { shelveUnwritten } from './unwritten';
+import { RunStore } from './run-store.ts';
+import { shelveUnwritten } from './unwritten.ts';
 
 let runStore: Promise<RunStore> | undefined;
 

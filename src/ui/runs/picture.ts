@@ -1,6 +1,6 @@
 /** A summary of a run's nodes, from which the list draws a thumbnail. */
-import { activeRole, type ClusterModel } from '../../model';
-import type { RunPicture } from './kept-run';
+import { activeRole, type ClusterModel } from '../../model/index.ts';
+import type { RunPicture } from './kept-run.ts';
 
 /** A thumbnail can't show more. */
 const MAX = 24;

@@ -9,9 +9,9 @@ import {
   settled,
   visit,
   type Page,
-} from '../../testing/browser-tab';
-import type { HostTerminal } from '../../host';
-import { SECOND_US } from '../../lib/base';
+} from '../../testing/browser-tab.ts';
+import type { HostTerminal } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
 
 const FILE = { node: 'node1', path: '/root/notes' };
 

@@ -1,10 +1,10 @@
 import 'fake-indexeddb/auto';
 import { forceCloseDatabase } from 'fake-indexeddb';
 import { afterEach, expect, test, vi } from 'vitest';
-import { toJson } from '../../lib/base';
-import type { KeptRun, RunPiece } from './kept-run';
-import { NotOurs, RunStore, ThrownAway } from './run-store';
-import { dropUnwritten, leaveUnwritten, shelveUnwritten } from './unwritten';
+import { toJson } from '../../lib/base/index.ts';
+import type { KeptRun, RunPiece } from './kept-run.ts';
+import { NotOurs, RunStore, ThrownAway } from './run-store.ts';
+import { dropUnwritten, leaveUnwritten, shelveUnwritten } from './unwritten.ts';
 
 const opened: RunStore[] = [];
 let bases = 0;

@@ -6,11 +6,11 @@
  * owner, the store maintains `pieces` and `contents`, and the owner writes the rest.
  */
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
-import { inBatches } from '../kit/in-slices';
-import { Connection } from './connection';
-import { putBack, takeOut } from './contents';
-import type { KeptRun, RunPiece } from './kept-run';
-import { ownKey } from '../kit/own-storage';
+import { inBatches } from '../kit/in-slices.ts';
+import { Connection } from './connection.ts';
+import { putBack, takeOut } from './contents.ts';
+import type { KeptRun, RunPiece } from './kept-run.ts';
+import { ownKey } from '../kit/own-storage.ts';
 
 export const RUNS_DATABASE = 'drydock';
 /** Increment with an `upgrade` that migrates older records; `run-store.test.ts` has one of each version. */

@@ -2,8 +2,8 @@
  * The inputs that the page has sent, and that the cluster hasn't returned yet. An unloading page can't wait for
  * the cluster, so it gives them IDs and a time itself.
  */
-import { pendingLines } from '../state/command-store';
-import type { RunPiece, TypedLine } from './kept-run';
+import { pendingLines } from '../state/command-store.ts';
+import type { RunPiece, TypedLine } from './kept-run.ts';
 
 type Input = RunPiece['inputs'][number];
 type Action = Input['action'];

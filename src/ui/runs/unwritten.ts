@@ -2,10 +2,10 @@
  * Inputs that are still unsaved on unload. An unloading page can't wait for IndexedDB, so they go to localStorage,
  * and the next page moves them to the run store.
  */
-import { fromJson, toJson } from '../../lib/base';
-import { groupOf } from './kept-run';
-import type { RunStore, WholeRun } from './run-store';
-import { ownKey } from '../kit/own-storage';
+import { fromJson, toJson } from '../../lib/base/index.ts';
+import { groupOf } from './kept-run.ts';
+import type { RunStore, WholeRun } from './run-store.ts';
+import { ownKey } from '../kit/own-storage.ts';
 
 /** Earlier releases used this prefix as the only key. */
 const UNWRITTEN = ownKey('drydock.unwritten');

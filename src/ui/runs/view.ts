@@ -1,11 +1,11 @@
 /** The page state that is saved and restored with a run: view, terminals, editor and lab step. */
-import { restoreEditor, useEditor } from '../terminal/editor/editor-store';
-import { labToSave, restoreLab } from '../guide/setup/lab-loading';
-import { useLab } from '../lab-state/lab-store';
-import { VIEWS } from '../views/navigation/table';
-import { restoreLayout, selectGuideTab, usePage } from '../state/page-store';
-import { offerAll, restoreScreen, useScreen } from '../state/screen-store';
-import { areShells } from '../state/shells';
+import { restoreEditor, useEditor } from '../terminal/editor/editor-store.ts';
+import { labToSave, restoreLab } from '../guide/setup/lab-loading.ts';
+import { useLab } from '../lab-state/lab-store.ts';
+import { VIEWS } from '../views/navigation/table.ts';
+import { restoreLayout, selectGuideTab, usePage } from '../state/page-store.ts';
+import { offerAll, restoreScreen, useScreen } from '../state/screen-store.ts';
+import { areShells } from '../state/shells.ts';
 
 type Page = ReturnType<typeof usePage.getState>;
 

@@ -3,19 +3,19 @@
  * for example) so that even ^C doesn't arrive, or the simulator can crash. Recovery reloads the autosaved run
  * (`runs/`), or an in-memory copy if storage is unavailable.
  */
-import { t, translated } from '../../i18n';
-import { labToSave } from '../guide/setup/lab-loading';
-import { dropLastLine, currentRun } from './go-on';
-import { beforeLastLine } from './last-line';
-import { useRuns } from '../state/run/runs-state';
-import { host } from '../state/cluster';
-import { linesTyped, newestInput } from '../state/command-store';
-import { showError } from '../state/page-store';
-import { wholeRun } from '../state/seek';
-import { everyWhileActive } from '../state/while-active';
-import { parseRun, serializeRun } from '../../host';
-import type { SharedRun } from '../state/run/run-link';
-import { LINK_MAX_LENGTH } from '../../labs/files';
+import { t, translated } from '../../i18n/index.ts';
+import { labToSave } from '../guide/setup/lab-loading.ts';
+import { dropLastLine, currentRun } from './go-on.ts';
+import { beforeLastLine } from './last-line.ts';
+import { useRuns } from '../state/run/runs-state.ts';
+import { host } from '../state/cluster.ts';
+import { linesTyped, newestInput } from '../state/command-store.ts';
+import { showError } from '../state/page-store.ts';
+import { wholeRun } from '../state/seek.ts';
+import { everyWhileActive } from '../state/while-active.ts';
+import { parseRun, serializeRun } from '../../host/index.ts';
+import type { SharedRun } from '../state/run/run-link.ts';
+import { LINK_MAX_LENGTH } from '../../labs/files/index.ts';
 
 const LOOK_MS = 4000;
 
@@ -25,7 +25,7 @@ interface Kept extends SharedRun {
 }
 
 /** Compression is too large for the page's first load. */
-const loadLinks = () => import('../state/run/run-link');
+const loadLinks = () => import('../state/run/run-link.ts');
 
 let kept: Kept | undefined;
 let keptInput = -1;

@@ -1,5 +1,5 @@
 /** The list of the files that a shared run contains. */
-import { form, formatNumber, plural } from '../../i18n';
+import { form, formatNumber, plural } from '../../i18n/index.ts';
 import './share.css';
 
 /** A longer list starts closed. */

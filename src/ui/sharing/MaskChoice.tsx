@@ -1,5 +1,5 @@
 /** The warning that a link contains a user's stack, and the choice to mask its variables. */
-import { t } from '../../i18n';
+import { t } from '../../i18n/index.ts';
 import './share.css';
 
 interface Props {

@@ -1,5 +1,5 @@
 /** The warning that a shared run contains private files or values, with their names. */
-import { t } from '../../i18n';
+import { t } from '../../i18n/index.ts';
 import './share.css';
 
 export function PrivateAdditions({ names }: { readonly names: readonly string[] }) {

@@ -4,11 +4,11 @@
  */
 import { History, X } from 'lucide-react';
 import { useState } from 'react';
-import { rich } from '../kit/language';
-import { t } from '../../i18n';
-import { ManualLink } from '../kit/manual/ManualLink';
-import { takeCurrentBuild, useSeek } from '../state/seek';
-import { formatClock } from '../state/virtual-time';
+import { rich } from '../kit/language.ts';
+import { t } from '../../i18n/index.ts';
+import { ManualLink } from '../kit/manual/ManualLink.tsx';
+import { takeCurrentBuild, useSeek } from '../state/seek.ts';
+import { formatClock } from '../state/virtual-time.ts';
 import './run-build.css';
 
 export function RunBuild() {

@@ -1,9 +1,9 @@
 /** Notices about what the page is waiting for, and recovery from an unresponsive cluster. */
 import { useEffect } from 'react';
-import { t } from '../../i18n';
-import { repetitionWords, useWaiting, watchCluster } from './waiting';
+import { t } from '../../i18n/index.ts';
+import { repetitionWords, useWaiting, watchCluster } from './waiting.ts';
 import './waiting.css';
-import { canGoBack, goBack, reopen, watchOver } from '../runs/way-back';
+import { canGoBack, goBack, reopen, watchOver } from '../runs/way-back.ts';
 
 export function StallNotice() {
   const waiting = useWaiting();

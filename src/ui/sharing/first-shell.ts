@@ -2,14 +2,14 @@
  * The shells of a run that has none yet, such as a figure's after Take over. The run opens paused, and a new shell
  * needs virtual time to print its prompt.
  */
-import { parseRun } from '../../host';
-import { t } from '../../i18n';
-import { simulated } from '../state/cluster';
-import { currentModel, useCluster } from '../state/cluster-store';
-import { syncState } from '../state/cluster-waits';
-import { showTerminal, usePage } from '../state/page-store';
-import { PROMPT_US } from '../terminal/paused-prompt';
-import { frontTerminal, remark } from '../terminal/terminal-session';
+import { parseRun } from '../../host/index.ts';
+import { t } from '../../i18n/index.ts';
+import { simulated } from '../state/cluster.ts';
+import { currentModel, useCluster } from '../state/cluster-store.ts';
+import { syncState } from '../state/cluster-waits.ts';
+import { showTerminal, usePage } from '../state/page-store.ts';
+import { PROMPT_US } from '../terminal/paused-prompt.ts';
+import { frontTerminal, remark } from '../terminal/terminal-session.ts';
 
 export const hasTerminal = (run: string): boolean =>
   parseRun(run)!.inputs.some(

@@ -1,21 +1,21 @@
 /** Opens a run from a link, or from a file that contains one. */
-import { parseRun, type RunPart } from '../../host';
-import { SECOND_US } from '../../lib/base';
-import { whileRunLoads } from '../guide/setup/lab-loading';
-import { askWhy } from '../lab-state/why-store';
-import { refusalOf } from '../views/large/capacity';
-import { changeRun } from '../state/run/change-run';
-import { showView } from '../runs/view';
-import { host } from '../state/cluster';
-import { useCluster } from '../state/cluster-store';
-import { syncState } from '../state/cluster-waits';
-import { knowLines } from '../state/command-store';
-import { setView, showError } from '../state/page-store';
-import { repeating, useSeek } from '../state/seek';
-import { readRun } from '../state/run/read-run';
-import { viewNamed } from '../state/view-names';
-import type { SharedRun } from '../state/run/run-link';
-import { hasTerminal, promptWhilePaused } from './first-shell';
+import { parseRun, type RunPart } from '../../host/index.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { whileRunLoads } from '../guide/setup/lab-loading.ts';
+import { askWhy } from '../lab-state/why-store.ts';
+import { refusalOf } from '../views/large/capacity.ts';
+import { changeRun } from '../state/run/change-run.ts';
+import { showView } from '../runs/view.ts';
+import { host } from '../state/cluster.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { syncState } from '../state/cluster-waits.ts';
+import { knowLines } from '../state/command-store.ts';
+import { setView, showError } from '../state/page-store.ts';
+import { repeating, useSeek } from '../state/seek.ts';
+import { readRun } from '../state/run/read-run.ts';
+import { viewNamed } from '../state/view-names.ts';
+import type { SharedRun } from '../state/run/run-link.ts';
+import { hasTerminal, promptWhilePaused } from './first-shell.ts';
 
 const MAX_STEPS = 25;
 
@@ -54,8 +54,8 @@ export async function openLink(hash: string): Promise<void> {
   const isAtEnd = !isInRun(at) && text === null && !shared.moment;
   if (isLoaded && isAtEnd && !shared.lab && !hasTerminal(shared.run)) await promptWhilePaused();
   const why = options.get('why');
-  if (why) askWhy((await import('../../model/why')).parseSubject(why));
-  if (text !== null) (await import('../views/what-if/open')).openWhatIf(text);
+  if (why) askWhy((await import('../../model/why/index.ts')).parseSubject(why));
+  if (text !== null) (await import('../views/what-if/open.tsx')).openWhatIf(text);
 }
 
 /**
@@ -94,6 +94,6 @@ async function loadRun(shared: OpenedRun, at?: number): Promise<boolean> {
     if (isLoaded || useSeek.getState().homeless) showView({ lab: shared.lab });
   };
   await whileRunLoads(() => changeRun(load));
-  if (moment && isLoaded) await (await import('../demos/stage/shared-show')).showShared(moment);
+  if (moment && isLoaded) await (await import('../demos/stage/shared-show.ts')).showShared(moment);
   return isLoaded;
 }

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { DEFAULT_SCENARIO, type SavedRun } from '../../sim/loop';
-import { assignmentAt } from '../../bin/class/command';
-import { assignmentHash, readAssignment } from '../../labs/class';
-import { readGolden } from '../../testing/compatibility/golden';
-import { filesOfLink, linkOf } from '../guide/lab-editor/lab-files';
+import { DEFAULT_SCENARIO, type SavedRun } from '../../sim/loop/index.ts';
+import { assignmentAt } from '../../bin/class/command.ts';
+import { assignmentHash, readAssignment } from '../../labs/class/index.ts';
+import { readGolden } from '../../testing/compatibility/golden.ts';
+import { filesOfLink, linkOf } from '../guide/lab-editor/lab-files.ts';
 import {
   packText,
   unpackText,
@@ -13,11 +13,11 @@ import {
   LINK_TOO_LONG,
   OLD_LINK_MAX_LENGTH,
   RUN_TOO_LARGE,
-} from '../../labs/files';
-import { readRun, readRunFile } from '../state/run/read-run';
-import { RUN_JOBS } from '../state/run/run-jobs';
-import { addressOf, linkTo, runFrom } from '../state/run/run-link';
-import { writeRun } from '../state/run/write-run';
+} from '../../labs/files/index.ts';
+import { readRun, readRunFile } from '../state/run/read-run.ts';
+import { RUN_JOBS } from '../state/run/run-jobs.ts';
+import { addressOf, linkTo, runFrom } from '../state/run/run-link.ts';
+import { writeRun } from '../state/run/write-run.ts';
 
 function runWith(data: Uint8Array, path = '/root/größe'): SavedRun {
   const input = { kind: 'write-file', path, data, mode: 0o644 } as const;

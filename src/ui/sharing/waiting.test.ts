@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beginWatch, lookAgain, repetitionWords, type Look, type Waiting } from './waiting';
+import { beginWatch, lookAgain, repetitionWords, type Look, type Waiting } from './waiting.ts';
 
 /** The notice at each of these polls. */
 function told(looks: readonly Partial<Look>[]): Waiting['for'][] {

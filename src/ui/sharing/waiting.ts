@@ -4,11 +4,11 @@
  * and the threshold scales with the startup time.
  */
 import { create } from 'zustand';
-import { t } from '../../i18n';
-import { host, simulated } from '../state/cluster';
-import { useCluster } from '../state/cluster-store';
-import { useSeek } from '../state/seek';
-import { everyWhileActive } from '../state/while-active';
+import { t } from '../../i18n/index.ts';
+import { host, simulated } from '../state/cluster.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { useSeek } from '../state/seek.ts';
+import { everyWhileActive } from '../state/while-active.ts';
 
 export type Waiting =
   | { readonly for: 'nothing' }

@@ -1,13 +1,13 @@
 /** The branches of a run. Whatever discards later inputs leaves a branch, to which the user can return. */
 import { create } from 'zustand';
-import type { ClusterModel } from '../../model';
-import { host } from './cluster';
-import { useCluster } from './cluster-store';
-import type { CommandRecord } from './command-store';
-import { eventsUntil, knownEvents, type KnownEvents } from './known-events';
-import { isWork } from './run/is-work';
-import { runOfText } from './run/large-runs';
-import { forgetFuture, loadKnown, useSeek } from './seek';
+import type { ClusterModel } from '../../model/index.ts';
+import { host } from './cluster.ts';
+import { useCluster } from './cluster-store.ts';
+import type { CommandRecord } from './command-store.ts';
+import { eventsUntil, knownEvents, type KnownEvents } from './known-events.ts';
+import { isWork } from './run/is-work.ts';
+import { runOfText } from './run/large-runs.ts';
+import { forgetFuture, loadKnown, useSeek } from './seek.ts';
 
 /** A branch that the run has left. */
 export interface Branch {

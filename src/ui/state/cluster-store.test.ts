@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { applyUpdate, useCluster } from './cluster-store';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { applyUpdate, useCluster } from './cluster-store.ts';
 
 test('a return to the past is no deed of a manager', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1 });

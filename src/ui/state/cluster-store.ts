@@ -5,9 +5,16 @@
 import { createContext, use } from 'react';
 import { createStore, useStore, type StoreApi } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { t } from '../../i18n';
-import type { ClockState, ClusterUpdate, Flight, NodeState, XrayEvent, Outline } from '../../host';
-import { isLarge } from '../../api';
+import { t } from '../../i18n/index.ts';
+import type {
+  ClockState,
+  ClusterUpdate,
+  Flight,
+  NodeState,
+  XrayEvent,
+  Outline,
+} from '../../host/index.ts';
+import { isLarge } from '../../api/index.ts';
 import {
   withEvents,
   modelOf,
@@ -18,12 +25,12 @@ import {
   type NodeFacts,
   type ClusterModel,
   type FaultHistory,
-} from '../../model';
-import { contained, noteFaults } from './fault-store';
-import { noteInputs } from './command-store';
-import { playOf, playUntil, type Play } from './play';
-import { resetSafetyChecks, checkSafety, type Broken } from './safety';
-import { currentReport, mergeReport, requestsToShow } from './host-report';
+} from '../../model/index.ts';
+import { contained, noteFaults } from './fault-store.ts';
+import { noteInputs } from './command-store.ts';
+import { playOf, playUntil, type Play } from './play.ts';
+import { resetSafetyChecks, checkSafety, type Broken } from './safety.ts';
+import { currentReport, mergeReport, requestsToShow } from './host-report.ts';
 
 /** How many past events the page keeps. */
 const KEEP_XRAY = 800;

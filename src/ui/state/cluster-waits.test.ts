@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { useCluster } from './cluster-store';
-import { sleep, syncState, waitInCluster } from './cluster-waits';
+import { useCluster } from './cluster-store.ts';
+import { sleep, syncState, waitInCluster } from './cluster-waits.ts';
 
 const cluster = vi.hoisted(() => ({
   can: { pacing: true },
   clock: vi.fn<() => Promise<{ now: number; speed: number; paused: boolean }>>(),
   refresh: vi.fn<() => Promise<void>>(),
 }));
-vi.mock('./cluster', () => ({ host: () => cluster, simulated: () => cluster }));
+vi.mock('./cluster.ts', () => ({ host: () => cluster, simulated: () => cluster }));
 
 const clock = { now: 0, speed: 1, paused: false };
 

@@ -1,6 +1,6 @@
 /** Waits for the cluster that end the same way on a slow computer as on a fast one. */
-import { host, simulated } from './cluster';
-import { useCluster } from './cluster-store';
+import { host, simulated } from './cluster.ts';
+import { useCluster } from './cluster-store.ts';
 
 const POLL_MS = 50;
 /** The clock may be moved during a wait, so it is read again after this long. */

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { optionsFromAddress } from './cluster';
+import { optionsFromAddress } from './cluster.ts';
 
 vi.stubGlobal('document', { documentElement: { dataset: {} } });
 

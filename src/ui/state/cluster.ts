@@ -2,17 +2,17 @@
  * The page's cluster. It is created before the first render, so that its workers load in parallel with React.
  * Import nothing heavier than the stores here.
  */
-import { english, t } from '../../i18n';
-import { LAB_CATALOG, startsOnRequest, type LabEntry } from '../../labs';
-import { CONTAINER_START_RANGE, parseContainerStart } from '../../api';
-import { IMPLIED_VERSION, NEWEST_VERSION, versionNamed } from '../../api/versions';
-import type { ClusterHost, SimulatedHost, Topic } from '../../host';
-import { createHost, createRealHost, firstNodes, type HostKind } from '../../host/create';
-import { contained } from './fault-store';
-import { applyFailure, applyNotice, applyUpdate, expectNodes } from './cluster-store';
-import { afterDrawing } from './pace';
-import { aboutCluster, backendKind, hasBackend, type Mode } from './mode';
-import { ownKey } from '../kit/own-storage';
+import { english, t } from '../../i18n/index.ts';
+import { LAB_CATALOG, startsOnRequest, type LabEntry } from '../../labs/index.ts';
+import { CONTAINER_START_RANGE, parseContainerStart } from '../../api/index.ts';
+import { IMPLIED_VERSION, NEWEST_VERSION, versionNamed } from '../../api/versions/index.ts';
+import type { ClusterHost, SimulatedHost, Topic } from '../../host/index.ts';
+import { createHost, createRealHost, firstNodes, type HostKind } from '../../host/create.ts';
+import { contained } from './fault-store.ts';
+import { applyFailure, applyNotice, applyUpdate, expectNodes } from './cluster-store.ts';
+import { afterDrawing } from './pace.ts';
+import { aboutCluster, backendKind, hasBackend, type Mode } from './mode.ts';
+import { ownKey } from '../kit/own-storage.ts';
 
 /** Captions, lab checks and terminal tabs need these in every view. A view asks for more with `useTopic`. */
 const PAGE_TOPICS: readonly Topic[] = [
@@ -157,7 +157,7 @@ function makeHost(options: SessionOptions, awaitsRun: boolean): ClusterHost {
     workerStarting = new Promise((resolve) => (onWorkerStart = resolve));
     setTimeout(onWorkerStart, WORKER_START_MS);
     const made = createHost(kind, { ...asked, nodes, hub: 'real', awaitsRun, onWorkerStart });
-    made.fetchOutside = (job) => import('./registry/ask').then((page) => page.answer(job));
+    made.fetchOutside = (job) => import('./registry/ask.ts').then((page) => page.answer(job));
     return made;
   }
   const address = location.origin.replace(/^http/, 'ws') + aboutCluster('/cluster');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../host/inline';
-import { commandFacts, modelOf } from '../../model';
-import { knowLines, lastChange, noteInputs, noteLine, toldCommand } from './command-store';
+import { InlineCluster } from '../../host/inline/index.ts';
+import { commandFacts, modelOf } from '../../model/index.ts';
+import { knowLines, lastChange, noteInputs, noteLine, toldCommand } from './command-store.ts';
 
 const LINE = 'docker volume create data';
 

@@ -3,9 +3,9 @@
  * that its effects can be traced.
  */
 import { create } from 'zustand';
-import type { CommandTrace } from '../../api';
-import type { LoggedInput } from '../../host';
-import { commandFacts, type ClusterModel, type CommandFacts } from '../../model';
+import type { CommandTrace } from '../../api/index.ts';
+import type { LoggedInput } from '../../host/index.ts';
+import { commandFacts, type ClusterModel, type CommandFacts } from '../../model/index.ts';
 
 export interface CommandRecord {
   /** The input's ID. The messages, log entries and events that result from it carry it as their cause. */

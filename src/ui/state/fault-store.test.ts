@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { closeFaults, faultText, noteFaults, noteViewFault, useFaults } from './fault-store';
+import { closeFaults, faultText, noteFaults, noteViewFault, useFaults } from './fault-store.ts';
 
 const fault = (at: number, where: string, message = 'too deep') => ({
   at,

@@ -3,9 +3,9 @@
  * Rewinding doesn't clear them.
  */
 import { create } from 'zustand';
-import { t } from '../../i18n';
-import { faultMessage, type FaultRecord } from '../../lib/base';
-import type { XrayEvent } from '../../host';
+import { t } from '../../i18n/index.ts';
+import { faultMessage, type FaultRecord } from '../../lib/base/index.ts';
+import type { XrayEvent } from '../../host/index.ts';
 
 export interface SeenFault extends Omit<FaultRecord, 'kind'> {
   /** Virtual time, or undefined for an error in the page. */

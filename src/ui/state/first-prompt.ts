@@ -1,5 +1,5 @@
 /** Holds back downloads that would compete with the simulator before the first prompt. */
-import { useCluster } from './cluster-store';
+import { useCluster } from './cluster-store.ts';
 
 /**
  * The downloads start once the terminals have been quiet this long, so that a command typed ahead answers first.

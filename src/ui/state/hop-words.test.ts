@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hopText } from './hop-words';
+import { hopText } from './hop-words.ts';
 
 test('describes each hop of a request through the routing mesh', () => {
   const to = '10.0.0.6';

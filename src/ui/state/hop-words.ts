@@ -1,6 +1,6 @@
 /** Sentences that describe the hops of a connection. They start in lowercase, so they can follow a colon. */
-import { t, translated } from '../../i18n';
-import { dropText, type HopStep } from '../../api';
+import { t, translated } from '../../i18n/index.ts';
+import { dropText, type HopStep } from '../../api/index.ts';
 
 export function hopText(hop: HopStep): string {
   switch (hop.step) {

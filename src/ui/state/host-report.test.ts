@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ClusterUpdate } from '../../host';
-import { mergeReport, requestsToShow } from './host-report';
+import type { ClusterUpdate } from '../../host/index.ts';
+import { mergeReport, requestsToShow } from './host-report.ts';
 
 /** The answered and failed requests that the page shows after an update. */
 function shownAfter(ms: number, answered: number, failed = 0, paused = false) {

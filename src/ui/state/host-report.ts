@@ -1,7 +1,7 @@
 /** The host's raw state, merged from its updates. It is private to this folder: views read the model. */
-import type { ClusterReport, ClusterUpdate } from '../../host';
-import { isEqual } from '../../model';
-import { ANSWERS_US } from './virtual-time';
+import type { ClusterReport, ClusterUpdate } from '../../host/index.ts';
+import { isEqual } from '../../model/index.ts';
+import { ANSWERS_US } from './virtual-time.ts';
 
 let report: ClusterReport = { nodes: [], links: [], screens: {} };
 

@@ -1,17 +1,17 @@
 import { expect, test, vi } from 'vitest';
-import type { ApiRequest } from '../../api';
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { modelOf } from '../../model';
-import { firstNodes } from '../../host/create';
-import { useCluster } from './cluster-store';
-import { joinAll } from './join-all';
+import type { ApiRequest } from '../../api/index.ts';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { modelOf } from '../../model/index.ts';
+import { firstNodes } from '../../host/create.ts';
+import { useCluster } from './cluster-store.ts';
+import { joinAll } from './join-all.ts';
 
 const { requestApi, showError } = vi.hoisted(() => ({
   requestApi: vi.fn<(node: string, request: ApiRequest) => unknown>(),
   showError: vi.fn<(text: string) => void>(),
 }));
-vi.mock('./cluster', () => ({ host: () => ({ requestApi }) }));
-vi.mock('./page-store', () => ({ showError }));
+vi.mock('./cluster.ts', () => ({ host: () => ({ requestApi }) }));
+vi.mock('./page-store.ts', () => ({ showError }));
 
 /** Joins new nodes, and returns the requests that they got. */
 async function requestsOf(count: number): Promise<ApiRequest[]> {

@@ -1,11 +1,11 @@
 /** Joins all nodes into one swarm through the Engine API: three managers, and the rest workers. */
-import { t } from '../../i18n';
-import { MAX_DEFAULT_SWARM_NODES, jsonRequest, isLarge } from '../../api';
-import type { NodeFacts } from '../../model';
-import { host } from './cluster';
-import { currentModel } from './cluster-store';
-import { showError } from './page-store';
-import { leaderName } from './session';
+import { t } from '../../i18n/index.ts';
+import { MAX_DEFAULT_SWARM_NODES, jsonRequest, isLarge } from '../../api/index.ts';
+import type { NodeFacts } from '../../model/index.ts';
+import { host } from './cluster.ts';
+import { currentModel } from './cluster-store.ts';
+import { showError } from './page-store.ts';
+import { leaderName } from './session.ts';
 
 /** Three managers tolerate one failure. More would only slow down writes. */
 const MANAGERS = 3;

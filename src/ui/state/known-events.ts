@@ -1,6 +1,6 @@
 /** The events of a run that the page has seen. A rewind keeps those that it undoes. */
-import { useCluster, type EventLists } from './cluster-store';
-import { useCommands, type CommandRecord } from './command-store';
+import { useCluster, type EventLists } from './cluster-store.ts';
+import { useCommands, type CommandRecord } from './command-store.ts';
 
 export interface KnownEvents extends EventLists {
   readonly commands: readonly CommandRecord[];

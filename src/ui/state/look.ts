@@ -1,7 +1,7 @@
 /** Read-only requests to a node. The result is undefined if the node doesn't respond, or lacks the object. */
-import { jsonRequest } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
-import { host } from './cluster';
+import { jsonRequest } from '../../api/index.ts';
+import { decodeUtf8 } from '../../lib/base/index.ts';
+import { host } from './cluster.ts';
 
 export async function readText(node: string, path: string): Promise<string | undefined> {
   const { status, body } = await host().look(node, jsonRequest('GET', path));

@@ -1,6 +1,6 @@
 /** The page's mode (simulated nodes or real engines) and switching between the two. */
 
-import type { OnlineLevel, RealBackend } from '../../host';
+import type { OnlineLevel, RealBackend } from '../../host/index.ts';
 
 export type Mode = 'simulated' | 'real';
 

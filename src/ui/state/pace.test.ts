@@ -1,11 +1,11 @@
 /** The page sets the pace. The wall clock is faked, so these tests don't depend on the computer's speed. */
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createHost } from '../../host/create';
-import { MAX_HELD_UPDATES } from '../../host/updates/update-gate';
-import { SECOND_US } from '../../lib/base';
-import { applyUpdate, useCluster } from './cluster-store';
-import { afterDrawing, noteFrame, useIsLate } from './pace';
+import { createHost } from '../../host/create.ts';
+import { MAX_HELD_UPDATES } from '../../host/updates/update-gate.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { applyUpdate, useCluster } from './cluster-store.ts';
+import { afterDrawing, noteFrame, useIsLate } from './pace.ts';
 
 afterEach(() => {
   vi.useRealTimers();

@@ -1,6 +1,6 @@
 /** The page's pace: when it is ready for the cluster's next update, and whether it has time for decoration. */
 import { create } from 'zustand';
-import { useCluster } from './cluster-store';
+import { useCluster } from './cluster-store.ts';
 
 /** A frame that is scrolled out of view, or a tab that has just been hidden, gets no animation frames. */
 const NO_FRAME_MS = 100;

@@ -1,10 +1,10 @@
 /** The actions on the page and its clock. Shortcuts avoid those of a shell, such as Ctrl-K. */
-import { localized, t } from '../../i18n';
-import { chord, plainKeys, type Action } from '../kit/controls/action';
-import { currentMode, host } from './cluster';
-import { useCluster } from './cluster-store';
-import { useCommands } from './command-store';
-import { focusNextRegion, isMac } from './page-keys';
+import { localized, t } from '../../i18n/index.ts';
+import { chord, plainKeys, type Action } from '../kit/controls/action.ts';
+import { currentMode, host } from './cluster.ts';
+import { useCluster } from './cluster-store.ts';
+import { useCommands } from './command-store.ts';
+import { focusNextRegion, isMac } from './page-keys.ts';
 import {
   enlargeTerminal,
   setCatalog,
@@ -21,10 +21,10 @@ import {
   toggleGuide,
   usePage,
   zoomTimeline,
-} from './page-store';
-import { offerAll, useScreen } from './screen-store';
-import { seekBack } from './seek';
-import { addShell } from './shells';
+} from './page-store.ts';
+import { offerAll, useScreen } from './screen-store.ts';
+import { seekBack } from './seek.ts';
+import { addShell } from './shells.ts';
 
 const page = usePage.getState;
 const isPaused = () => useCluster.getState().clock.paused;

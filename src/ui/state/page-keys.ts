@@ -3,7 +3,7 @@
  * Untranslated: selectors.
  */
 import { useEffect } from 'react';
-import { runShortcut, type Action } from '../kit/controls/action';
+import { runShortcut, type Action } from '../kit/controls/action.ts';
 
 export const isMac = /^(Mac|iP)/.test(navigator.platform);
 

@@ -1,9 +1,9 @@
 /** UI state that isn't part of the cluster: theme, view, selection, active terminal and open dialogs. */
 import { create } from 'zustand';
-import type { Flight } from '../../host';
-import type { ViewName } from './view-names';
-import { firstShells, frontShell, showShell, type Shells } from './shells';
-import { ownKey } from '../kit/own-storage';
+import type { Flight } from '../../host/index.ts';
+import type { ViewName } from './view-names.ts';
+import { firstShells, frontShell, showShell, type Shells } from './shells.ts';
+import { ownKey } from '../kit/own-storage.ts';
 
 export type View = ViewName;
 export type Theme = 'dark' | 'light';

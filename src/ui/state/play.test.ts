@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linesOf, playOf, playUntil } from './play';
+import { linesOf, playOf, playUntil } from './play.ts';
 
 const said = (text: string) => [{ kind: 'said', text } as const];
 const told = (cause: number, text: string) => ({

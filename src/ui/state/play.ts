@@ -1,6 +1,6 @@
 /** The running failure scenario, assembled from the cluster's events. */
-import type { DemoLine, DemoRecord } from '../../api';
-import type { XrayEvent } from '../../host';
+import type { DemoLine, DemoRecord } from '../../api/index.ts';
+import type { XrayEvent } from '../../host/index.ts';
 
 export interface Play {
   readonly name: string;

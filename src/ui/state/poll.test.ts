@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { ClusterState } from './cluster-store';
-import { pauseAfter, startPoll } from './poll';
+import type { ClusterState } from './cluster-store.ts';
+import { pauseAfter, startPoll } from './poll.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

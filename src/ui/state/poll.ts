@@ -1,5 +1,5 @@
 /** The schedule of a view's reads: one at a time, and only after the cluster has changed. */
-import type { ClusterState } from './cluster-store';
+import type { ClusterState } from './cluster-store.ts';
 
 /** The longest pause before a read that the user is waiting for. */
 export const SOON_MS = 300;

@@ -1,10 +1,10 @@
 /** The request that the waterfall follows. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { SECOND_US } from '../../lib/base';
-import { useCluster } from './cluster-store';
-import { currentReport } from './host-report';
-import { setView, showCard, usePage } from './page-store';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { useCluster } from './cluster-store.ts';
+import { currentReport } from './host-report.ts';
+import { setView, showCard, usePage } from './page-store.ts';
 
 /** An older request is one that a seek or a reopened run has brought back. */
 const RECENT_US = 2 * SECOND_US;

@@ -3,10 +3,10 @@
  * (labs/safety). The state is sampled ten times a second, so a reported violation
  * is real, but one that falls between two samples can be missed.
  */
-import { english } from '../../i18n';
-import type { RaftLogEntry, RaftScreen } from '../../api';
-import { RaftSafety, explain, type Operation, type SafetyProperty } from '../../labs';
-import type { ManagerFacts } from '../../model';
+import { english } from '../../i18n/index.ts';
+import type { RaftLogEntry, RaftScreen } from '../../api/index.ts';
+import { RaftSafety, explain, type Operation, type SafetyProperty } from '../../labs/index.ts';
+import type { ManagerFacts } from '../../model/index.ts';
 
 export type PropertyName = SafetyProperty | 'linearizable';
 /** The observed violation of each property that has one. */

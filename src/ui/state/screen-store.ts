@@ -1,8 +1,8 @@
 /** The screen as a lab directs it: the views and controls on offer, the split, and the highlighted objects. */
 import { create } from 'zustand';
-import type { GoalObject, LabShow, LabStep } from '../../labs';
-import type { Topic } from '../../model/host/topics';
-import { usePage, type View } from './page-store';
+import type { GoalObject, LabShow, LabStep } from '../../labs/index.ts';
+import type { Topic } from '../../model/host/topics.ts';
+import { usePage, type View } from './page-store.ts';
 
 /** The views and controls that a lab needs. The controls are from `CONTROL_NAMES`. */
 export interface Offer {

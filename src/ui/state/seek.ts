@@ -1,13 +1,19 @@
 /** The page's side of seeking: replays, and what the page knows of the time after the one that it shows. */
 import { create } from 'zustand';
-import { onCurrentBuild } from '../../host';
-import { isAdditionsRecord } from './run/private-additions';
-import { writeRun } from './run/write-run';
-import { host, simulated } from './cluster';
-import { restoreStory, rewindCluster, useCluster, type ClusterState } from './cluster-store';
-import { sleep } from './cluster-waits';
-import { rewindCommands, typedLines, useCommands, type CommandState } from './command-store';
-import { eventsAfter, eventsUntil, knownEvents, NO_EVENTS, type KnownEvents } from './known-events';
+import { onCurrentBuild } from '../../host/index.ts';
+import { isAdditionsRecord } from './run/private-additions.ts';
+import { writeRun } from './run/write-run.ts';
+import { host, simulated } from './cluster.ts';
+import { restoreStory, rewindCluster, useCluster, type ClusterState } from './cluster-store.ts';
+import { sleep } from './cluster-waits.ts';
+import { rewindCommands, typedLines, useCommands, type CommandState } from './command-store.ts';
+import {
+  eventsAfter,
+  eventsUntil,
+  knownEvents,
+  NO_EVENTS,
+  type KnownEvents,
+} from './known-events.ts';
 
 /** The page's state before the user rewound. The timeline keeps showing it: the past doesn't know its end. */
 export interface Present extends CommandState {

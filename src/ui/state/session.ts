@@ -2,14 +2,14 @@
  * Operations on the page's cluster, for components. They hide how the cluster is hosted.
  * Untranslated: chaos commands.
  */
-import { jsonRequest, type LookAnswer, type SwarmInfo } from '../../api';
-import { t } from '../../i18n';
-import { confirmLoss } from '../kit/controls/confirm-loss';
-import { fillValues, tokensIn, tokensOf } from '../../labs';
-import { host } from './cluster';
-import { currentModel } from './cluster-store';
-import { waitInCluster } from './cluster-waits';
-import { showError, select, showTerminal } from './page-store';
+import { jsonRequest, type LookAnswer, type SwarmInfo } from '../../api/index.ts';
+import { t } from '../../i18n/index.ts';
+import { confirmLoss } from '../kit/controls/confirm-loss.tsx';
+import { fillValues, tokensIn, tokensOf } from '../../labs/index.ts';
+import { host } from './cluster.ts';
+import { currentModel } from './cluster-store.ts';
+import { waitInCluster } from './cluster-waits.ts';
+import { showError, select, showTerminal } from './page-store.ts';
 
 /** The leader's name as the managers see it, or undefined if there is none. */
 export function leaderName(): string | undefined {

@@ -7,7 +7,7 @@ import {
   frontShell,
   shellsOn,
   showShell,
-} from './shells';
+} from './shells.ts';
 
 const names = ({ panes }: ReturnType<typeof firstShells>) =>
   panes.map(({ node, slot }) => `${node}.${slot}`);

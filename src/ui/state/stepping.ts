@@ -1,9 +1,9 @@
 /** Stepping through the messages of Raft or gossip. */
-import type { Protocol } from '../../api';
-import { t } from '../../i18n';
-import { host } from './cluster';
-import { useCluster } from './cluster-store';
-import { showError } from './page-store';
+import type { Protocol } from '../../api/index.ts';
+import { t } from '../../i18n/index.ts';
+import { host } from './cluster.ts';
+import { useCluster } from './cluster-store.ts';
+import { showError } from './page-store.ts';
 
 /** Pauses, and runs until the protocol's next message is in flight. */
 export async function stepToMessage(protocol: Protocol): Promise<void> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rangeOf } from './time-range';
+import { rangeOf } from './time-range.ts';
 
 test.each([
   ['a new story', [100, 101, 101], false, [99, 119]],

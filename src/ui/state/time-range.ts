@@ -1,5 +1,5 @@
 /** The part of a run that the timeline shows. */
-import { SECOND_US } from '../../lib/base';
+import { SECOND_US } from '../../lib/base/index.ts';
 
 export interface TimeRange {
   readonly from: number;

@@ -1,12 +1,12 @@
 /** A command's story, updated as the cluster changes. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { commandFacts, isFromRealShell, type Beat, type CommandFacts } from '../../model';
-import { beatsOf, protocolBeats } from '../../model/story';
-import { useCluster } from './cluster-store';
-import { useCommands, type CommandRecord } from './command-store';
-import { usePage } from './page-store';
-import type { Present } from './seek';
+import { commandFacts, isFromRealShell, type Beat, type CommandFacts } from '../../model/index.ts';
+import { beatsOf, protocolBeats } from '../../model/story/index.ts';
+import { useCluster } from './cluster-store.ts';
+import { useCommands, type CommandRecord } from './command-store.ts';
+import { usePage } from './page-store.ts';
+import type { Present } from './seek.ts';
 
 /** A lab's checks use `docker exec` to read. */
 function isChange(facts: CommandFacts): boolean {

@@ -1,9 +1,9 @@
 /** The nodes' records of calls. They are read only while a view uses them. */
 import { useMemo } from 'react';
-import { CallRecords } from '../../model/waterfall';
-import { useCluster } from './cluster-store';
-import { currentReport } from './host-report';
-import { useTopic } from './use-topic';
+import { CallRecords } from '../../model/waterfall/index.ts';
+import { useCluster } from './cluster-store.ts';
+import { currentReport } from './host-report.ts';
+import { useTopic } from './use-topic.ts';
 
 export function useCallRecords(): CallRecords {
   useTopic('call-log');

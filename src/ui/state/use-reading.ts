@@ -1,11 +1,11 @@
 /** The hook with which views follow data that isn't in the model. A paused or hidden picture isn't polled. */
 import { use, useEffect, useRef, useState } from 'react';
 import { createStore, useStore } from 'zustand';
-import { commandFacts, isEqual } from '../../model';
-import { currentMode } from './cluster';
-import { ClusterSource, useCluster } from './cluster-store';
-import { useCommands } from './command-store';
-import { SOON_MS, pauseAfter, startPoll } from './poll';
+import { commandFacts, isEqual } from '../../model/index.ts';
+import { currentMode } from './cluster.ts';
+import { ClusterSource, useCluster } from './cluster-store.ts';
+import { useCommands } from './command-store.ts';
+import { SOON_MS, pauseAfter, startPoll } from './poll.ts';
 
 /** Unlike a component's state, a store renders in the same pass as the cluster's update. */
 function makeStore<T>() {

@@ -1,7 +1,7 @@
 /** A copy of the cluster's store for a picture. It isn't updated while the picture is hidden. */
 import { useEffect, useState, type RefObject } from 'react';
 import { createStore } from 'zustand';
-import { useCluster } from './cluster-store';
+import { useCluster } from './cluster-store.ts';
 
 function makeCopy() {
   const source = createStore(() => useCluster.getState());

@@ -1,6 +1,6 @@
 /** Virtual time for display, extrapolated between host updates. */
-import { formatNumber, t } from '../../i18n';
-import type { ClockState } from '../../host';
+import { formatNumber, t } from '../../i18n/index.ts';
+import type { ClockState } from '../../host/index.ts';
 
 interface Timed {
   readonly clock: ClockState;

@@ -1,6 +1,6 @@
 /** A repeating timer that sleeps while the cluster is paused, so that a paused page does no work. */
-import { useCluster } from './cluster-store';
-import { useSeek } from './seek';
+import { useCluster } from './cluster-store.ts';
+import { useSeek } from './seek.ts';
 
 /**
  * Calls `tick` every `ms` while the cluster runs or seeks, or while `isNeeded`. Any update from a paused cluster

@@ -1,10 +1,10 @@
 /** The button that accepts the offer of placeholders. */
 import { useState } from 'react';
-import { t } from '../../i18n';
-import { ALLOW_PLACEHOLDERS } from '../../api';
-import { useModel } from '../state/cluster-store';
-import { useSeek } from '../state/seek';
-import { chaos } from '../state/session';
+import { t } from '../../i18n/index.ts';
+import { ALLOW_PLACEHOLDERS } from '../../api/index.ts';
+import { useModel } from '../state/cluster-store.ts';
+import { useSeek } from '../state/seek.ts';
+import { chaos } from '../state/session.ts';
 import './allow-placeholders.css';
 
 export function AllowPlaceholders() {

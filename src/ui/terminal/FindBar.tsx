@@ -1,5 +1,5 @@
 /** The search bar for a terminal's scrollback. */
-import { t } from '../../i18n';
+import { t } from '../../i18n/index.ts';
 import { ArrowDown, ArrowUp, X } from 'lucide-react';
 import { useState } from 'react';
 

@@ -1,7 +1,7 @@
 /** A row of the keys that an on-screen keyboard lacks. */
 import { useState } from 'react';
-import { inContext, localized, t } from '../../i18n';
-import { frontTerminal } from './terminal-session';
+import { inContext, localized, t } from '../../i18n/index.ts';
+import { frontTerminal } from './terminal-session.ts';
 import './key-row.css';
 
 const KEYS = localized(

@@ -2,10 +2,10 @@
 import { X } from 'lucide-react';
 import { Fragment, useRef } from 'react';
 import { Group, Panel, type GroupImperativeHandle, type Layout } from 'react-resizable-panels';
-import { t } from '../../i18n';
-import { PaneSeparator } from '../kit/PaneSeparator';
-import { useIsPhone } from '../kit/use-is-phone';
-import { setShells } from '../state/page-store';
+import { t } from '../../i18n/index.ts';
+import { PaneSeparator } from '../kit/PaneSeparator.tsx';
+import { useIsPhone } from '../kit/use-is-phone.ts';
+import { setShells } from '../state/page-store.ts';
 import {
   frontShell,
   idOf,
@@ -14,9 +14,9 @@ import {
   showShell,
   type Shell,
   type Shells,
-} from '../state/shells';
-import { TerminalScreen } from './TerminalScreen';
-import { close } from './TerminalTabs';
+} from '../state/shells.ts';
+import { TerminalScreen } from './TerminalScreen.tsx';
+import { close } from './TerminalTabs.tsx';
 
 export function Panes({ shells }: { readonly shells: Shells }) {
   const group = useRef<GroupImperativeHandle>(null);

@@ -1,31 +1,31 @@
 /** The terminal panel below the canvas: tabs, and one or more visible terminals. */
 import { ChevronsDown, ChevronsUp, Plus } from 'lucide-react';
 import { useEffect, useMemo, type ReactNode } from 'react';
-import { t } from '../../i18n';
-import { runShortcut } from '../kit/controls/action';
-import { MenuButton } from '../kit/controls/Menu';
-import { hostCan, PAGE_ACTIONS } from '../state/page-actions';
-import { hideEditor, showFiles, useEditor } from './editor/editor-store';
-import { Boundary } from '../errors/Boundary';
-import { lazyPart } from '../errors/lazy-part';
-import { useIsPhone } from '../kit/use-is-phone';
-import { useNodeNames } from '../state/cluster-store';
-import { setFinding, setShells, usePage } from '../state/page-store';
-import { frontShell, shellsOn } from '../state/shells';
-import { hasTouch, useIsBare } from './bars';
-import { Editor, EditorBeside } from './editor/EditorPlace';
-import { FindBar } from './FindBar';
-import { Panes } from './Panes';
-import { TerminalTabs } from './TerminalTabs';
+import { t } from '../../i18n/index.ts';
+import { runShortcut } from '../kit/controls/action.ts';
+import { MenuButton } from '../kit/controls/Menu.tsx';
+import { hostCan, PAGE_ACTIONS } from '../state/page-actions.ts';
+import { hideEditor, showFiles, useEditor } from './editor/editor-store.ts';
+import { Boundary } from '../errors/Boundary.tsx';
+import { lazyPart } from '../errors/lazy-part.tsx';
+import { useIsPhone } from '../kit/use-is-phone.ts';
+import { useNodeNames } from '../state/cluster-store.ts';
+import { setFinding, setShells, usePage } from '../state/page-store.ts';
+import { frontShell, shellsOn } from '../state/shells.ts';
+import { hasTouch, useIsBare } from './bars.ts';
+import { Editor, EditorBeside } from './editor/EditorPlace.tsx';
+import { FindBar } from './FindBar.tsx';
+import { Panes } from './Panes.tsx';
+import { TerminalTabs } from './TerminalTabs.tsx';
 import './terminal.css';
 import {
   frontTerminal,
   keepTerminals,
   readTerminalsAloud,
   themeTerminals,
-} from './terminal-session';
+} from './terminal-session.ts';
 
-export const KeyRow = lazyPart(() => import('./KeyRow').then((m) => m.KeyRow));
+export const KeyRow = lazyPart(() => import('./KeyRow.tsx').then((m) => m.KeyRow));
 
 interface Props {
   readonly canEnlarge?: boolean;

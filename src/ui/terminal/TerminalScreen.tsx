@@ -1,12 +1,12 @@
 /** Mounts a terminal while it is visible. The terminal itself outlives this component. */
 import { useEffect, useRef } from 'react';
-import { t, translated } from '../../i18n';
-import { CrashNote } from '../errors/Crash';
-import { observeSize } from '../kit/use-size';
-import { usePage } from '../state/page-store';
-import { hasTouch } from './bars';
-import { useInputGate } from './input-gate';
-import { startBefore, terminalOf } from './terminal-session';
+import { t, translated } from '../../i18n/index.ts';
+import { CrashNote } from '../errors/Crash.tsx';
+import { observeSize } from '../kit/use-size.ts';
+import { usePage } from '../state/page-store.ts';
+import { hasTouch } from './bars.ts';
+import { useInputGate } from './input-gate.ts';
+import { startBefore, terminalOf } from './terminal-session.ts';
 
 interface Props {
   readonly node: string;

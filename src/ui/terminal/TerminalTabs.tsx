@@ -3,11 +3,11 @@ import { X } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { useShallow } from 'zustand/react/shallow';
-import { localized, t } from '../../i18n';
-import { nodeNamed, activeRole, type NodeFacts } from '../../model';
-import { Tabs, type Tab } from '../kit/controls/Tabs';
-import { useModel } from '../state/cluster-store';
-import { setShells, usePage } from '../state/page-store';
+import { localized, t } from '../../i18n/index.ts';
+import { nodeNamed, activeRole, type NodeFacts } from '../../model/index.ts';
+import { Tabs, type Tab } from '../kit/controls/Tabs.tsx';
+import { useModel } from '../state/cluster-store.ts';
+import { setShells, usePage } from '../state/page-store.ts';
 import {
   closeShell,
   frontShell,
@@ -16,8 +16,8 @@ import {
   nameOf,
   showShell,
   type Shell,
-} from '../state/shells';
-import { terminalOf } from './terminal-session';
+} from '../state/shells.ts';
+import { terminalOf } from './terminal-session.ts';
 
 export function TerminalTabs({ front }: { readonly front: Shell }) {
   const nodes = useModel(useShallow((model) => model.detailed.map(({ name }) => name)));

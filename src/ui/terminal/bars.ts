@@ -1,8 +1,8 @@
 /** The bars around the terminals' rows, and the height that they take. */
-import { useNodeNames } from '../state/cluster-store';
-import { usePage } from '../state/page-store';
-import { useIsPlain } from '../state/screen-store';
-import { useEditor } from './editor/editor-store';
+import { useNodeNames } from '../state/cluster-store.ts';
+import { usePage } from '../state/page-store.ts';
+import { useIsPlain } from '../state/screen-store.ts';
+import { useEditor } from './editor/editor-store.ts';
 
 /** These match terminal.css and key-row.css. */
 const PX = { tabs: 28, noTabs: 6, padding: 6, paneBar: 24, keys: 44 };

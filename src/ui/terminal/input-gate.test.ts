@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ownLab } from '../../testing/own-labs';
-import { holdInput, whenInputIsOpen } from './input-gate';
+import { ownLab } from '../../testing/own-labs.ts';
+import { holdInput, whenInputIsOpen } from './input-gate.ts';
 
 test('held input arrives once, in order, when the gate opens', () => {
   let sent = '';

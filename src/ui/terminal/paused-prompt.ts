@@ -3,8 +3,8 @@
  * time to echo and run a line, and by then the message has arrived. So the page runs these lines itself.
  * Untranslated: chaos commands.
  */
-import { useCluster } from '../state/cluster-store';
-import { chaosInPlace } from '../state/stepping';
+import { useCluster } from '../state/cluster-store.ts';
+import { chaosInPlace } from '../state/stepping.ts';
 
 /** The virtual time that a new shell needs to print its prompt. */
 export const PROMPT_US = 20_000;

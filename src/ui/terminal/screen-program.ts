@@ -1,6 +1,6 @@
 /** Detection of a full-screen program. It reads the screen, so it works over ssh and in replays. */
 import type { Terminal } from '@xterm/xterm';
-import type { ScreenProgram } from '../state/room-store';
+import type { ScreenProgram } from '../state/room-store.ts';
 
 const WATCH_HEADER = /^Every [\d.]+s: /;
 /** `top` and BusyBox's `watch` paint over the normal screen. Only their header sets them apart from `clear`. */

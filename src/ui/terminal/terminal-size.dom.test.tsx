@@ -1,7 +1,7 @@
 import { Terminal } from '@xterm/xterm';
 import { expect, test } from 'vitest';
-import { followProgram } from './screen-program';
-import { TerminalSizer } from './terminal-size';
+import { followProgram } from './screen-program.ts';
+import { TerminalSizer } from './terminal-size.ts';
 
 function open(typed = '') {
   const terminal = new Terminal({ cols: 40, rows: 4, allowProposedApi: true });

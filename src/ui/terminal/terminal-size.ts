@@ -1,10 +1,10 @@
 /** A terminal's size: fitted to its pane, told to its node, and changed for a moment to draw what doesn't fit. */
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
-import type { TerminalSize } from '../../host';
-import { useCluster } from '../state/cluster-store';
-import { noteRowHeight } from '../state/room-store';
-import { useSeek } from '../state/seek';
+import type { TerminalSize } from '../../host/index.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { noteRowHeight } from '../state/room-store.ts';
+import { useSeek } from '../state/seek.ts';
 
 // eslint-disable-next-line no-control-regex
 const CURSOR_UP = /\x1b\[(\d+)A/g;

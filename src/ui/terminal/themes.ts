@@ -1,6 +1,6 @@
 /** Terminal colors that match the page's themes. */
 import type { ITheme } from '@xterm/xterm';
-import type { Theme } from '../state/page-store';
+import type { Theme } from '../state/page-store.ts';
 
 export const TERMINAL_THEMES: Readonly<Record<Theme, ITheme>> = {
   dark: {

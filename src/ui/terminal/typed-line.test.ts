@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasOpenQuote, TypedLine } from './typed-line';
+import { hasOpenQuote, TypedLine } from './typed-line.ts';
 
 /** Types keys while the screen shows `before` behind the prompt, then Return while it shows `after`. */
 function check(keys: readonly string[], before: string | undefined, after: string | undefined) {

@@ -2,7 +2,7 @@
  * Tracks the command being typed at a prompt. It follows keystrokes, because the echo may lag. After history,
  * completion or cursor keys it reads the screen instead.
  */
-import { joinLines } from '../../lib/base';
+import { joinLines } from '../../lib/base/index.ts';
 type ReadLine = () => string | undefined;
 
 export class TypedLine {

@@ -1,8 +1,8 @@
 /** The work in the terminals that needs more room than they usually have. */
-import { usePage } from '../state/page-store';
-import { useRooms, type ScreenProgram } from '../state/room-store';
-import { idOf } from '../state/shells';
-import { useEditor } from './editor/editor-store';
+import { usePage } from '../state/page-store.ts';
+import { useRooms, type ScreenProgram } from '../state/room-store.ts';
+import { idOf } from '../state/shells.ts';
+import { useEditor } from './editor/editor-store.ts';
 
 /** The lines of a file that fit beside a small terminal. */
 const SHORT_FILE = 4;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wantsEditor } from './wants-editor';
+import { wantsEditor } from './wants-editor.ts';
 
 test('printed text opens a file only if the user typed edit', () => {
   const own = ['edit a', 'cd /root && edit a', 'sudo edit a', '$ edit a\n', '\x1b[200~edit a'];

@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest';
-import { FORMER_VIEW_NAMES, VIEW_NAMES } from '../../labs';
-import { useBeyond } from './navigation/beyond-store';
-import { VIEW_LINKS, openView } from './links';
-import { viewNamed } from '../state/view-names';
-import { viewList } from './navigation/table';
+import { FORMER_VIEW_NAMES, VIEW_NAMES } from '../../labs/index.ts';
+import { useBeyond } from './navigation/beyond-store.ts';
+import { VIEW_LINKS, openView } from './links.ts';
+import { viewNamed } from '../state/view-names.ts';
+import { viewList } from './navigation/table.ts';
 
 const page = vi.hoisted(() => ({ view: '' }));
-vi.mock('../state/page-store', () => ({ setView: (view: string) => (page.view = view) }));
+vi.mock('../state/page-store.ts', () => ({ setView: (view: string) => (page.view = view) }));
 
 const RELEASED = 'topology raft gossip services request layers containers compose beyond'.split(
   ' ',

@@ -1,9 +1,9 @@
 /** Names that open a view or a part of one: bold words in labs, and a lab's `view` setting. */
-import { inContext } from '../../i18n';
-import { setView } from '../state/page-store';
-import { setPart, type BeyondPart } from './navigation/beyond-store';
-import { showSubject } from './layers/layers-store';
-import { MORE_VIEWS, VIEWS, type ViewName } from './navigation/table';
+import { inContext } from '../../i18n/index.ts';
+import { setView } from '../state/page-store.ts';
+import { setPart, type BeyondPart } from './navigation/beyond-store.ts';
+import { showSubject } from './layers/layers-store.ts';
+import { MORE_VIEWS, VIEWS, type ViewName } from './navigation/table.ts';
 
 interface ViewLink {
   readonly view: ViewName;

@@ -1,29 +1,31 @@
 /** The picture, which is the current view, and the timeline below it. */
 import { useRef, type KeyboardEvent, type ReactNode } from 'react';
-import { t } from '../../i18n';
-import { Boundary } from '../errors/Boundary';
-import { lazyPart } from '../errors/lazy-part';
+import { t } from '../../i18n/index.ts';
+import { Boundary } from '../errors/Boundary.tsx';
+import { lazyPart } from '../errors/lazy-part.tsx';
 import '../views/parts/view.css';
-import { COMPONENTS } from '../views/components';
-import { useHelp } from '../lab-state/allowed-help';
-import { VIEW_KEYS } from '../state/view-names';
-import { AdviserPlace } from '../guide/adviser/AdviserPlace';
-import { useHasChart } from '../views/load/use-load';
-import { LazyMenu } from '../views/menu/LazyMenu';
-import { ClusterSource } from '../state/cluster-store';
-import { useWhileSeen } from '../state/use-while-seen';
-import { select, usePage } from '../state/page-store';
-import { useViewTitle } from './ViewBar';
-import { Timeline } from './timeline/Timeline';
+import { COMPONENTS } from '../views/components.ts';
+import { useHelp } from '../lab-state/allowed-help.ts';
+import { VIEW_KEYS } from '../state/view-names.ts';
+import { AdviserPlace } from '../guide/adviser/AdviserPlace.tsx';
+import { useHasChart } from '../views/load/use-load.ts';
+import { LazyMenu } from '../views/menu/LazyMenu.tsx';
+import { ClusterSource } from '../state/cluster-store.ts';
+import { useWhileSeen } from '../state/use-while-seen.ts';
+import { select, usePage } from '../state/page-store.ts';
+import { useViewTitle } from './ViewBar.tsx';
+import { Timeline } from './timeline/Timeline.tsx';
 import './canvas.css';
 
-const WebPage = lazyPart(() => import('../terminal/web/WebPage').then((m) => m.WebPage));
+const WebPage = lazyPart(() => import('../terminal/web/WebPage.tsx').then((m) => m.WebPage));
 const StatusBoard = lazyPart(() =>
-  import('../guide/incident/StatusBoard').then((m) => m.StatusBoard),
+  import('../guide/incident/StatusBoard.tsx').then((m) => m.StatusBoard),
 );
-const LoadChart = lazyPart(() => import('../views/traffic/LoadChart').then((m) => m.LoadChart));
-const BrokenRun = lazyPart(() => import('../guide/break-it/BrokenRun').then((m) => m.BrokenRun));
-const Workshop = lazyPart(() => import('../guide/lab-editor/Workshop').then((m) => m.Workshop));
+const LoadChart = lazyPart(() => import('../views/traffic/LoadChart.tsx').then((m) => m.LoadChart));
+const BrokenRun = lazyPart(() =>
+  import('../guide/break-it/BrokenRun.tsx').then((m) => m.BrokenRun),
+);
+const Workshop = lazyPart(() => import('../guide/lab-editor/Workshop.tsx').then((m) => m.Workshop));
 
 interface Props {
   /** The caption before the first command. */

@@ -1,8 +1,8 @@
 /** The simulation clock. While time runs, it is extrapolated between updates; while paused, no timer runs. */
 import { useEffect, useRef } from 'react';
-import { t } from '../../i18n';
-import { looksPaused, useCluster } from '../state/cluster-store';
-import { formatTime, LAG_US, virtualNow } from '../state/virtual-time';
+import { t } from '../../i18n/index.ts';
+import { looksPaused, useCluster } from '../state/cluster-store.ts';
+import { formatTime, LAG_US, virtualNow } from '../state/virtual-time.ts';
 
 const REDRAW_MS = 100;
 

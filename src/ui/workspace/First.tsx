@@ -1,15 +1,15 @@
 /** The caption before the user's first action. */
-import { rich } from '../kit/language';
-import { t } from '../../i18n';
-import { stepDone } from '../../labs';
-import { useLab } from '../lab-state/lab-store';
-import { useIsPhone } from '../kit/use-is-phone';
-import { host } from '../state/cluster';
-import { useModel } from '../state/cluster-store';
-import { useCommands } from '../state/command-store';
-import { usePage } from '../state/page-store';
-import { lacksToken } from '../state/session';
-import { firstHint } from './first-hint';
+import { rich } from '../kit/language.ts';
+import { t } from '../../i18n/index.ts';
+import { stepDone } from '../../labs/index.ts';
+import { useLab } from '../lab-state/lab-store.ts';
+import { useIsPhone } from '../kit/use-is-phone.ts';
+import { host } from '../state/cluster.ts';
+import { useModel } from '../state/cluster-store.ts';
+import { useCommands } from '../state/command-store.ts';
+import { usePage } from '../state/page-store.ts';
+import { lacksToken } from '../state/session.ts';
+import { firstHint } from './first-hint.ts';
 
 export function First() {
   const hasNodes = useModel((model) => model.nodes.length > 0);

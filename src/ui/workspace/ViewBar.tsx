@@ -1,15 +1,15 @@
 /** The view tabs and the More menu. */
 import { ChevronDown } from 'lucide-react';
-import { localized, t } from '../../i18n';
-import { MenuButton, type MenuItem } from '../kit/controls/Menu';
-import { Tabs } from '../kit/controls/Tabs';
-import { useHelp } from '../lab-state/allowed-help';
-import { useModel } from '../state/cluster-store';
-import { PAGE_ACTIONS } from '../state/page-actions';
-import { setView, usePage, type View } from '../state/page-store';
-import { useOffer } from '../state/screen-store';
-import { setPart, useBeyond } from '../views/navigation/beyond-store';
-import { MORE_VIEWS, VIEWS } from '../views/navigation/table';
+import { localized, t } from '../../i18n/index.ts';
+import { MenuButton, type MenuItem } from '../kit/controls/Menu.tsx';
+import { Tabs } from '../kit/controls/Tabs.tsx';
+import { useHelp } from '../lab-state/allowed-help.ts';
+import { useModel } from '../state/cluster-store.ts';
+import { PAGE_ACTIONS } from '../state/page-actions.ts';
+import { setView, usePage, type View } from '../state/page-store.ts';
+import { useOffer } from '../state/screen-store.ts';
+import { setPart, useBeyond } from '../views/navigation/beyond-store.ts';
+import { MORE_VIEWS, VIEWS } from '../views/navigation/table.ts';
 
 const TABS = localized(() =>
   (['topology', 'app', 'raft', 'gossip', 'layers'] as const).map((id) => ({

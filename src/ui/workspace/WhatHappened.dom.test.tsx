@@ -1,12 +1,12 @@
 /** Tests of which command the story row shows. */
 import { act, render } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { expectText, textsOf } from '../../testing/dom';
-import { SECOND_US } from '../../lib/base';
-import { useCommands, type CommandRecord } from '../state/command-store';
-import { usePage } from '../state/page-store';
-import { useSeek } from '../state/seek';
-import { WhatHappened } from './WhatHappened';
+import { expectText, textsOf } from '../../testing/dom.ts';
+import { SECOND_US } from '../../lib/base/index.ts';
+import { useCommands, type CommandRecord } from '../state/command-store.ts';
+import { usePage } from '../state/page-store.ts';
+import { useSeek } from '../state/seek.ts';
+import { WhatHappened } from './WhatHappened.tsx';
 
 const typed = (id: number, text: string): CommandRecord => ({
   id,

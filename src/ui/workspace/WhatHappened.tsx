@@ -1,14 +1,14 @@
 /** The story of the user's last action, or an error message. */
 import type { ReactNode } from 'react';
-import { translated } from '../../i18n';
-import { lazyPart } from '../errors/lazy-part';
-import { toldCommand, useCommands } from '../state/command-store';
-import { usePage } from '../state/page-store';
-import { useCountedFrom } from '../state/screen-store';
-import { usePastTime, useSeek } from '../state/seek';
-import { leadOf, type TimeRange } from '../state/time-range';
+import { translated } from '../../i18n/index.ts';
+import { lazyPart } from '../errors/lazy-part.tsx';
+import { toldCommand, useCommands } from '../state/command-store.ts';
+import { usePage } from '../state/page-store.ts';
+import { useCountedFrom } from '../state/screen-store.ts';
+import { usePastTime, useSeek } from '../state/seek.ts';
+import { leadOf, type TimeRange } from '../state/time-range.ts';
 
-const StoryRow = lazyPart(() => import('./story/StoryRow').then((m) => m.StoryRow));
+const StoryRow = lazyPart(() => import('./story/StoryRow.tsx').then((m) => m.StoryRow));
 
 interface Props {
   /** Shown before the first action. */

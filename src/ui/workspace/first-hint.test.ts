@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { LabCommand } from '../../labs';
-import { firstHint, type Situation } from './first-hint';
+import type { LabCommand } from '../../labs/index.ts';
+import { firstHint, type Situation } from './first-hint.ts';
 
 const next = { node: 'node1', text: 'docker swarm init' } as LabCommand;
 const start: Situation = {

@@ -1,6 +1,6 @@
 /** The choice of caption before the user's first action. */
-import { t } from '../../i18n';
-import type { LabCommand } from '../../labs';
+import { t } from '../../i18n/index.ts';
+import type { LabCommand } from '../../labs/index.ts';
 
 export interface Situation {
   /** The cluster is someone else's, as when a teacher visits a student. */

@@ -1,11 +1,11 @@
 /** In free play, the picture follows the user's commands until they choose a view. */
-import { useLab } from '../lab-state/lab-store';
-import { lastChange, useCommands } from '../state/command-store';
-import { suggestView, usePage } from '../state/page-store';
-import { followCommandRequests } from '../state/request-store';
-import { useSeek } from '../state/seek';
-import { moveSelection } from '../views/focus/selected';
-import { lookAtNode } from '../views/layers/layers-store';
+import { useLab } from '../lab-state/lab-store.ts';
+import { lastChange, useCommands } from '../state/command-store.ts';
+import { suggestView, usePage } from '../state/page-store.ts';
+import { followCommandRequests } from '../state/request-store.ts';
+import { useSeek } from '../state/seek.ts';
+import { moveSelection } from '../views/focus/selected.ts';
+import { lookAtNode } from '../views/layers/layers-store.ts';
 
 function isFree(): boolean {
   const { isViewChosen, stageOpen } = usePage.getState();

@@ -2,7 +2,7 @@
  * A checker that observes a Raft group after every event. It verifies the safety properties in figure 3 of the
  * Raft paper, that a member votes only once per term, and that its term never decreases.
  */
-import type { Entry, RaftId } from '../message';
+import type { Entry, RaftId } from '../message.ts';
 
 export interface Observed {
   readonly id: RaftId;

@@ -1,5 +1,5 @@
 /** Single Raft members for unit tests. The member under test is "a", and the test plays its peers. */
-import { RandomStream } from '../../../lib/base';
+import { RandomStream } from '../../../lib/base/index.ts';
 import {
   message,
   type Entry,
@@ -7,8 +7,8 @@ import {
   type RaftId,
   type RaftMessage,
   type Snapshot,
-} from '../message';
-import { EMPTY_SNAPSHOT, Raft, type RaftConfig, type StoredState } from '../raft';
+} from '../message.ts';
+import { EMPTY_SNAPSHOT, Raft, type RaftConfig, type StoredState } from '../raft.ts';
 
 /** Entries of one byte each, with these terms. */
 export const entriesOf = (terms: readonly number[], first = 1): Entry[] =>

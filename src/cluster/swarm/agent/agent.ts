@@ -3,18 +3,23 @@
  * through some manager, and handles heartbeats, assignments and log subscriptions. When a session ends, it
  * retries with randomized, growing backoff. Tasks keep running in the meantime.
  */
-import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { NodeDescription, TaskRecord } from '../../../api';
-import type { AgentMessage, ManagerMessage } from '../dispatcher/protocol';
-import { Stream, type StreamFrame, type StreamPort } from '../dispatcher/stream';
-import { deepEqual } from '../orchestrator/equality';
-import type { AgentContext, NodeAgent, Remote } from '../leader';
-import type { ExecutorEvent, LogLine } from '../seams';
-import { ERR_DEADLINE } from '../rpc';
-import { rpcText, type StoredNode, type StoredTask } from '../store';
-import { OBSERVATION_WEIGHT, Remotes } from './remotes';
-import { StatusReporter } from './status-reporter';
-import { Worker } from './worker';
+import {
+  MILLISECOND_US,
+  SECOND_US,
+  type TimerHandle,
+  type Wakeable,
+} from '../../../lib/base/index.ts';
+import type { NodeDescription, TaskRecord } from '../../../api/index.ts';
+import type { AgentMessage, ManagerMessage } from '../dispatcher/protocol.ts';
+import { Stream, type StreamFrame, type StreamPort } from '../dispatcher/stream.ts';
+import { deepEqual } from '../orchestrator/equality.ts';
+import type { AgentContext, NodeAgent, Remote } from '../leader.ts';
+import type { ExecutorEvent, LogLine } from '../seams.ts';
+import { ERR_DEADLINE } from '../rpc/index.ts';
+import { rpcText, type StoredNode, type StoredTask } from '../store/index.ts';
+import { OBSERVATION_WEIGHT, Remotes } from './remotes.ts';
+import { StatusReporter } from './status-reporter.ts';
+import { Worker } from './worker.ts';
 
 /** The timeout for a call to the dispatcher (swarmkit's `dispatcherRPCTimeout`). */
 const RPC_TIMEOUT_US = 5 * SECOND_US;

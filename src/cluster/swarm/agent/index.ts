@@ -1,1 +1,1 @@
-export { Agent } from './agent';
+export { Agent } from './agent.ts';

@@ -3,10 +3,10 @@
  * the requested tasks and publishes their lines. A task that ended without ever having a container is treated as
  * having no logs, whereas the real agent waits forever for that task's logs.
  */
-import type { LogSubscription } from '../dispatcher/protocol';
-import { RUNNING, stateRank } from '../orchestrator/task-state';
-import type { Executor, ExecutorEvent, LogLine } from '../seams';
-import type { StoredTask } from '../store';
+import type { LogSubscription } from '../dispatcher/protocol.ts';
+import { RUNNING, stateRank } from '../orchestrator/task-state.ts';
+import type { Executor, ExecutorEvent, LogLine } from '../seams.ts';
+import type { StoredTask } from '../store/index.ts';
 
 /** Sends a subscription's output to the leader. */
 export interface LogPublisher {

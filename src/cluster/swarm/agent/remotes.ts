@@ -3,8 +3,8 @@
  * manager. The agent on a manager always uses its own manager, which forwards requests to the leader
  * (`connectionbroker/broker.go`).
  */
-import type { RandomStream } from '../../../lib/base';
-import type { Remote } from '../leader';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import type { Remote } from '../leader.ts';
 
 /** The weight of one success or, negated, of one failure (`DefaultObservationWeight`). */
 export const OBSERVATION_WEIGHT = 10;

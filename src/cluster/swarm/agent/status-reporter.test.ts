@@ -1,7 +1,7 @@
 /** Tests that the latest status of each task reaches a manager, even across sessions. */
 import { expect, test } from 'vitest';
-import type { TaskStatus } from '../../../api';
-import { StatusReporter } from './status-reporter';
+import type { TaskStatus } from '../../../api/index.ts';
+import { StatusReporter } from './status-reporter.ts';
 
 const status = (State: TaskStatus['State']) => ({ State }) as TaskStatus;
 const statesOf = (call: ReturnType<StatusReporter['next']>) =>

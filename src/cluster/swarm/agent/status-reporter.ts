@@ -3,9 +3,9 @@
  * of each task and resends it until a manager accepts it. Only one call is in flight at a time; swarmkit
  * sends each task's status in a separate call, one after another.
  */
-import type { TaskStatus } from '../../../api';
-import type { StatusUpdate } from '../dispatcher/protocol';
-import { stateRank } from '../orchestrator/task-state';
+import type { TaskStatus } from '../../../api/index.ts';
+import type { StatusUpdate } from '../dispatcher/protocol.ts';
+import { stateRank } from '../orchestrator/task-state.ts';
 
 export class StatusReporter {
   private readonly waiting = new Map<string, TaskStatus>();

@@ -4,14 +4,14 @@
  * 1 s later (`ErrTaskRetry`), which is why a second passes before a running task is stopped. A command that
  * the executor has already started keeps going, and its result is used once that second is over.
  */
-import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { PortConfig, TaskState, TaskStatus } from '../../../api';
-import { tasksEqualStable, deepEqual } from '../orchestrator/equality';
-import { COMPLETE, SHUTDOWN, STARTING, stateRank } from '../orchestrator/task-state';
-import type { AgentContext } from '../leader';
-import type { ExecutorEvent, ExecutorFiles } from '../seams';
-import type { StoredTask } from '../store';
-import { taskName } from '../template';
+import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base/index.ts';
+import type { PortConfig, TaskState, TaskStatus } from '../../../api/index.ts';
+import { tasksEqualStable, deepEqual } from '../orchestrator/equality.ts';
+import { COMPLETE, SHUTDOWN, STARTING, stateRank } from '../orchestrator/task-state.ts';
+import type { AgentContext } from '../leader.ts';
+import type { ExecutorEvent, ExecutorFiles } from '../seams.ts';
+import type { StoredTask } from '../store/index.ts';
+import { taskName } from '../template.ts';
 
 const RETRY_US = SECOND_US;
 

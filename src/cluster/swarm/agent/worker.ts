@@ -3,13 +3,13 @@
  * persists the tasks, and stops and removes those that are no longer assigned. It doesn't know whether the
  * agent has a session: without one, everything keeps running as last assigned.
  */
-import type { AssignmentChange, LogSubscription } from '../dispatcher/protocol';
-import type { AgentContext, TaskStorage } from '../leader';
-import type { ExecutorEvent, ExecutorFile, ExecutorFiles } from '../seams';
-import type { StoredConfig, StoredSecret, StoredTask } from '../store';
-import { LogFollowers, type LogPublisher } from './log-followers';
-import { TaskManager, type TaskOwner } from './task-manager';
-import { NoStorage } from './task-storage';
+import type { AssignmentChange, LogSubscription } from '../dispatcher/protocol.ts';
+import type { AgentContext, TaskStorage } from '../leader.ts';
+import type { ExecutorEvent, ExecutorFile, ExecutorFiles } from '../seams.ts';
+import type { StoredConfig, StoredSecret, StoredTask } from '../store/index.ts';
+import { LogFollowers, type LogPublisher } from './log-followers.ts';
+import { TaskManager, type TaskOwner } from './task-manager.ts';
+import { NoStorage } from './task-storage.ts';
 
 /** Receives each status that must be reported to the manager. */
 export interface StatusListener {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { AddressPools } from './address-pools';
-import { PublishedPorts } from './published-ports';
+import { AddressPools } from './address-pools.ts';
+import { PublishedPorts } from './published-ports.ts';
 
 const subnet = (pools: AddressPools, wanted = '') => {
   const answer = pools.requestPool(wanted, '');

@@ -14,8 +14,8 @@ import {
   subnetSize,
   subnetsOverlap,
   type Subnet,
-} from './ipv4';
-import { SerialIds } from './serial-ids';
+} from './ipv4.ts';
+import { SerialIds } from './serial-ids.ts';
 
 /** The allocated subnet, or an error with real Docker's message. Callers only log or show the message. */
 export type PoolAnswer = { readonly subnet: string } | { readonly error: string };

@@ -4,11 +4,11 @@
  * swarmkit allocates first and merges the result into the stored object afterward; this allocator does both
  * in one store transaction. After each commit, it handles networks, then services, nodes and tasks.
  */
-import { SECOND_US } from '../../../lib/base';
-import { recordEvidence, type NetworkAttachment } from '../../../api';
-import type { LeaderComponent, ManagerContext } from '../leader';
-import { PENDING, RUNNING, stateRank } from '../orchestrator/task-state';
-import { OwnedBatch, type BatchWriter } from '../orchestrator/writing';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { recordEvidence, type NetworkAttachment } from '../../../api/index.ts';
+import type { LeaderComponent, ManagerContext } from '../leader.ts';
+import { PENDING, RUNNING, stateRank } from '../orchestrator/task-state.ts';
+import { OwnedBatch, type BatchWriter } from '../orchestrator/writing.ts';
 import type {
   StoredNetwork,
   StoredNode,
@@ -17,12 +17,12 @@ import type {
   StoreEvent,
   StoreListener,
   WriteView,
-} from '../store';
-import { DEFAULT_POOLS } from './address-pools';
-import { hasAllocation, isIngressNetwork, isOverlay, NetworkState } from './network-state';
-import { hostPortsNeedUpdate, isIngress } from './published-ports';
-import { hasEndpoint, ServiceEndpoints } from './service-endpoints';
-import { taskNetworks } from './task-networks';
+} from '../store/index.ts';
+import { DEFAULT_POOLS } from './address-pools.ts';
+import { hasAllocation, isIngressNetwork, isOverlay, NetworkState } from './network-state.ts';
+import { hostPortsNeedUpdate, isIngress } from './published-ports.ts';
+import { hasEndpoint, ServiceEndpoints } from './service-endpoints.ts';
+import { taskNetworks } from './task-networks.ts';
 
 const TASK_FAILURE = 'task allocation failure';
 

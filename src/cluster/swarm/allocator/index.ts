@@ -1,1 +1,1 @@
-export { Allocator } from './allocator';
+export { Allocator } from './allocator.ts';

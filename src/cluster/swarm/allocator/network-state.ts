@@ -3,10 +3,10 @@
  * `manager/allocator/cnmallocator/networkallocator.go` with libnetwork's overlay manager). The store holds
  * the results, and each new leader rebuilds this state from them.
  */
-import type { IpamConfig } from '../../../api';
-import type { StoredNetwork } from '../store';
-import { AddressPools, type PoolSettings } from './address-pools';
-import { SerialIds } from './serial-ids';
+import type { IpamConfig } from '../../../api/index.ts';
+import type { StoredNetwork } from '../store/index.ts';
+import { AddressPools, type PoolSettings } from './address-pools.ts';
+import { SerialIds } from './serial-ids.ts';
 
 const VXLAN_ID_FIRST = 4_096;
 const VXLAN_ID_LAST = 2 ** 24 - 1;

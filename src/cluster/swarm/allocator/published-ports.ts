@@ -4,8 +4,8 @@
  * assigned from 30000 to 32767, and kept as long as the port's name, protocol and target don't change.
  * Host-mode ports are allocated by the node, so they are copied from the spec unchanged.
  */
-import type { PortConfig, PortProtocol } from '../../../api';
-import { SerialIds } from './serial-ids';
+import type { PortConfig, PortProtocol } from '../../../api/index.ts';
+import { SerialIds } from './serial-ids.ts';
 
 const DYNAMIC_FIRST = 30_000;
 const DYNAMIC_LAST = 32_767;

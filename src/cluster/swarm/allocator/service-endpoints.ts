@@ -2,10 +2,10 @@
  * Virtual IPs and published ports of services (swarmkit `manager/allocator/network.go`, allocateService, and
  * `cnmallocator/networkallocator.go`, AllocateService).
  */
-import type { Endpoint, NetworkAttachmentConfig } from '../../../api';
-import type { StoredService } from '../store';
-import { isIngressNetwork, type NetworkState } from './network-state';
-import { isIngress, portsAllocated, PublishedPorts } from './published-ports';
+import type { Endpoint, NetworkAttachmentConfig } from '../../../api/index.ts';
+import type { StoredService } from '../store/index.ts';
+import { isIngressNetwork, type NetworkState } from './network-state.ts';
+import { isIngress, portsAllocated, PublishedPorts } from './published-ports.ts';
 
 type VirtualIp = NonNullable<Endpoint['VirtualIPs']>[number];
 

@@ -2,9 +2,9 @@
  * The networks to attach a task to: ingress first if its service publishes a port through the routing mesh,
  * then those in its spec (swarmkit `manager/allocator/network.go`, taskCreateNetworkAttachments).
  */
-import type { NetworkAttachment } from '../../../api';
-import type { ReadView, StoredService, StoredTask } from '../store';
-import { needsIngress } from './service-endpoints';
+import type { NetworkAttachment } from '../../../api/index.ts';
+import type { ReadView, StoredService, StoredTask } from '../store/index.ts';
+import { needsIngress } from './service-endpoints.ts';
 
 export function taskNetworks(
   view: ReadView,

@@ -2,8 +2,8 @@
  * The leader's certificate authority (swarmkit `ca/server.go`). It issues a certificate in exchange for a
  * join token, which creates the node object, and renews it with the role that the role manager assigned.
  */
-import type { NodeAvailability, NodeRole } from '../../../api';
-import type { RpcResponder } from '../rpc';
+import type { NodeAvailability, NodeRole } from '../../../api/index.ts';
+import type { RpcResponder } from '../rpc/index.ts';
 import {
   invalidArgument,
   rpcError,
@@ -11,10 +11,10 @@ import {
   type StoredNode,
   type Transaction,
   type WriteView,
-} from '../store';
-import type { ManagerContext } from '../leader';
-import { crossSign, signNode } from './certificates';
-import { signerOf } from './root';
+} from '../store/index.ts';
+import type { ManagerContext } from '../leader.ts';
+import { crossSign, signNode } from './certificates.ts';
+import { signerOf } from './root.ts';
 
 /** The default lifetime of a node certificate (swarmkit's `DefaultNodeCertExpiration`). */
 const DEFAULT_EXPIRY_NS = 90 * 24 * 3_600_000_000_000;

@@ -1,6 +1,6 @@
 /** Tests for tokens, keys and the format of the root certificate. */
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../../lib/base';
+import { RandomStream } from '../../../lib/base/index.ts';
 import {
   certificateHash,
   newJoinToken,
@@ -9,7 +9,7 @@ import {
   parseJoinToken,
   parseUnlockKey,
   readableUnlockKey,
-} from '.';
+} from './index.ts';
 
 test('a join token identifies the certificate', () => {
   const random = new RandomStream(1, 'ca');

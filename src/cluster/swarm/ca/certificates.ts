@@ -22,9 +22,9 @@ import {
   samePublicKey,
   subjectKeyExtension,
   type PrivateKey,
-} from '../../../lib/pki'; // deferred
-import { fromBase64, toBase64, type RandomStream } from '../../../lib/base';
-import type { NodeRole } from '../../../api';
+} from '../../../lib/pki/index.ts'; // deferred
+import { fromBase64, toBase64, type RandomStream } from '../../../lib/base/index.ts';
+import type { NodeRole } from '../../../api/index.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;

@@ -1,9 +1,9 @@
 /** The root CA part of the cluster object (`ca.CreateRootCA`), and changes to it. */
-import type { TlsInfo } from '../../../api';
-import type { RandomStream } from '../../../lib/base';
-import type { StoredCluster, StoredRootCa } from '../store';
-import { issuerOf, makeRoot, type Signer } from './certificates';
-import { certificateHash, newJoinToken } from './tokens';
+import type { TlsInfo } from '../../../api/index.ts';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import type { StoredCluster, StoredRootCa } from '../store/index.ts';
+import { issuerOf, makeRoot, type Signer } from './certificates.ts';
+import { certificateHash, newJoinToken } from './tokens.ts';
 
 export function newRootCa(random: RandomStream, unixUs: number): StoredRootCa {
   return rootOf(makeRoot(random, unixUs), random, 0);

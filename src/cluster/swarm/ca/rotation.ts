@@ -3,8 +3,8 @@
  * nodes that still have certificates from the old root are asked to renew, in batches. When none are left,
  * the new root takes over. A node that is down blocks this until it comes back or is removed.
  */
-import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { LeaderComponent, ManagerContext } from '../leader';
+import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base/index.ts';
+import type { LeaderComponent, ManagerContext } from '../leader.ts';
 import type {
   RpcError,
   StoreEvent,
@@ -12,8 +12,8 @@ import type {
   StoredNode,
   Transaction,
   WriteView,
-} from '../store';
-import { finishRotation, tlsInfo } from './root';
+} from '../store/index.ts';
+import { finishRotation, tlsInfo } from './root.ts';
 
 /**
  * The interval between passes and the batch size (swarmkit's `defaultRotationReconcileInterval` and

@@ -3,8 +3,14 @@
  * `manager/encryption` HumanReadableKey).
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { encodeUtf8, fromBase64, toBase64, toRadix, type RandomStream } from '../../../lib/base';
-import { newId } from '../store';
+import {
+  encodeUtf8,
+  fromBase64,
+  toBase64,
+  toRadix,
+  type RandomStream,
+} from '../../../lib/base/index.ts';
+import { newId } from '../store/index.ts';
 
 const TOKEN_PREFIX = 'SWMTKN-1-';
 const KEY_PREFIX = 'SWMKEY-1-';

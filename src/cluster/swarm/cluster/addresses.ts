@@ -1,5 +1,5 @@
 /** Listen and advertise addresses (moby `daemon/cluster/listen_addr.go`). */
-import { apiRefusal, invalidValue, type ApiRefusal } from '../../../api';
+import { apiRefusal, invalidValue, type ApiRefusal } from '../../../api/index.ts';
 
 export interface NetworkInterface {
   readonly name: string;

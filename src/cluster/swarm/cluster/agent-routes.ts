@@ -3,10 +3,10 @@
  * one manager. If that manager isn't the leader, it forwards the messages (swarmkit's Raft proxies for the
  * dispatcher and the log broker) and tells the agent when it can't.
  */
-import type { AgentMessage } from '../dispatcher/protocol';
-import type { StreamFrame } from '../dispatcher/stream';
-import type { AgentRoute } from '../leader';
-import type { Handshake } from './validity';
+import type { AgentMessage } from '../dispatcher/protocol.ts';
+import type { StreamFrame } from '../dispatcher/stream.ts';
+import type { AgentRoute } from '../leader.ts';
+import type { Handshake } from './validity.ts';
 
 /** Messages on the 'dispatcher' channel. `origin` is the LAN address of the agent's node. */
 export type AgentWire =

@@ -3,8 +3,8 @@
  * leader creates any missing objects: the cluster object, its own node object and, in a new cluster, the
  * default networks.
  */
-import type { NodeAvailability } from '../../../api';
-import { newNode, newRootCa } from '../ca';
+import type { NodeAvailability } from '../../../api/index.ts';
+import { newNode, newRootCa } from '../ca/index.ts';
 import {
   newId,
   type EncryptionKey,
@@ -14,9 +14,9 @@ import {
   type SwarmClock,
   type Transaction,
   type WriteView,
-} from '../store';
-import type { RandomStream } from '../../../lib/base';
-import { toBase64 } from '../../../lib/base';
+} from '../store/index.ts';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import { toBase64 } from '../../../lib/base/index.ts';
 
 /** Settings that `swarm init` fixes for the cluster's lifetime. */
 export interface NewClusterSettings {

@@ -9,17 +9,17 @@ import {
   type Runtime,
   type TimerHandle,
   type Wakeable,
-} from '../../../lib/base';
+} from '../../../lib/base/index.ts';
 import {
   newKey,
   privatePem,
   publicInfo,
   readCertificates,
   type PrivateKey,
-} from '../../../lib/pki';
-import { issuerOf } from '../ca';
-import type { RpcError, SwarmClock } from '../store';
-import type { NodeIdentity } from './identity';
+} from '../../../lib/pki/index.ts';
+import { issuerOf } from '../ca/index.ts';
+import type { RpcError, SwarmClock } from '../store/index.ts';
+import type { NodeIdentity } from './identity.ts';
 import {
   authoritiesOf,
   chainError,
@@ -28,7 +28,7 @@ import {
   validityOf,
   type Handshake,
   type Validity,
-} from './validity';
+} from './validity.ts';
 
 const MINUTE_US = 60 * SECOND_US;
 

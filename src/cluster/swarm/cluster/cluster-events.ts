@@ -2,7 +2,7 @@
  * The events that `docker events` on a manager reports for swarm objects (moby `daemon/events.go`,
  * generateClusterEvent). Each manager watches its store, and an update event lists what changed.
  */
-import type { StoredNode, StoredService, StoreEvent } from '../store';
+import type { StoredNode, StoredService, StoreEvent } from '../store/index.ts';
 
 export interface ClusterEvent {
   readonly type: string;

@@ -3,9 +3,9 @@
  * `node/node.go` loadSecurityConfig). The errors are those of `e2e/recordings/swarm-folder`.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { SWARM_FILES, type SwarmFile, type SwarmFileFault } from '../../../api';
-import { encodeUtf8, toBase64, type RandomStream } from '../../../lib/base';
-import { compareText, decodeWholeJson, isJsonFailure } from '../../../lib/go-compat';
+import { SWARM_FILES, type SwarmFile, type SwarmFileFault } from '../../../api/index.ts';
+import { encodeUtf8, toBase64, type RandomStream } from '../../../lib/base/index.ts';
+import { compareText, decodeWholeJson, isJsonFailure } from '../../../lib/go-compat/index.ts';
 import {
   encryptedPem,
   isIssuedBy,
@@ -16,12 +16,12 @@ import {
   readPrivateKey,
   samePublicKey,
   type Certificate,
-} from '../../../lib/pki';
-import { certificateHash, issuerOf, makeRoot, signNode } from '../ca';
-import { splitHostPort } from '../rpc';
-import { newId } from '../store';
-import type { NodeIdentity } from './identity';
-import { UNKNOWN_AUTHORITY } from './validity';
+} from '../../../lib/pki/index.ts';
+import { certificateHash, issuerOf, makeRoot, signNode } from '../ca/index.ts';
+import { splitHostPort } from '../rpc/index.ts';
+import { newId } from '../store/index.ts';
+import type { NodeIdentity } from './identity.ts';
+import { UNKNOWN_AUTHORITY } from './validity.ts';
 
 export type IdentityFiles = Partial<Record<SwarmFile, string>>;
 

@@ -4,9 +4,9 @@
  * on a real disk, these writes are durable immediately. The Raft directory, where a crash can lose unfinished
  * writes, is modeled in node/consensus.
  */
-import type { NodeAvailability, NodeRole, SwarmFolderXray } from '../../../api';
-import type { Remote, TaskStorage } from '../leader';
-import type { StoredRootCa, StoredTask } from '../store';
+import type { NodeAvailability, NodeRole, SwarmFolderXray } from '../../../api/index.ts';
+import type { Remote, TaskStorage } from '../leader.ts';
+import type { StoredRootCa, StoredTask } from '../store/index.ts';
 
 export interface NodeCertificate {
   readonly pem: string;

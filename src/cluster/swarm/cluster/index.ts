@@ -1,7 +1,7 @@
-export type { NetworkInterface } from './addresses';
-export { isHeartbeat } from './agent-routes';
-export type { ClusterEvent } from './cluster-events';
-export { SwarmDisk, type NodeIdentity } from './identity';
+export type { NetworkInterface } from './addresses.ts';
+export { isHeartbeat } from './agent-routes.ts';
+export type { ClusterEvent } from './cluster-events.ts';
+export { SwarmDisk, type NodeIdentity } from './identity.ts';
 export {
   certificateFiles,
   clusterIdOf,
@@ -11,8 +11,8 @@ export {
   readStateFiles,
   stateFiles,
   type IdentityFiles,
-} from './identity-files';
-export { authoritiesOf, handshakeRefusal } from './validity';
-export type { SwarmHost } from './swarm-host';
-export type { StatusReceiver } from './status';
-export { SwarmNode } from './swarm-node';
+} from './identity-files.ts';
+export { authoritiesOf, handshakeRefusal } from './validity.ts';
+export type { SwarmHost } from './swarm-host.ts';
+export type { StatusReceiver } from './status.ts';
+export { SwarmNode } from './swarm-node.ts';

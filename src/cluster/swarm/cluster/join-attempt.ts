@@ -3,13 +3,18 @@
  * downloads the cluster's root certificate, checks it against the token, and requests a certificate. Each of
  * the two requests is tried five times, two seconds apart.
  */
-import { apiRefusal, recordEvidence, type JoinRefusal, type NodeAvailability } from '../../../api';
-import type { Runtime, Wakeable } from '../../../lib/base';
-import { parseJoinToken, type IssuedCertificate } from '../ca';
-import type { Failure, RpcHub, RpcReply } from '../rpc';
-import type { NodeIdentity } from './identity';
-import type { SwarmClock } from '../store';
-import { chainError, rootError } from './validity';
+import {
+  apiRefusal,
+  recordEvidence,
+  type JoinRefusal,
+  type NodeAvailability,
+} from '../../../api/index.ts';
+import type { Runtime, Wakeable } from '../../../lib/base/index.ts';
+import { parseJoinToken, type IssuedCertificate } from '../ca/index.ts';
+import type { Failure, RpcHub, RpcReply } from '../rpc/index.ts';
+import type { NodeIdentity } from './identity.ts';
+import type { SwarmClock } from '../store/index.ts';
+import { chainError, rootError } from './validity.ts';
 
 const ATTEMPTS = 5;
 const RETRY_US = 2_000_000;

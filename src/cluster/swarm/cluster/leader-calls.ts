@@ -4,9 +4,9 @@
  * there has been no leader for more than ten Raft ticks, new calls are rejected immediately. Calls that are
  * already held keep waiting until they time out, as in real Docker.
  */
-import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
-import { ERR_DEADLINE, type Failure, type FailureCause, type RpcReply } from '../rpc';
-import { ERR_NOT_LEADER, ERR_NO_LEADER } from './texts';
+import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base/index.ts';
+import { ERR_DEADLINE, type Failure, type FailureCause, type RpcReply } from '../rpc/index.ts';
+import { ERR_NOT_LEADER, ERR_NO_LEADER } from './texts.ts';
 
 /** The timeout for a call to the leader (moby `swarmRequestTimeout`). */
 export const REQUEST_TIMEOUT_US = 20_000_000;

@@ -1,6 +1,6 @@
 /** The interface that the swarm route handlers use to access their own node. */
-import type { ControlFrontend } from '../control';
-import type { LifeParts, NodeLife } from './node-life';
+import type { ControlFrontend } from '../control/index.ts';
+import type { LifeParts, NodeLife } from './node-life.ts';
 
 export interface LocalNode extends ControlFrontend {
   readonly parts: LifeParts;

@@ -14,23 +14,23 @@ import {
   type NodeAvailability,
   type Router,
   type SwarmSpec,
-} from '../../../api';
-import { SECOND_US, type Wakeable } from '../../../lib/base';
-import { parseJoinToken, parseUnlockKey } from '../ca';
-import { type SwarmCall, AnswerReply, answerEmpty, readBody } from '../control';
-import { INIT_REQUEST, JOIN_REQUEST, UNLOCK_REQUEST } from '../control'; // deferred
-import { ERR_TOKEN } from '../ca';
-import { toApiError, type Failure, type RpcReply } from '../rpc';
-import { newId } from '../store';
-import { checkListening, isIpv4, resolveAddresses, resolveDataPath } from './addresses';
-import type { NewClusterSettings } from './become-leader';
-import type { NodeIdentity, OwnAddresses } from './identity';
-import { unlockWith } from './identity-files'; // deferred
-import { NodeLife, type ReadyWaiter } from './node-life'; // deferred
-import { checkPools } from './pools';
-import type { LocalNode } from './local-node';
-import * as texts from './texts';
-import { noticeSwarmSpec } from '../control/notices';
+} from '../../../api/index.ts';
+import { SECOND_US, type Wakeable } from '../../../lib/base/index.ts';
+import { parseJoinToken, parseUnlockKey } from '../ca/index.ts';
+import { type SwarmCall, AnswerReply, answerEmpty, readBody } from '../control/index.ts';
+import { INIT_REQUEST, JOIN_REQUEST, UNLOCK_REQUEST } from '../control/index.ts'; // deferred
+import { ERR_TOKEN } from '../ca/index.ts';
+import { toApiError, type Failure, type RpcReply } from '../rpc/index.ts';
+import { newId } from '../store/index.ts';
+import { checkListening, isIpv4, resolveAddresses, resolveDataPath } from './addresses.ts';
+import type { NewClusterSettings } from './become-leader.ts';
+import type { NodeIdentity, OwnAddresses } from './identity.ts';
+import { unlockWith } from './identity-files.ts'; // deferred
+import { NodeLife, type ReadyWaiter } from './node-life.ts'; // deferred
+import { checkPools } from './pools.ts';
+import type { LocalNode } from './local-node.ts';
+import * as texts from './texts.ts';
+import { noticeSwarmSpec } from '../control/notices.ts';
 
 interface InitBody {
   readonly ListenAddr?: string;

@@ -1,5 +1,5 @@
 /** `GET /services/X/logs`, `GET /tasks/X/logs` (moby `daemon/cluster/services.go` ServiceLogs). */
-import { LOG_HEADERS } from '../../../api/versions';
+import { LOG_HEADERS } from '../../../api/versions/index.ts';
 import {
   invalidValue,
   queryBool,
@@ -10,13 +10,13 @@ import {
   type Router,
   type Service,
   type Task,
-} from '../../../api';
-import { concatBytes, encodeUtf8 } from '../../../lib/base';
-import { toApiError, type Failure, type RpcReply } from '../rpc';
-import type { LogSink } from '../leader';
-import type { SwarmCall, LogStream } from '../control';
-import type { LogLine, LogOptions } from '../seams';
-import type { LocalNode } from './local-node';
+} from '../../../api/index.ts';
+import { concatBytes, encodeUtf8 } from '../../../lib/base/index.ts';
+import { toApiError, type Failure, type RpcReply } from '../rpc/index.ts';
+import type { LogSink } from '../leader.ts';
+import type { SwarmCall, LogStream } from '../control/index.ts';
+import type { LogLine, LogOptions } from '../seams.ts';
+import type { LocalNode } from './local-node.ts';
 
 function readOptions(call: SwarmCall): LogOptions | string {
   const stdout = queryBool(call, 'stdout');

@@ -3,11 +3,11 @@
  * leader like everything else). On the leader they reach the 'logbroker' component directly. On a follower
  * the lines are sent over the 'control' channel.
  */
-import type { LogBroker, LogRequest, LogSink } from '../leader';
-import type { LogStream } from '../control';
-import type { LogLine } from '../seams';
-import type { LifeParts } from './node-life';
-import { hostOf, type Manager } from './manager'; // deferred
+import type { LogBroker, LogRequest, LogSink } from '../leader.ts';
+import type { LogStream } from '../control/index.ts';
+import type { LogLine } from '../seams.ts';
+import type { LifeParts } from './node-life.ts';
+import { hostOf, type Manager } from './manager.ts'; // deferred
 
 /**
  * Messages between two managers for a service log subscription. `id` is the ID that the subscriber gave the

@@ -3,18 +3,24 @@
  * `manager/manager.go`. A follower answers nothing from its own store; leader-only calls go through
  * `LeaderCalls`.
  */
-import type { RaftScreen } from '../../../api';
+import type { RaftScreen } from '../../../api/index.ts';
 import {
   issueCertificate,
   renewCertificate,
   publicRoot,
   type IssueRequest,
   type RenewRequest,
-} from '../ca';
-import { ControlServer, type ControlRequest } from '../control';
-import type { AgentRoute, LeaderComponent, ManagerContext, Remote } from '../leader';
-import { LEADER_COMPONENTS } from '../leader-parts';
-import { RelayReply, type Failure, type RpcHub, type RpcReply, type RpcResponder } from '../rpc';
+} from '../ca/index.ts';
+import { ControlServer, type ControlRequest } from '../control/index.ts';
+import type { AgentRoute, LeaderComponent, ManagerContext, Remote } from '../leader.ts';
+import { LEADER_COMPONENTS } from '../leader-parts.ts';
+import {
+  RelayReply,
+  type Failure,
+  type RpcHub,
+  type RpcReply,
+  type RpcResponder,
+} from '../rpc/index.ts';
 import type {
   Consensus,
   ConsensusFactory,
@@ -24,7 +30,7 @@ import type {
   ConsensusStart,
   StoreChange,
   SnapshotSettings,
-} from '../seams';
+} from '../seams.ts';
 import {
   ERR_LOST_LEADERSHIP,
   ERR_STOPPED,
@@ -38,15 +44,15 @@ import {
   type StoreSnapshot,
   type StoredCluster,
   type SwarmClock,
-} from '../store';
-import { MILLISECOND_US, type Runtime, type Wakeable } from '../../../lib/base';
-import { AgentRoutes, type AgentWire, type AgentWireSender } from './agent-routes';
-import { BecomeLeader, type NewClusterSettings } from './become-leader';
-import { clusterEventOf, type ClusterEvent } from './cluster-events';
-import type { NodeIdentity } from './identity';
-import { LeaderCalls, type LeaderRoute } from './leader-calls';
-import { RoleManager } from './role-manager';
-import { ERR_NOT_LEADER } from './texts';
+} from '../store/index.ts';
+import { MILLISECOND_US, type Runtime, type Wakeable } from '../../../lib/base/index.ts';
+import { AgentRoutes, type AgentWire, type AgentWireSender } from './agent-routes.ts';
+import { BecomeLeader, type NewClusterSettings } from './become-leader.ts';
+import { clusterEventOf, type ClusterEvent } from './cluster-events.ts';
+import type { NodeIdentity } from './identity.ts';
+import { LeaderCalls, type LeaderRoute } from './leader-calls.ts';
+import { RoleManager } from './role-manager.ts';
+import { ERR_NOT_LEADER } from './texts.ts';
 
 /**
  * Startup delays of a new manager. `WATCH_US` is the time from the manager being ready until the daemon watches

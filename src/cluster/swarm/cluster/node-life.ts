@@ -2,11 +2,16 @@
  * This node's membership in a swarm, from `init` or `join` until `leave`: the node's identity, its agent and,
  * if it is a manager, its manager components. Models swarmkit `node/node.go` and moby's `noderunner.go`.
  */
-import type { NodeAvailability, NodeDescription, NodeRole, SwarmStatus } from '../../../api';
-import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
-import { issueFor, publicRoot, type IssuedCertificate, type PublicRoot } from '../ca';
-import type { AgentContext, AgentOwner, NodeAgent, Remote, TaskStorage } from '../leader';
-import { NODE_AGENT } from '../leader-parts';
+import type {
+  NodeAvailability,
+  NodeDescription,
+  NodeRole,
+  SwarmStatus,
+} from '../../../api/index.ts';
+import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base/index.ts';
+import { issueFor, publicRoot, type IssuedCertificate, type PublicRoot } from '../ca/index.ts';
+import type { AgentContext, AgentOwner, NodeAgent, Remote, TaskStorage } from '../leader.ts';
+import { NODE_AGENT } from '../leader-parts.ts';
 import {
   ERR_DEADLINE,
   PORT_CLOSED,
@@ -19,8 +24,8 @@ import {
   type RpcReply,
   type RpcResponder,
   type RpcSender,
-} from '../rpc';
-import type { ConsensusFactory, Executor, ExecutorEvent, SwarmTransport } from '../seams';
+} from '../rpc/index.ts';
+import type { ConsensusFactory, Executor, ExecutorEvent, SwarmTransport } from '../seams.ts';
 import {
   newId,
   rpcText,
@@ -28,20 +33,20 @@ import {
   type StoredNetwork,
   type StoredNode,
   type SwarmClock,
-} from '../store';
-import type { AgentWire } from './agent-routes';
-import { checkListening } from './addresses';
-import type { NewClusterSettings } from './become-leader';
-import type { NodeIdentity, OwnAddresses, SwarmDisk } from './identity';
-import { JoinAttempt, type JoinOwner } from './join-attempt';
-import { REQUEST_TIMEOUT_US } from './leader-calls';
-import { CertificateRenewer, type RenewerOwner } from './certificate-renewer';
-import type { ClusterEvent } from './cluster-events';
-import { Manager, hostOf, type JoinedRaft, type ManagerHost } from './manager';
-import { RoleChanges, type RoleOwner } from './role-changes';
-import type { SwarmHost } from './swarm-host';
-import { ERR_JOIN_TIMEOUT, ERR_LOCKED } from './texts';
-import type { Handshake } from './validity';
+} from '../store/index.ts';
+import type { AgentWire } from './agent-routes.ts';
+import { checkListening } from './addresses.ts';
+import type { NewClusterSettings } from './become-leader.ts';
+import type { NodeIdentity, OwnAddresses, SwarmDisk } from './identity.ts';
+import { JoinAttempt, type JoinOwner } from './join-attempt.ts';
+import { REQUEST_TIMEOUT_US } from './leader-calls.ts';
+import { CertificateRenewer, type RenewerOwner } from './certificate-renewer.ts';
+import type { ClusterEvent } from './cluster-events.ts';
+import { Manager, hostOf, type JoinedRaft, type ManagerHost } from './manager.ts';
+import { RoleChanges, type RoleOwner } from './role-changes.ts';
+import type { SwarmHost } from './swarm-host.ts';
+import { ERR_JOIN_TIMEOUT, ERR_LOCKED } from './texts.ts';
+import type { Handshake } from './validity.ts';
 
 /** How long to wait for the node to become ready (moby `swarmConnectTimeout`). */
 const READY_TIMEOUT_US = 20_000_000;

@@ -1,5 +1,5 @@
 /** The default address pools of `swarm init` (moby `daemon/cluster/swarm.go` validateAddrPools). */
-import { isIpv4 } from './addresses';
+import { isIpv4 } from './addresses.ts';
 
 /**
  * Validates the pools and returns the daemon's error message, if any. A `subnetSize` of 0 means the default.

@@ -5,11 +5,11 @@
  * Known difference: the node sends these requests to any manager. A real node sends them to the manager that
  * it joined through, until its daemon restarts.
  */
-import { type ApiRefusal, recordEvidence, type NodeRole } from '../../../api';
-import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
-import type { IssuedCertificate } from '../ca';
-import { toApiError, type Failure, type RpcHub, type RpcReply } from '../rpc';
-import type { JoinedRaft } from './manager';
+import { type ApiRefusal, recordEvidence, type NodeRole } from '../../../api/index.ts';
+import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base/index.ts';
+import type { IssuedCertificate } from '../ca/index.ts';
+import { toApiError, type Failure, type RpcHub, type RpcReply } from '../rpc/index.ts';
+import type { JoinedRaft } from './manager.ts';
 
 const RENEW_RETRY_US = 2_000_000;
 const JOIN_RETRY_US = 1_000_000;

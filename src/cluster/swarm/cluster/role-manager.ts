@@ -4,10 +4,16 @@
  * certificate. A demotion first removes the node from the Raft cluster, and changes the role on a later pass.
  * Nodes that were deleted from the store are also removed from the Raft cluster.
  */
-import type { TimerHandle, Wakeable } from '../../../lib/base';
-import type { LeaderComponent, ManagerContext } from '../leader';
-import type { Consensus, ConsensusReply } from '../seams';
-import type { RpcError, StoreEvent, StoreListener, Transaction, WriteView } from '../store';
+import type { TimerHandle, Wakeable } from '../../../lib/base/index.ts';
+import type { LeaderComponent, ManagerContext } from '../leader.ts';
+import type { Consensus, ConsensusReply } from '../seams.ts';
+import type {
+  RpcError,
+  StoreEvent,
+  StoreListener,
+  Transaction,
+  WriteView,
+} from '../store/index.ts';
 
 const RETRY_US = 5_000_000;
 /**

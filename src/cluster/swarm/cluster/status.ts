@@ -1,7 +1,7 @@
 /** The swarm section of `docker info` (moby `Cluster.Info`). */
-import type { ClusterInfo, SwarmStatus } from '../../../api';
-import { ZERO_TIME } from '../store';
-import { toApiError, type Failure, type RpcReply } from '../rpc';
+import type { ClusterInfo, SwarmStatus } from '../../../api/index.ts';
+import { ZERO_TIME } from '../store/index.ts';
+import { toApiError, type Failure, type RpcReply } from '../rpc/index.ts';
 
 export interface StatusReceiver {
   onSwarmStatus(status: SwarmStatus): void;

@@ -1,8 +1,8 @@
 /** The interface that a node's swarm component needs from its host, in addition to time, disk and network. */
-import type { NodeDescription } from '../../../api';
-import type { StoredNetwork, StoredNode } from '../store';
-import type { NetworkInterface } from './addresses';
-import type { ClusterEvent } from './cluster-events';
+import type { NodeDescription } from '../../../api/index.ts';
+import type { StoredNetwork, StoredNode } from '../store/index.ts';
+import type { NetworkInterface } from './addresses.ts';
+import type { ClusterEvent } from './cluster-events.ts';
 
 export interface SwarmHost {
   readonly hasLiveRestore?: boolean;

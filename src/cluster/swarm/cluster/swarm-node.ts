@@ -10,8 +10,8 @@ import {
   type NodeScreen,
   type Task,
   type SwarmStatus,
-} from '../../../api';
-import type { Runtime } from '../../../lib/base';
+} from '../../../api/index.ts';
+import type { Runtime } from '../../../lib/base/index.ts';
 import {
   SECRET_ROUTES,
   isShownNetwork,
@@ -24,20 +24,20 @@ import {
   taskAnswer,
   type ControlRequest,
   type LogStream,
-} from '../control';
-import type { LogRequest, LogSink } from '../leader';
-import { PORT_CLOSED, type RpcReply } from '../rpc';
-import type { ConsensusFactory, Executor, ExecutorEvent, SwarmTransport } from '../seams';
-import { SwarmClock, type StoredNode, type StoredTask } from '../store';
-import type { SwarmDisk } from './identity';
-import type { LocalNode } from './local-node';
-import { LOCAL_ROUTES } from './local-routes';
-import { LOG_ROUTES } from './log-routes';
-import { LogStreams } from './log-streams';
-import { NodeLife, type LifeParts } from './node-life'; // deferred
-import type { SwarmHost } from './swarm-host';
-import { StatusRequest, type StatusReceiver } from './status';
-import * as texts from './texts';
+} from '../control/index.ts';
+import type { LogRequest, LogSink } from '../leader.ts';
+import { PORT_CLOSED, type RpcReply } from '../rpc/index.ts';
+import type { ConsensusFactory, Executor, ExecutorEvent, SwarmTransport } from '../seams.ts';
+import { SwarmClock, type StoredNode, type StoredTask } from '../store/index.ts';
+import type { SwarmDisk } from './identity.ts';
+import type { LocalNode } from './local-node.ts';
+import { LOCAL_ROUTES } from './local-routes.ts';
+import { LOG_ROUTES } from './log-routes.ts';
+import { LogStreams } from './log-streams.ts';
+import { NodeLife, type LifeParts } from './node-life.ts'; // deferred
+import type { SwarmHost } from './swarm-host.ts';
+import { StatusRequest, type StatusReceiver } from './status.ts';
+import * as texts from './texts.ts';
 
 export interface SwarmNodeDeps {
   readonly runtime: Runtime;

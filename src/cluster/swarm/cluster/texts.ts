@@ -1,6 +1,6 @@
 /** The daemon's refusals about its swarm membership (moby `daemon/cluster/errors.go`, `swarm.go`). */
-import { REFUSALS, apiRefusal, type ApiRefusal, type SwarmRefusal } from '../../../api';
-import { rpcError, rpcRefusal, type RpcError } from '../store';
+import { REFUSALS, apiRefusal, type ApiRefusal, type SwarmRefusal } from '../../../api/index.ts';
+import { rpcError, rpcRefusal, type RpcError } from '../store/index.ts';
 
 const unavailable = (refusal: SwarmRefusal) => apiRefusal(503, refusal);
 

@@ -2,9 +2,9 @@
  * Checks of a certificate's validity period against a node's clock, with the errors of Go's `crypto/x509` and
  * swarmkit's `ca/certificates.go`.
  */
-import { readCertificates } from '../../../lib/pki';
-import { rpcInvalid, rpcRefusal, rpcText, type RpcError } from '../store';
-import type { NodeIdentity } from './identity';
+import { readCertificates } from '../../../lib/pki/index.ts';
+import { rpcInvalid, rpcRefusal, rpcText, type RpcError } from '../store/index.ts';
+import type { NodeIdentity } from './identity.ts';
 
 /** A validity period in Unix milliseconds. */
 export interface Validity {

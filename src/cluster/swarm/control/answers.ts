@@ -13,9 +13,9 @@ import type {
   SwarmInfo,
   Task,
   TaskSpec,
-} from '../../../api';
-import { tlsInfo } from '../ca';
-import type { ConsensusMemberState } from '../seams';
+} from '../../../api/index.ts';
+import { tlsInfo } from '../ca/index.ts';
+import type { ConsensusMemberState } from '../seams.ts';
 import type {
   StoredCluster,
   StoredConfig,
@@ -23,8 +23,8 @@ import type {
   StoredSecret,
   StoredService,
   StoredTask,
-} from '../store';
-import { taskWithAuth, withAuth } from './registry-auth';
+} from '../store/index.ts';
+import { taskWithAuth, withAuth } from './registry-auth.ts';
 
 /** Go prints maps with sorted keys. */
 export function sortedMap(map: Readonly<Labels> | null | undefined): Labels {

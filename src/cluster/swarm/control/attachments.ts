@@ -2,10 +2,10 @@
  * Standalone containers on swarm networks (swarmkit `manager/resourceapi/allocator.go`). Each attachment is
  * stored as a task that runs nothing and only reserves the container's address on the network.
  */
-import { wordTable } from '../../../lib/base';
-import { rpcRefusal, type StoredTask, type WriteView } from '../store';
-import { gone, write, type ControlMethod, type WriteResult } from './context';
-import { find } from './find';
+import { wordTable } from '../../../lib/base/index.ts';
+import { rpcRefusal, type StoredTask, type WriteView } from '../store/index.ts';
+import { gone, write, type ControlMethod, type WriteResult } from './context.ts';
+import { find } from './find.ts';
 
 interface AttachRequest {
   readonly nodeId: string;

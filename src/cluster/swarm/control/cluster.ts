@@ -2,8 +2,8 @@
  * Control API methods for the swarm itself (swarmkit `manager/controlapi/cluster.go`, moby
  * `daemon/cluster/swarm.go`).
  */
-import { wordTable } from '../../../lib/base';
-import { invalidValue, type SwarmSpec } from '../../../api';
+import { wordTable } from '../../../lib/base/index.ts';
+import { invalidValue, type SwarmSpec } from '../../../api/index.ts';
 import {
   checkSigner,
   makeRoot,
@@ -11,16 +11,21 @@ import {
   newUnlockKey,
   readableUnlockKey,
   type Signer,
-} from '../ca';
-import { rpcInvalid, type StoredCluster, type StoredRootCa, type WriteView } from '../store';
-import { clusterAnswer, swarmAnswer } from './answers';
+} from '../ca/index.ts';
+import {
+  rpcInvalid,
+  type StoredCluster,
+  type StoredRootCa,
+  type WriteView,
+} from '../store/index.ts';
+import { clusterAnswer, swarmAnswer } from './answers.ts';
 import {
   ControlWrite,
   write,
   type ControlContext,
   type ControlMethod,
   type WriteResult,
-} from './context';
+} from './context.ts';
 
 const HOUR_NS = 3_600_000_000_000;
 

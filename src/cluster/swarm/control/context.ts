@@ -3,10 +3,10 @@
  * either reads the store immediately or queues one transaction. It returns Engine API types, so the caller
  * only has to serialize them.
  */
-import { apiRefusal, type ApiRefusal } from '../../../api';
-import type { ManagerContext } from '../leader';
-import type { Failure, RpcResponder } from '../rpc';
-import type { Consensus } from '../seams';
+import { apiRefusal, type ApiRefusal } from '../../../api/index.ts';
+import type { ManagerContext } from '../leader.ts';
+import type { Failure, RpcResponder } from '../rpc/index.ts';
+import type { Consensus } from '../seams.ts';
 import {
   rpcRefusal,
   type RpcRefusal,
@@ -14,7 +14,7 @@ import {
   type RpcError,
   type Transaction,
   type WriteView,
-} from '../store';
+} from '../store/index.ts';
 
 /** A method can only fail with a rule, so that every refusal can be explained. */
 export type Refused = ApiRefusal | RpcRefusal;

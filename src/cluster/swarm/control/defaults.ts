@@ -1,5 +1,5 @@
 /** Defaults that `service inspect` fills in (swarmkit `api/defaults/service.go` InterpolateService). */
-import type { ServiceSpec, TaskSpec, UpdateConfig } from '../../../api';
+import type { ServiceSpec, TaskSpec, UpdateConfig } from '../../../api/index.ts';
 
 const RESTART_DELAY_NS = 5_000_000_000;
 const MONITOR_NS = 5_000_000_000;

@@ -2,9 +2,9 @@
  * Object lookup by user input (moby `daemon/cluster/helpers.go`): by ID, then by name, then by a unique ID
  * prefix.
  */
-import { apiRefusal, type ApiRefusal } from '../../../api';
-import type { ReadView, StoredTask, Tables } from '../store';
-import { notFound } from './context';
+import { apiRefusal, type ApiRefusal } from '../../../api/index.ts';
+import type { ReadView, StoredTask, Tables } from '../store/index.ts';
+import { notFound } from './context.ts';
 
 export type Findable = 'node' | 'service' | 'secret' | 'config' | 'network' | 'task';
 

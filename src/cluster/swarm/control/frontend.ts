@@ -2,7 +2,7 @@
  * The daemon's side of the control API: the work that every handler does before and after calling the leader
  * (moby `api/server/router/swarm`, `daemon/cluster`).
  */
-import type { Runtime } from '../../../lib/base';
+import type { Runtime } from '../../../lib/base/index.ts';
 import {
   invalidValue,
   type ApiRefusal,
@@ -13,11 +13,11 @@ import {
   type Filters,
   decodeBody,
   isApiError,
-} from '../../../api';
-import type { StructShape } from '../../../lib/go-compat';
-import { toApiError, type Failure, type RpcReply } from '../rpc';
-import type { ControlRequest } from './context';
-import type { LogRequest, LogSink } from '../leader';
+} from '../../../api/index.ts';
+import type { StructShape } from '../../../lib/go-compat/index.ts';
+import { toApiError, type Failure, type RpcReply } from '../rpc/index.ts';
+import type { ControlRequest } from './context.ts';
+import type { LogRequest, LogSink } from '../leader.ts';
 
 /** A call to one of swarm mode's routes, which can only fail with a rule. */
 export type SwarmCall = ApiCall<ApiRefusal>;

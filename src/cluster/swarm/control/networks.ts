@@ -2,18 +2,18 @@
  * Control API methods for swarm networks (swarmkit `manager/controlapi/network.go`). The engine, not this
  * module, serves the API's network list, which combines swarm networks with the node's local ones.
  */
-import { wordTable } from '../../../lib/base';
-import type { SwarmRefusal, NetworkSpec } from '../../../api';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { SwarmRefusal, NetworkSpec } from '../../../api/index.ts';
 import {
   invalidArgument,
   rpcInvalid,
   rpcRefusal,
   type StoredNetwork,
   type WriteView,
-} from '../store';
-import { RUNNING, stateRank } from '../orchestrator/task-state';
-import { gone, write, type ControlMethod, type WriteResult } from './context';
-import { find, isFound } from './find';
+} from '../store/index.ts';
+import { RUNNING, stateRank } from '../orchestrator/task-state.ts';
+import { gone, write, type ControlMethod, type WriteResult } from './context.ts';
+import { find, isFound } from './find.ts';
 
 const PREDEFINED = 'com.docker.swarm.predefined';
 

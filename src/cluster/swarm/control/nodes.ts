@@ -1,11 +1,17 @@
 /** Control API methods for nodes (swarmkit `manager/controlapi/node.go`, moby `daemon/cluster/nodes.go`). */
-import { wordTable } from '../../../lib/base';
-import type { SwarmRefusal, NodeAvailability, NodeSpec } from '../../../api';
-import { rpcRefusal, type StoredNode, type WriteView } from '../store';
-import { nodeAnswer } from './answers';
-import { gone, write, type ControlContext, type ControlMethod, type WriteResult } from './context';
-import { find, hasPrefix, isFound, matchesLabels, nameOf } from './find';
-import { RUNNING, stateRank } from '../orchestrator/task-state';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { SwarmRefusal, NodeAvailability, NodeSpec } from '../../../api/index.ts';
+import { rpcRefusal, type StoredNode, type WriteView } from '../store/index.ts';
+import { nodeAnswer } from './answers.ts';
+import {
+  gone,
+  write,
+  type ControlContext,
+  type ControlMethod,
+  type WriteResult,
+} from './context.ts';
+import { find, hasPrefix, isFound, matchesLabels, nameOf } from './find.ts';
+import { RUNNING, stateRank } from '../orchestrator/task-state.ts';
 
 export interface NodeFilters {
   readonly names: readonly string[];

@@ -1,7 +1,7 @@
 /** Notices for swarm settings whose effect isn't simulated. */
-import { english } from '../../../lib/base';
-import { NOTICES, type SwarmSpec } from '../../../api';
-import type { Runtime } from '../../../lib/base';
+import { english } from '../../../lib/base/index.ts';
+import { NOTICES, type SwarmSpec } from '../../../api/index.ts';
+import type { Runtime } from '../../../lib/base/index.ts';
 
 const DEFAULT_SNAPSHOT_INTERVAL = 10_000;
 

@@ -2,8 +2,8 @@
  * Removes fields that a client of an older API version can't have meant to set, because its version doesn't
  * have them (moby `api/server/router/swarm/helpers.go: adjustForAPIVersion`).
  */
-import { wordTable } from '../../../lib/base';
-import type { ApiCall, ServiceSpec } from '../../../api';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { ApiCall, ServiceSpec } from '../../../api/index.ts';
 
 /** Service spec fields, grouped by the API version that introduced them. `*` matches every item of a list. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = wordTable({

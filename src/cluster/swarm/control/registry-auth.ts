@@ -1,5 +1,5 @@
 /** Registry credentials that are stored with a service (swarmkit's `PullOptions`). */
-import type { ServiceSpec, TaskSpec } from '../../../api';
+import type { ServiceSpec, TaskSpec } from '../../../api/index.ts';
 
 export function authOf(spec: ServiceSpec | undefined): string {
   return spec?.TaskTemplate.ContainerSpec?.RegistryAuth ?? '';

@@ -7,8 +7,8 @@ import {
   type Route,
   type Router,
   type SecretSpec,
-} from '../../../api';
-import { sortedMap } from './answers';
+} from '../../../api/index.ts';
+import { sortedMap } from './answers.ts';
 import {
   type SwarmCall,
   filterRefusal,
@@ -21,9 +21,9 @@ import {
   readFilters,
   readVersion,
   type ControlFrontend,
-} from './frontend';
-import type { ListFilters } from './secrets';
-import { CONFIG_SPEC, SECRET_SPEC } from './shapes'; // deferred
+} from './frontend.ts';
+import type { ListFilters } from './secrets.ts';
+import { CONFIG_SPEC, SECRET_SPEC } from './shapes.ts'; // deferred
 
 type Kind = 'secret' | 'config';
 type Params = Readonly<Record<string, string>>;

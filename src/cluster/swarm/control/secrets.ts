@@ -2,8 +2,8 @@
  * Control API methods for secrets and configs (swarmkit `manager/controlapi/secret.go`, `config.go`). Both
  * kinds of object share one implementation.
  */
-import type { ConfigSpec, SecretSpec } from '../../../api';
-import { fromBase64, wordTable } from '../../../lib/base';
+import type { ConfigSpec, SecretSpec } from '../../../api/index.ts';
+import { fromBase64, wordTable } from '../../../lib/base/index.ts';
 import {
   invalidArgument,
   rpcInvalid,
@@ -11,10 +11,16 @@ import {
   type RpcRefusal,
   type StoredService,
   type WriteView,
-} from '../store';
-import { configAnswer, secretAnswer } from './answers';
-import { gone, write, type ControlContext, type ControlMethod, type WriteResult } from './context';
-import { find, hasPrefix, isFound, matchesLabels } from './find';
+} from '../store/index.ts';
+import { configAnswer, secretAnswer } from './answers.ts';
+import {
+  gone,
+  write,
+  type ControlContext,
+  type ControlMethod,
+  type WriteResult,
+} from './context.ts';
+import { find, hasPrefix, isFound, matchesLabels } from './find.ts';
 
 type Kind = 'secret' | 'config';
 

@@ -1,17 +1,17 @@
 /** The leader's end of the control API, which dispatches methods by name. */
-import { wordTable } from '../../../lib/base';
-import type { ManagerContext } from '../leader';
-import type { RpcResponder } from '../rpc';
-import type { Consensus } from '../seams';
-import { rpcError } from '../store';
-import { ATTACHMENT_METHODS } from './attachments';
-import { CLUSTER_METHODS } from './cluster';
-import type { ControlContext, ControlMethod, ControlRequest } from './context';
-import { NETWORK_METHODS } from './networks';
-import { NODE_METHODS } from './nodes';
-import { SECRET_METHODS } from './secrets';
-import { SERVICE_METHODS } from './services';
-import { TASK_METHODS } from './tasks';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { ManagerContext } from '../leader.ts';
+import type { RpcResponder } from '../rpc/index.ts';
+import type { Consensus } from '../seams.ts';
+import { rpcError } from '../store/index.ts';
+import { ATTACHMENT_METHODS } from './attachments.ts';
+import { CLUSTER_METHODS } from './cluster.ts';
+import type { ControlContext, ControlMethod, ControlRequest } from './context.ts';
+import { NETWORK_METHODS } from './networks.ts';
+import { NODE_METHODS } from './nodes.ts';
+import { SECRET_METHODS } from './secrets.ts';
+import { SERVICE_METHODS } from './services.ts';
+import { TASK_METHODS } from './tasks.ts';
 
 const METHODS: Readonly<Record<string, ControlMethod>> = Object.freeze(
   wordTable({

@@ -5,7 +5,7 @@ import {
   TASK_FIELDS,
   BAD_AUTH_SOURCE,
   BACKFILLS_LEGACY_FIELDS,
-} from '../../../api/versions';
+} from '../../../api/versions/index.ts';
 import {
   invalidValue,
   filterValues,
@@ -15,7 +15,7 @@ import {
   type ServiceSpec,
   type Task,
   type TaskState,
-} from '../../../api';
+} from '../../../api/index.ts';
 import {
   type SwarmCall,
   filterRefusal,
@@ -28,14 +28,14 @@ import {
   readFilters,
   readVersion,
   type ControlFrontend,
-} from './frontend';
-import { specFor } from './older-specs';
-import { normaliseServiceSpec } from './service-spec'; // deferred
-import type { LocalNetworks, ServiceFilters } from './services';
-import { SERVICE_SPEC } from './shapes'; // deferred
-import { isTaskState } from '../orchestrator/task-state';
-import type { TaskFilters } from './tasks';
-import { withAuth } from './registry-auth';
+} from './frontend.ts';
+import { specFor } from './older-specs.ts';
+import { normaliseServiceSpec } from './service-spec.ts'; // deferred
+import type { LocalNetworks, ServiceFilters } from './services.ts';
+import { SERVICE_SPEC } from './shapes.ts'; // deferred
+import { isTaskState } from '../orchestrator/task-state.ts';
+import type { TaskFilters } from './tasks.ts';
+import { withAuth } from './registry-auth.ts';
 
 const SERVICE_FILTERS = ['name', 'id', 'label', 'mode', 'runtime'];
 

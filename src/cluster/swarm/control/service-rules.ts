@@ -13,9 +13,9 @@ import {
   type ServiceSpec,
   type TaskSpec,
   type UpdateConfig,
-} from '../../../api';
-import { TemplateError } from '../../../lib/go-compat';
-import { parseConstraints } from '../scheduler';
+} from '../../../api/index.ts';
+import { TemplateError } from '../../../lib/go-compat/index.ts';
+import { parseConstraints } from '../scheduler/index.ts';
 import {
   invalidArgument,
   rpcInvalid,
@@ -24,8 +24,8 @@ import {
   type ReadView,
   type StoredService,
   type StoredTask,
-} from '../store';
-import { expandContainer } from '../template';
+} from '../store/index.ts';
+import { expandContainer } from '../template.ts';
 
 const DNS_NAME = /^[a-zA-Z0-9](?:[-_]*[A-Za-z0-9]+)*$/;
 const MIN_MEMORY_BYTES = 4 * 1024 * 1024;

@@ -1,9 +1,9 @@
 /** Tests for how the store normalizes a service spec and what it rejects (from recordings of real engines). */
 import { describe, expect, test } from 'vitest';
-import type { ServiceSpec } from '../../../api';
-import { insertDefaults } from './defaults';
-import { serviceSpecError } from './service-rules';
-import { normaliseServiceSpec } from './service-spec';
+import type { ServiceSpec } from '../../../api/index.ts';
+import { insertDefaults } from './defaults.ts';
+import { serviceSpecError } from './service-rules.ts';
+import { normaliseServiceSpec } from './service-spec.ts';
 
 function check(sent: unknown): unknown {
   const normal = normaliseServiceSpec(sent as ServiceSpec, () => 'some_name');

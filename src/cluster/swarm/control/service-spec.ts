@@ -19,8 +19,8 @@ import {
   type ServiceSpec,
   type TaskSpec,
   type UpdateConfig,
-} from '../../../api';
-import { compact, sortedMap } from './answers';
+} from '../../../api/index.ts';
+import { compact, sortedMap } from './answers.ts';
 
 class SpecError extends Error {}
 

@@ -2,7 +2,7 @@
  * Control API methods for services (swarmkit `manager/controlapi/service.go`, moby
  * `daemon/cluster/services.go`).
  */
-import { wordTable } from '../../../lib/base';
+import { wordTable } from '../../../lib/base/index.ts';
 import {
   apiRefusal,
   invalidValue,
@@ -11,7 +11,7 @@ import {
   type NetworkAttachmentConfig,
   type Service,
   type ServiceSpec,
-} from '../../../api';
+} from '../../../api/index.ts';
 import {
   rpcInvalid,
   rpcRefusal,
@@ -19,11 +19,17 @@ import {
   type ReadView,
   type StoredService,
   type WriteView,
-} from '../store';
-import { serviceAnswer } from './answers';
-import { gone, write, type ControlContext, type ControlMethod, type WriteResult } from './context';
-import { insertDefaults } from './defaults';
-import { find, hasPrefix, isFound, matchesLabels } from './find';
+} from '../store/index.ts';
+import { serviceAnswer } from './answers.ts';
+import {
+  gone,
+  write,
+  type ControlContext,
+  type ControlMethod,
+  type WriteResult,
+} from './context.ts';
+import { insertDefaults } from './defaults.ts';
+import { find, hasPrefix, isFound, matchesLabels } from './find.ts';
 import {
   ingressMissing,
   isJob,
@@ -31,9 +37,9 @@ import {
   networksError,
   portConflict,
   serviceSpecError,
-} from './service-rules';
-import { tooManyTasks } from './task-limits';
-import { authOf, withAuth } from './registry-auth';
+} from './service-rules.ts';
+import { tooManyTasks } from './task-limits.ts';
+import { authOf, withAuth } from './registry-auth.ts';
 
 export interface ServiceFilters {
   readonly names: readonly string[];

@@ -1,6 +1,6 @@
 /** Go types of the request bodies (moby `api/types/swarm`), for the decoder and its error messages. */
-import { wordTable } from '../../../lib/base';
-import type { Shape, StructShape } from '../../../lib/go-compat';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { Shape, StructShape } from '../../../lib/go-compat/index.ts';
 
 function struct(name: string, fields: Readonly<Record<string, Shape>>): StructShape {
   return Object.freeze({ struct: name, fields: Object.freeze(fields) });

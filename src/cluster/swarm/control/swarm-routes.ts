@@ -8,8 +8,8 @@ import {
   type NodeSpec,
   type Router,
   type SwarmSpec,
-} from '../../../api';
-import { sortedMap } from './answers';
+} from '../../../api/index.ts';
+import { sortedMap } from './answers.ts';
 import {
   type SwarmCall,
   filterRefusal,
@@ -21,10 +21,10 @@ import {
   readFilters,
   readVersion,
   type ControlFrontend,
-} from './frontend';
-import { AVAILABILITIES, type NodeFilters } from './nodes';
-import { NODE_SPEC, SWARM_SPEC } from './shapes'; // deferred
-import { noticeSwarmSpec } from './notices';
+} from './frontend.ts';
+import { AVAILABILITIES, type NodeFilters } from './nodes.ts';
+import { NODE_SPEC, SWARM_SPEC } from './shapes.ts'; // deferred
+import { noticeSwarmSpec } from './notices.ts';
 
 function inspectSwarm(owner: ControlFrontend, call: SwarmCall): void {
   ask(owner, call, 'swarm.inspect', {}, answerJson);

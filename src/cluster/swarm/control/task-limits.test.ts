@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { ServiceSpec } from '../../../api';
-import { FakeCluster } from '../scenarios/fake-cluster';
-import { tooManyTasks } from './task-limits';
+import type { ServiceSpec } from '../../../api/index.ts';
+import { FakeCluster } from '../scenarios/fake-cluster.ts';
+import { tooManyTasks } from './task-limits.ts';
 
 const cluster = new FakeCluster(200);
 cluster.createService('web', { Mode: { Replicated: { Replicas: 0 } } });

@@ -2,8 +2,8 @@
  * The simulator's limits on a swarm's tasks. swarmkit has no such limits: it creates tasks until its managers
  * run out of memory.
  */
-import { meetsConstraints } from '../orchestrator/tasks';
-import { rpcRefusal, type RpcRefusal, type ReadView, type StoredService } from '../store';
+import { meetsConstraints } from '../orchestrator/tasks.ts';
+import { rpcRefusal, type RpcRefusal, type ReadView, type StoredService } from '../store/index.ts';
 
 /** The maximum number of tasks that all of a swarm's services may request together. */
 const TASKS_MAX = 20_000;

@@ -1,11 +1,11 @@
 /** Control API methods for tasks (swarmkit `manager/controlapi/task.go`, moby `daemon/cluster/tasks.go`). */
-import { wordTable } from '../../../lib/base';
-import type { TaskState } from '../../../api';
-import { isTaskDirty } from '../orchestrator';
-import type { ReadView, StoredTask } from '../store';
-import { taskAnswer } from './answers';
-import type { ControlMethod } from './context';
-import { find, hasPrefix, isFound, matchesLabels, taskName } from './find';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { TaskState } from '../../../api/index.ts';
+import { isTaskDirty } from '../orchestrator/index.ts';
+import type { ReadView, StoredTask } from '../store/index.ts';
+import { taskAnswer } from './answers.ts';
+import type { ControlMethod } from './context.ts';
+import { find, hasPrefix, isFound, matchesLabels, taskName } from './find.ts';
 
 export interface TaskFilters {
   readonly names: readonly string[];

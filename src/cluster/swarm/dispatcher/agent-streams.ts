@@ -2,9 +2,9 @@
  * The leader's ends of all agent connections (its gRPC server in real Docker). Incoming messages go to the
  * dispatcher and the log broker. Their responses are sent in order and retransmitted if lost.
  */
-import type { AgentRoute, LeaderComponent, ManagerContext } from '../leader';
-import { Stream, type StreamFrame, type StreamPort } from './stream';
-import type { ManagerMessage } from './protocol';
+import type { AgentRoute, LeaderComponent, ManagerContext } from '../leader.ts';
+import { Stream, type StreamFrame, type StreamPort } from './stream.ts';
+import type { ManagerMessage } from './protocol.ts';
 
 const SERVICES = ['dispatcher', 'logbroker'] as const;
 

@@ -2,10 +2,10 @@
  * The assignments that one agent has received and those that it needs next: tasks, and the secrets and
  * configs that they use (swarmkit `manager/dispatcher/assignments.go`). Secret drivers are not simulated.
  */
-import { tasksEqualStable } from '../orchestrator/equality';
-import { ASSIGNED, RUNNING, stateRank } from '../orchestrator/task-state';
-import type { ReadView, StoredTask } from '../store';
-import type { AssignmentChange } from './protocol';
+import { tasksEqualStable } from '../orchestrator/equality.ts';
+import { ASSIGNED, RUNNING, stateRank } from '../orchestrator/task-state.ts';
+import type { ReadView, StoredTask } from '../store/index.ts';
+import type { AssignmentChange } from './protocol.ts';
 
 interface Dependency {
   readonly kind: 'secret' | 'config';

@@ -3,12 +3,12 @@
  * set is sent first. Later changes are sent in batches, 100 ms after the last change or as soon as 100
  * changes are pending.
  */
-import { MILLISECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { AgentRoute, ManagerContext } from '../leader';
-import type { StoredTask } from '../store';
-import { sendOnStream } from './agent-streams';
-import { AssignmentSet } from './assignment-set';
-import type { ManagerMessage } from './protocol';
+import { MILLISECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base/index.ts';
+import type { AgentRoute, ManagerContext } from '../leader.ts';
+import type { StoredTask } from '../store/index.ts';
+import { sendOnStream } from './agent-streams.ts';
+import { AssignmentSet } from './assignment-set.ts';
+import type { ManagerMessage } from './protocol.ts';
 
 const BATCHING_WAIT_US = 100 * MILLISECOND_US;
 const BATCH_LIMIT = 100;

@@ -3,10 +3,15 @@
  * sessions, heartbeats, incoming task states, outgoing assignments and node states. Updates are written in
  * batches every 100 ms.
  */
-import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { NodeDescription, TaskStatus } from '../../../api';
-import type { AgentRoute, LeaderComponent, ManagerContext } from '../leader';
-import { OwnedBatch, type BatchWriter } from '../orchestrator/writing';
+import {
+  MILLISECOND_US,
+  SECOND_US,
+  type TimerHandle,
+  type Wakeable,
+} from '../../../lib/base/index.ts';
+import type { NodeDescription, TaskStatus } from '../../../api/index.ts';
+import type { AgentRoute, LeaderComponent, ManagerContext } from '../leader.ts';
+import { OwnedBatch, type BatchWriter } from '../orchestrator/writing.ts';
 import {
   rpcError,
   type RpcError,
@@ -14,13 +19,13 @@ import {
   type StoreEvent,
   type StoreListener,
   type WriteView,
-} from '../store';
-import { sendOnStream } from './agent-streams';
-import { AssignmentStream } from './assignment-stream';
-import { publicRoot } from '../ca';
-import { NodeRegistry, type ExpiryListener } from './node-registry';
-import type { DispatcherRequest, StatusUpdate } from './protocol';
-import { orphanTask, writeNode, writeStatus, type NodeUpdate } from './writes';
+} from '../store/index.ts';
+import { sendOnStream } from './agent-streams.ts';
+import { AssignmentStream } from './assignment-stream.ts';
+import { publicRoot } from '../ca/index.ts';
+import { NodeRegistry, type ExpiryListener } from './node-registry.ts';
+import type { DispatcherRequest, StatusUpdate } from './protocol.ts';
+import { orphanTask, writeNode, writeStatus, type NodeUpdate } from './writes.ts';
 
 /** The interval between writes of updates (`maxBatchInterval`). */
 const BATCH_INTERVAL_US = 100 * MILLISECOND_US;

@@ -1,2 +1,2 @@
-export { AgentStreams } from './agent-streams';
-export { Dispatcher } from './dispatcher';
+export { AgentStreams } from './agent-streams.ts';
+export { Dispatcher } from './dispatcher.ts';

@@ -2,10 +2,15 @@
  * The nodes that the leader expects heartbeats from (swarmkit `manager/dispatcher/{nodes,period}.go`): their
  * session IDs, the end of their grace period, and how often they registered recently.
  */
-import type { TimerPurpose } from '../../../api';
-import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { ManagerContext } from '../leader';
-import { rpcError, type RpcError } from '../store';
+import type { TimerPurpose } from '../../../api/index.ts';
+import {
+  MILLISECOND_US,
+  SECOND_US,
+  type TimerHandle,
+  type Wakeable,
+} from '../../../lib/base/index.ts';
+import type { ManagerContext } from '../leader.ts';
+import { rpcError, type RpcError } from '../store/index.ts';
 
 const DEFAULT_PERIOD_US = 5 * SECOND_US;
 /** The maximum random jitter in the heartbeat period that the dispatcher tells an agent to use. */

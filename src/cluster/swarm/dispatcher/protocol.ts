@@ -3,10 +3,10 @@
  * (`api/{dispatcher,logbroker}.proto`) as plain messages. `session` is the agent's number for its current
  * connection. Messages for an older one are dropped.
  */
-import type { NodeDescription, TaskStatus } from '../../../api';
-import type { PublicRoot } from '../ca';
-import type { Remote } from '../leader';
-import type { LogLine, LogOptions } from '../seams';
+import type { NodeDescription, TaskStatus } from '../../../api/index.ts';
+import type { PublicRoot } from '../ca/index.ts';
+import type { Remote } from '../leader.ts';
+import type { LogLine, LogOptions } from '../seams.ts';
 import type {
   EncryptionKey,
   RpcError,
@@ -15,7 +15,7 @@ import type {
   StoredNode,
   StoredSecret,
   StoredTask,
-} from '../store';
+} from '../store/index.ts';
 
 export interface StatusUpdate {
   readonly taskId: string;

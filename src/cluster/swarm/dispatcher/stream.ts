@@ -9,7 +9,7 @@ import {
   type Runtime,
   type TimerHandle,
   type Wakeable,
-} from '../../../lib/base';
+} from '../../../lib/base/index.ts';
 
 const RETRY_MIN_US = 200 * MILLISECOND_US;
 const RETRY_MAX_US = 2 * SECOND_US;

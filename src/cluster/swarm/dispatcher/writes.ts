@@ -2,11 +2,11 @@
  * The dispatcher's store writes for tasks and nodes (swarmkit `manager/dispatcher/dispatcher.go`,
  * processUpdates and moveTasksToOrphaned).
  */
-import type { NodeDescription, NodeState } from '../../../api';
-import type { ManagerContext } from '../leader';
-import { ASSIGNED, RUNNING, stateRank } from '../orchestrator/task-state';
-import type { WriteView } from '../store';
-import type { StatusUpdate } from './protocol';
+import type { NodeDescription, NodeState } from '../../../api/index.ts';
+import type { ManagerContext } from '../leader.ts';
+import { ASSIGNED, RUNNING, stateRank } from '../orchestrator/task-state.ts';
+import type { WriteView } from '../store/index.ts';
+import type { StatusUpdate } from './protocol.ts';
 
 export interface NodeUpdate {
   readonly nodeId: string;

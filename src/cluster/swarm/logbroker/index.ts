@@ -1,1 +1,1 @@
-export { LogBroker } from './log-broker';
+export { LogBroker } from './log-broker.ts';

@@ -2,18 +2,18 @@
  * The log broker, which relays container logs from the agents to the clients that requested them from the
  * leader (swarmkit `manager/logbroker/broker.go`).
  */
-import type { Wakeable } from '../../../lib/base';
+import type { Wakeable } from '../../../lib/base/index.ts';
 import type {
   AgentRoute,
   LogBroker as LogBrokerPart,
   LogRequest,
   LogSink,
   ManagerContext,
-} from '../leader';
-import { sendOnStream } from '../dispatcher/agent-streams';
-import type { LogBrokerRequest, LogSubscription } from '../dispatcher/protocol';
-import type { StoreEvent, StoreListener } from '../store';
-import { Subscription } from './subscription';
+} from '../leader.ts';
+import { sendOnStream } from '../dispatcher/agent-streams.ts';
+import type { LogBrokerRequest, LogSubscription } from '../dispatcher/protocol.ts';
+import type { StoreEvent, StoreListener } from '../store/index.ts';
+import { Subscription } from './subscription.ts';
 
 interface Reading {
   readonly subscription: Subscription;

@@ -2,9 +2,9 @@
  * The leader's state for one reader of service or task logs (swarmkit `manager/logbroker/subscription.go`):
  * the nodes that it needs, which of them are done, and any errors.
  */
-import type { LogSubscription } from '../dispatcher/protocol';
-import { RUNNING, stateRank } from '../orchestrator/task-state';
-import type { ReadView, StoredTask } from '../store';
+import type { LogSubscription } from '../dispatcher/protocol.ts';
+import { RUNNING, stateRank } from '../orchestrator/task-state.ts';
+import type { ReadView, StoredTask } from '../store/index.ts';
 
 export class Subscription {
   /**

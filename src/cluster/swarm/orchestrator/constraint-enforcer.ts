@@ -3,11 +3,17 @@
  * needs is gone, or the node's resources have shrunk (swarmkit `manager/orchestrator/constraintenforcer/`).
  * The orchestrator then restarts them elsewhere. Generic resources are not simulated.
  */
-import type { LeaderComponent, ManagerContext } from '../leader';
-import { nodeMatches, storedConstraints } from '../scheduler/constraint';
-import type { StoredNode, StoredTask, StoreEvent, StoreListener, WriteView } from '../store';
-import { ASSIGNED, COMPLETE, stateRank } from './task-state';
-import { OwnedBatch, type BatchWriter } from './writing';
+import type { LeaderComponent, ManagerContext } from '../leader.ts';
+import { nodeMatches, storedConstraints } from '../scheduler/constraint.ts';
+import type {
+  StoredNode,
+  StoredTask,
+  StoreEvent,
+  StoreListener,
+  WriteView,
+} from '../store/index.ts';
+import { ASSIGNED, COMPLETE, stateRank } from './task-state.ts';
+import { OwnedBatch, type BatchWriter } from './writing.ts';
 
 export class ConstraintEnforcer implements LeaderComponent, StoreListener, BatchWriter {
   readonly name = 'constraint-enforcer';

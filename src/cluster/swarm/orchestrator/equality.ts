@@ -2,7 +2,7 @@
  * Deep equality of records, where an absent key equals an undefined one (Go's `reflect.DeepEqual` on
  * swarmkit's records, `api/equality/equality.go` for tasks).
  */
-import type { StoredTask } from '../store';
+import type { StoredTask } from '../store/index.ts';
 
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;

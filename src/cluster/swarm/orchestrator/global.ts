@@ -3,7 +3,7 @@
  * node that is neither drained nor down and meets the constraints. A task on a lost or drained node is shut
  * down and not restarted elsewhere.
  */
-import type { LeaderComponent, ManagerContext } from '../leader';
+import type { LeaderComponent, ManagerContext } from '../leader.ts';
 import type {
   StoredNode,
   StoredService,
@@ -11,15 +11,15 @@ import type {
   StoreEvent,
   StoreListener,
   WriteView,
-} from '../store';
-import { RestartSupervisor, updatableTasks } from './restart-supervisor';
-import { removeServiceTasks, setDesired } from './service-removal';
-import { checkTasks, nodeSlot, type InitHandler, type InitialFix } from './task-init';
-import { RUNNING, stateRank } from './task-state';
-import { isInvalidNode, isTaskDirty, makeTask, meetsConstraints, serviceKind } from './tasks';
-import { UpdateSupervisor } from './update-supervisor';
-import type { Slot } from './updater';
-import { OwnedBatch, type BatchWriter } from './writing';
+} from '../store/index.ts';
+import { RestartSupervisor, updatableTasks } from './restart-supervisor.ts';
+import { removeServiceTasks, setDesired } from './service-removal.ts';
+import { checkTasks, nodeSlot, type InitHandler, type InitialFix } from './task-init.ts';
+import { RUNNING, stateRank } from './task-state.ts';
+import { isInvalidNode, isTaskDirty, makeTask, meetsConstraints, serviceKind } from './tasks.ts';
+import { UpdateSupervisor } from './update-supervisor.ts';
+import type { Slot } from './updater.ts';
+import { OwnedBatch, type BatchWriter } from './writing.ts';
 
 type Change =
   | { readonly kind: 'create'; readonly service: StoredService; readonly nodeId: string }

@@ -1,6 +1,6 @@
-export { ConstraintEnforcer } from './constraint-enforcer';
-export { GlobalOrchestrator } from './global';
-export { JobsOrchestrator } from './jobs';
-export { ReplicatedOrchestrator } from './replicated';
-export { TaskReaper } from './task-reaper';
-export { isTaskDirty } from './tasks';
+export { ConstraintEnforcer } from './constraint-enforcer.ts';
+export { GlobalOrchestrator } from './global.ts';
+export { JobsOrchestrator } from './jobs.ts';
+export { ReplicatedOrchestrator } from './replicated.ts';
+export { TaskReaper } from './task-reaper.ts';
+export { isTaskDirty } from './tasks.ts';

@@ -4,14 +4,26 @@
  * until enough have completed. As in Docker 20.10, the tasks of a job whose service was removed stay until a new
  * leader deletes them, and a global job is reconciled only when its service or one of its tasks changes.
  */
-import type { LeaderComponent, ManagerContext } from '../leader';
-import type { StoredService, StoredTask, StoreEvent, StoreListener, WriteView } from '../store';
-import { RestartSupervisor } from './restart-supervisor';
-import { setDesired } from './service-removal';
-import { checkTasks, nodeSlot, numberedSlot, type InitHandler, type InitialFix } from './task-init';
-import { COMPLETE, RUNNING, stateRank } from './task-state';
-import { isInvalidNode, isJob, makeTask, meetsConstraints } from './tasks';
-import { OwnedBatch, type BatchWriter } from './writing';
+import type { LeaderComponent, ManagerContext } from '../leader.ts';
+import type {
+  StoredService,
+  StoredTask,
+  StoreEvent,
+  StoreListener,
+  WriteView,
+} from '../store/index.ts';
+import { RestartSupervisor } from './restart-supervisor.ts';
+import { setDesired } from './service-removal.ts';
+import {
+  checkTasks,
+  nodeSlot,
+  numberedSlot,
+  type InitHandler,
+  type InitialFix,
+} from './task-init.ts';
+import { COMPLETE, RUNNING, stateRank } from './task-state.ts';
+import { isInvalidNode, isJob, makeTask, meetsConstraints } from './tasks.ts';
+import { OwnedBatch, type BatchWriter } from './writing.ts';
 
 type Change =
   | {

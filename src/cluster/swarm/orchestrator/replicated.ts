@@ -3,7 +3,7 @@
  * the spec requests, each with one live task. Slots are processed in ascending order, while swarmkit iterates
  * its maps in random order.
  */
-import type { LeaderComponent, ManagerContext } from '../leader';
+import type { LeaderComponent, ManagerContext } from '../leader.ts';
 import type {
   RpcError,
   StoredNode,
@@ -12,16 +12,16 @@ import type {
   StoreEvent,
   StoreListener,
   WriteView,
-} from '../store';
-import { RestartSupervisor, updatableTasks } from './restart-supervisor';
-import { removeServiceTasks, setDesired } from './service-removal';
-import { groupBySlot, scaleDownOrder } from './slots';
-import { checkTasks, numberedSlot, type InitHandler, type InitialFix } from './task-init';
-import { RUNNING, stateRank } from './task-state';
-import { isInvalidNode, makeTask, serviceKind } from './tasks';
-import { UpdateSupervisor } from './update-supervisor';
-import type { Slot } from './updater';
-import { OwnedBatch, type BatchWriter } from './writing';
+} from '../store/index.ts';
+import { RestartSupervisor, updatableTasks } from './restart-supervisor.ts';
+import { removeServiceTasks, setDesired } from './service-removal.ts';
+import { groupBySlot, scaleDownOrder } from './slots.ts';
+import { checkTasks, numberedSlot, type InitHandler, type InitialFix } from './task-init.ts';
+import { RUNNING, stateRank } from './task-state.ts';
+import { isInvalidNode, makeTask, serviceKind } from './tasks.ts';
+import { UpdateSupervisor } from './update-supervisor.ts';
+import type { Slot } from './updater.ts';
+import { OwnedBatch, type BatchWriter } from './writing.ts';
 
 /** One step of a reconciliation. */
 type Change =

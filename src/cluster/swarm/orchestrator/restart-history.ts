@@ -3,8 +3,8 @@
  * `manager/orchestrator/restart/restart.go`). Counts apply to one version of the service's spec. They live
  * only in the leader's memory, and the next leader rebuilds them from the remaining tasks.
  */
-import { parseTimestamp, type StoredService, type StoredTask } from '../store';
-import { isJob, NANOSECONDS_PER_US, restartCondition, taskTimestampUs } from './tasks';
+import { parseTimestamp, type StoredService, type StoredTask } from '../store/index.ts';
+import { isJob, NANOSECONDS_PER_US, restartCondition, taskTimestampUs } from './tasks.ts';
 
 interface SlotHistory {
   specVersion: number;

@@ -3,14 +3,14 @@
  * Ready, and starts that once the restart delay is over and the old task has stopped (swarmkit
  * `manager/orchestrator/restart/restart.go`). Each orchestrator has its own.
  */
-import type { TimerPurpose } from '../../../api';
-import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { ManagerContext } from '../leader';
-import type { RpcError, StoredService, StoredTask, StoreEvent, WriteView } from '../store';
-import { RestartHistory, slotKey } from './restart-history';
-import { COMPLETE, RUNNING, stateRank } from './task-state';
-import { makeTask, restartDelayUs, serviceKind, taskTimestampUs } from './tasks';
-import { OwnedTransaction, type Writer } from './writing';
+import type { TimerPurpose } from '../../../api/index.ts';
+import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base/index.ts';
+import type { ManagerContext } from '../leader.ts';
+import type { RpcError, StoredService, StoredTask, StoreEvent, WriteView } from '../store/index.ts';
+import { RestartHistory, slotKey } from './restart-history.ts';
+import { COMPLETE, RUNNING, stateRank } from './task-state.ts';
+import { makeTask, restartDelayUs, serviceKind, taskTimestampUs } from './tasks.ts';
+import { OwnedTransaction, type Writer } from './writing.ts';
 
 /** The longest that a replacement waits for the old task to stop (`defaultOldTaskTimeout`). */
 const OLD_TASK_TIMEOUT_US = 60 * SECOND_US;

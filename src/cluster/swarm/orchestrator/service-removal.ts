@@ -2,10 +2,10 @@
  * Task cleanup for a removed service: sets the desired state to Remove, the agents shut the tasks down, and
  * the task reaper deletes them (swarmkit `manager/orchestrator/service.go`, SetServiceTasksRemove).
  */
-import type { TaskState } from '../../../api';
-import type { ManagerContext } from '../leader';
-import type { Batch, StoredService, WriteView } from '../store';
-import { stateRank } from './task-state';
+import type { TaskState } from '../../../api/index.ts';
+import type { ManagerContext } from '../leader.ts';
+import type { Batch, StoredService, WriteView } from '../store/index.ts';
+import { stateRank } from './task-state.ts';
 
 /** Sets the desired state. It never moves back to an earlier state. */
 export function setDesired(tx: WriteView, taskId: string, desired: TaskState): void {

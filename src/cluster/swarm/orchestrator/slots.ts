@@ -2,8 +2,8 @@
  * Slots of a replicated service: live slots, dead slots, and the removal order on scale-down (swarmkit
  * `manager/orchestrator/replicated/{services,slot}.go`).
  */
-import type { StoredTask } from '../store';
-import type { Slot } from './updater';
+import type { StoredTask } from '../store/index.ts';
+import type { Slot } from './updater.ts';
 
 /** Tasks by slot number, ascending. */
 export function groupBySlot(tasks: readonly StoredTask[]): Map<number, StoredTask[]> {

@@ -2,12 +2,17 @@
  * Startup check of existing tasks, which a previous leader may have left in an intermediate state (swarmkit
  * `manager/orchestrator/taskinit/init.go`).
  */
-import type { ManagerContext } from '../leader';
-import { parseTimestamp, type StoredService, type StoredTask, type WriteView } from '../store';
-import { slotKey } from './restart-history';
-import type { RestartSupervisor } from './restart-supervisor';
-import { COMPLETE, stateRank } from './task-state';
-import { restartDelayUs, taskTimestampUs } from './tasks';
+import type { ManagerContext } from '../leader.ts';
+import {
+  parseTimestamp,
+  type StoredService,
+  type StoredTask,
+  type WriteView,
+} from '../store/index.ts';
+import { slotKey } from './restart-history.ts';
+import type { RestartSupervisor } from './restart-supervisor.ts';
+import { COMPLETE, stateRank } from './task-state.ts';
+import { restartDelayUs, taskTimestampUs } from './tasks.ts';
 
 /** A change to apply to a task at startup. Only the global orchestrator's check produces a `shutdown`. */
 export interface InitialFix {

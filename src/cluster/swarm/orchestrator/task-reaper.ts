@@ -3,8 +3,8 @@
  * the history limit, and tasks marked for removal once they have ended. Runs 250 ms after the first event of
  * a batch.
  */
-import { MILLISECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { LeaderComponent, ManagerContext } from '../leader';
+import { MILLISECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base/index.ts';
+import type { LeaderComponent, ManagerContext } from '../leader.ts';
 import type {
   ReadView,
   StoredCluster,
@@ -12,10 +12,10 @@ import type {
   StoreEvent,
   StoreListener,
   WriteView,
-} from '../store';
-import { ASSIGNED, COMPLETE, RUNNING, stateRank } from './task-state';
-import { byTimestamp, serviceKind } from './tasks';
-import { OwnedBatch, type BatchWriter } from './writing';
+} from '../store/index.ts';
+import { ASSIGNED, COMPLETE, RUNNING, stateRank } from './task-state.ts';
+import { byTimestamp, serviceKind } from './tasks.ts';
+import { OwnedBatch, type BatchWriter } from './writing.ts';
 
 const BATCHING_INTERVAL_US = 250 * MILLISECOND_US;
 /** The reaper skips its batching delay once more than this many slots and tasks are waiting for cleanup. */

@@ -2,7 +2,7 @@
  * Ordering of task states. Each state has a numeric rank, as in swarmkit (`api/types.proto`). The ranks aren't
  * consecutive, and only their order matters.
  */
-import type { TaskState } from '../../../api';
+import type { TaskState } from '../../../api/index.ts';
 
 const RANK: Readonly<Record<TaskState, number>> = {
   new: 0,

@@ -3,12 +3,17 @@
  * and detecting nodes that cannot run tasks (swarmkit `manager/orchestrator/{task,service}.go`). The
  * cluster-wide default log driver is not simulated.
  */
-import type { TaskSpec } from '../../../api';
-import type { ManagerContext } from '../leader';
-import { nodeMatches, storedConstraints } from '../scheduler/constraint';
-import { parseTimestamp, type StoredNode, type StoredService, type StoredTask } from '../store';
-import { deepEqual } from './equality';
-import { taskWithAuth } from '../control/registry-auth';
+import type { TaskSpec } from '../../../api/index.ts';
+import type { ManagerContext } from '../leader.ts';
+import { nodeMatches, storedConstraints } from '../scheduler/constraint.ts';
+import {
+  parseTimestamp,
+  type StoredNode,
+  type StoredService,
+  type StoredTask,
+} from '../store/index.ts';
+import { deepEqual } from './equality.ts';
+import { taskWithAuth } from '../control/registry-auth.ts';
 
 export const DEFAULT_RESTART_DELAY_US = 5_000_000;
 /** The API gives durations in nanoseconds. */

@@ -1,7 +1,7 @@
 /** Rolling update and rollback settings, with swarmkit's defaults (`api/defaults/service.go`). */
-import { SECOND_US } from '../../../lib/base';
-import type { StoredService } from '../store';
-import { NANOSECONDS_PER_US } from './tasks';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { StoredService } from '../store/index.ts';
+import { NANOSECONDS_PER_US } from './tasks.ts';
 
 const DEFAULT_MONITOR_US = 5 * SECOND_US;
 

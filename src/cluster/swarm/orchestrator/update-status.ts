@@ -2,7 +2,7 @@
  * The update status that the updater writes to the service: state and messages (swarmkit
  * `manager/orchestrator/update/updater.go`, startUpdate to completeUpdate).
  */
-import type { RpcError, WriteView } from '../store';
+import type { RpcError, WriteView } from '../store/index.ts';
 
 export type StatusChange =
   | { readonly kind: 'start'; readonly serviceId: string; readonly at: string }

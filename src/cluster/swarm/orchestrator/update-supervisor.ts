@@ -2,11 +2,11 @@
  * Supervisor of updates in progress, at most one per service (swarmkit
  * `manager/orchestrator/update/updater.go`, Supervisor).
  */
-import type { ManagerContext } from '../leader';
-import type { StoredService, StoredTask } from '../store';
-import { deepEqual } from './equality';
-import type { RestartSupervisor } from './restart-supervisor';
-import { Updater, type Slot, type UpdaterOwner } from './updater';
+import type { ManagerContext } from '../leader.ts';
+import type { StoredService, StoredTask } from '../store/index.ts';
+import { deepEqual } from './equality.ts';
+import type { RestartSupervisor } from './restart-supervisor.ts';
+import { Updater, type Slot, type UpdaterOwner } from './updater.ts';
 
 export class UpdateSupervisor implements UpdaterOwner {
   private readonly updates = new Map<string, Updater>();

@@ -6,17 +6,17 @@
  * swarmkit, failures that occur while the last slots are being updated are queued, and handled when that period
  * starts.
  */
-import type { TimerPurpose } from '../../../api';
-import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { ManagerContext } from '../leader';
-import type { RpcError, StoredService, StoredTask, WriteView } from '../store';
-import { rpcError } from '../store';
-import type { DelayListener, RestartSupervisor } from './restart-supervisor';
-import { RUNNING, stateRank } from './task-state';
-import { isTaskDirty, makeTask } from './tasks';
-import { isRollback, updatePlan, type UpdatePlan } from './update-config';
-import { writeStatus, type StatusChange } from './update-status';
-import { OwnedTransaction, type Writer } from './writing';
+import type { TimerPurpose } from '../../../api/index.ts';
+import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base/index.ts';
+import type { ManagerContext } from '../leader.ts';
+import type { RpcError, StoredService, StoredTask, WriteView } from '../store/index.ts';
+import { rpcError } from '../store/index.ts';
+import type { DelayListener, RestartSupervisor } from './restart-supervisor.ts';
+import { RUNNING, stateRank } from './task-state.ts';
+import { isTaskDirty, makeTask } from './tasks.ts';
+import { isRollback, updatePlan, type UpdatePlan } from './update-config.ts';
+import { writeStatus, type StatusChange } from './update-status.ts';
+import { OwnedTransaction, type Writer } from './writing.ts';
 
 /** The tasks of one replica: those with the same slot number or, in a global service, on the same node. */
 export type Slot = readonly StoredTask[];

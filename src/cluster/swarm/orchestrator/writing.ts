@@ -3,7 +3,7 @@
  * simulated nodes are cloned and closures can't be. So, like a timer, it holds its owner, a tag and plain
  * data.
  */
-import type { Batch, RpcError, Transaction, WriteView } from '../store';
+import type { Batch, RpcError, Transaction, WriteView } from '../store/index.ts';
 
 /** A component that writes to the store. */
 export interface Writer {

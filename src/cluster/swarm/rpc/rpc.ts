@@ -2,10 +2,10 @@
  * RPC between daemons, modeling gRPC on port 2377. A call ends with exactly one response or one failure. It
  * fails automatically on a timeout or a connection reset.
  */
-import { wordTable } from '../../../lib/base';
-import { type ApiRefusal, isApiError, type ApiError } from '../../../api';
-import type { Runtime, TimerHandle } from '../../../lib/base';
-import { rpcRefusal, rpcText, type RpcError } from '../store';
+import { wordTable } from '../../../lib/base/index.ts';
+import { type ApiRefusal, isApiError, type ApiError } from '../../../api/index.ts';
+import type { Runtime, TimerHandle } from '../../../lib/base/index.ts';
+import { rpcRefusal, rpcText, type RpcError } from '../store/index.ts';
 
 /** A call's error: a gRPC status, or an error message from the daemon itself. */
 export type Failure = RpcError | ApiError;

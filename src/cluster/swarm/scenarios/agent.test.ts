@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { FakeCluster } from './fake-cluster';
+import { FakeCluster } from './fake-cluster.ts';
 
 /** A one-node swarm whose only task stays in the Starting state. */
 function starting() {

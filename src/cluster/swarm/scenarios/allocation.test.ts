@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { PortConfig } from '../../../api';
-import type { StoredTask } from '../store';
-import { FakeCluster, overlayNetwork } from './fake-cluster';
+import type { PortConfig } from '../../../api/index.ts';
+import type { StoredTask } from '../store/index.ts';
+import { FakeCluster, overlayNetwork } from './fake-cluster.ts';
 
 const replicas = (count: number) => ({ Mode: { Replicated: { Replicas: count } } });
 const publish = (...ports: PortConfig[]) => ({

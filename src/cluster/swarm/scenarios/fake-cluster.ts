@@ -2,9 +2,9 @@
  * A swarm for scenario tests: one leader with all its components, a log that commits after 2 ms, and nodes
  * with real agents and fake engines. They all share one runtime and one clock.
  */
-import { Runtime, MILLISECOND_US, SECOND_US, type Wakeable } from '../../../lib/base';
-import type { NodeDescription, ServiceSpec, TaskState } from '../../../api';
-import { Agent } from '../agent';
+import { Runtime, MILLISECOND_US, SECOND_US, type Wakeable } from '../../../lib/base/index.ts';
+import type { NodeDescription, ServiceSpec, TaskState } from '../../../api/index.ts';
+import { Agent } from '../agent/index.ts';
 import type {
   AgentContext,
   AgentOwner,
@@ -13,9 +13,9 @@ import type {
   ManagerContext,
   Remote,
   TaskStorage,
-} from '../leader';
-import { LEADER_COMPONENTS } from '../leader-parts';
-import type { Proposer, StoreChange } from '../seams';
+} from '../leader.ts';
+import { LEADER_COMPONENTS } from '../leader-parts.ts';
+import type { Proposer, StoreChange } from '../seams.ts';
 import {
   newId,
   Store,
@@ -27,8 +27,8 @@ import {
   type StoredTask,
   type Transaction,
   type WriteView,
-} from '../store';
-import { FakeEngine } from './fake-engine';
+} from '../store/index.ts';
+import { FakeEngine } from './fake-engine.ts';
 
 const EPOCH_US = 1_700_000_000 * SECOND_US;
 const COMMIT_US = 2 * MILLISECOND_US;

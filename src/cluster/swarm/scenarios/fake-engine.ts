@@ -2,9 +2,9 @@
  * A fake engine for scenario tests. Containers take a fixed time to create, start and stop, and behave as
  * their image name says ("fails-to-start", "missing", "exits-N-after-S").
  */
-import { MILLISECOND_US, SECOND_US, type Runtime, type Wakeable } from '../../../lib/base';
-import type { Task, TaskState } from '../../../api';
-import type { Executor, ExecutorEvent, ExecutorListener, LogOptions } from '../seams';
+import { MILLISECOND_US, SECOND_US, type Runtime, type Wakeable } from '../../../lib/base/index.ts';
+import type { Task, TaskState } from '../../../api/index.ts';
+import type { Executor, ExecutorEvent, ExecutorListener, LogOptions } from '../seams.ts';
 
 const PREPARE_US = 10 * MILLISECOND_US;
 const START_US = 250 * MILLISECOND_US;

@@ -3,9 +3,9 @@
  * state, with no address allocated twice and no unwanted container left on any engine.
  */
 import { describe, expect, it } from 'vitest';
-import { RandomStream } from '../../../lib/base';
-import { stateRank } from '../orchestrator/task-state';
-import { FakeCluster, overlayNetwork } from './fake-cluster';
+import { RandomStream } from '../../../lib/base/index.ts';
+import { stateRank } from '../orchestrator/task-state.ts';
+import { FakeCluster, overlayNetwork } from './fake-cluster.ts';
 
 const IMAGES = ['nginx:1.12', 'nginx:1.13', 'nginx:1.14', 'fails-to-start', 'exits-1-after-1'];
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { deepClone, Fingerprint } from '../../../lib/base';
-import { FakeCluster } from './fake-cluster';
+import { deepClone, Fingerprint } from '../../../lib/base/index.ts';
+import { FakeCluster } from './fake-cluster.ts';
 
 const replicas = (count: number) => ({ Mode: { Replicated: { Replicas: count } } });
 const states = (cluster: FakeCluster) => cluster.store.all('node').map((node) => node.Status.State);

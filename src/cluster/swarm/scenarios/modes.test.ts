@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ServiceSpec } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import type { LogBroker, LogSink } from '../leader';
-import type { LogLine } from '../seams';
-import { FakeCluster } from './fake-cluster';
+import type { ServiceSpec } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import type { LogBroker, LogSink } from '../leader.ts';
+import type { LogLine } from '../seams.ts';
+import { FakeCluster } from './fake-cluster.ts';
 
 const image = (name: string) => ({
   TaskTemplate: { ForceUpdate: 0, ContainerSpec: { Image: name } },

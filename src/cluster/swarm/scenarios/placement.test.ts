@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TaskSpec } from '../../../api';
-import { FakeCluster } from './fake-cluster';
+import type { TaskSpec } from '../../../api/index.ts';
+import { FakeCluster } from './fake-cluster.ts';
 
 const template = (spec: Partial<TaskSpec>): { TaskTemplate: TaskSpec } => ({
   TaskTemplate: { ForceUpdate: 0, ...spec },

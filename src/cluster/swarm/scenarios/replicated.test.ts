@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FakeCluster } from './fake-cluster';
+import { FakeCluster } from './fake-cluster.ts';
 
 const replicas = (count: number) => ({ Mode: { Replicated: { Replicas: count } } });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ServiceSpec, UpdateConfig } from '../../../api';
-import { FakeCluster } from './fake-cluster';
+import type { ServiceSpec, UpdateConfig } from '../../../api/index.ts';
+import { FakeCluster } from './fake-cluster.ts';
 
 const CONFIG: UpdateConfig = { Parallelism: 1, MaxFailureRatio: 0 };
 const SECOND_NS = 1_000_000_000;

@@ -4,7 +4,7 @@ import {
   parseConstraints,
   storedConstraints,
   type ConstraintNode,
-} from './constraint';
+} from './constraint.ts';
 
 const NODE: ConstraintNode = {
   ID: 'abc',

@@ -3,9 +3,9 @@
  * API parses constraints to reject invalid ones. The scheduler, global orchestrator, updater and constraint
  * enforcer match them.
  */
-import { addrError, prefixError } from '../../../lib/go-compat';
-import type { Node } from '../../../api';
-import { parseAddress } from '../allocator/ipv4';
+import { addrError, prefixError } from '../../../lib/go-compat/index.ts';
+import type { Node } from '../../../api/index.ts';
+import { parseAddress } from '../allocator/ipv4.ts';
 
 export const NODE_LABEL_PREFIX = 'node.labels.';
 export const ENGINE_LABEL_PREFIX = 'engine.labels.';

@@ -1,8 +1,8 @@
 /** The scheduler's filters, with the rules and messages of swarmkit's `filter.go` and `pipeline.go`. */
 import { describe, expect, test } from 'vitest';
-import type { Mount, NetworkAttachment } from '../../../api';
-import { Pipeline, placementOf } from './filters';
-import { NodeInfo } from './node-info';
+import type { Mount, NetworkAttachment } from '../../../api/index.ts';
+import { Pipeline, placementOf } from './filters.ts';
+import { NodeInfo } from './node-info.ts';
 import {
   GIB,
   gpus,
@@ -13,7 +13,7 @@ import {
   taskOf,
   type NodeFields,
   type TaskFields,
-} from './testdata/records';
+} from './testdata/records.ts';
 
 /** A node that already runs one task of the service, which publishes 8080/tcp in host mode. */
 function busyNode(fields: NodeFields = {}): NodeInfo {

@@ -2,11 +2,11 @@
  * Scheduler filters that a node must pass to get a task. Each has an explanation, which the user sees in the
  * ERROR column (swarmkit `manager/scheduler/filter.go`).
  */
-import { english } from '../../../lib/base';
-import type { FilterName, Objection, PlacementXray, PluginName } from '../../../api';
-import type { StoredTask } from '../store';
-import { nodeMatches, storedConstraints } from './constraint';
-import { genericAmounts, hostPorts, type NodeInfo } from './node-info';
+import { english } from '../../../lib/base/index.ts';
+import type { FilterName, Objection, PlacementXray, PluginName } from '../../../api/index.ts';
+import type { StoredTask } from '../store/index.ts';
+import { nodeMatches, storedConstraints } from './constraint.ts';
+import { genericAmounts, hostPorts, type NodeInfo } from './node-info.ts';
 
 export interface Filter {
   readonly name: FilterName;

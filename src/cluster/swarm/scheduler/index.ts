@@ -1,2 +1,2 @@
-export { parseConstraints } from './constraint';
-export { Scheduler } from './scheduler';
+export { parseConstraints } from './constraint.ts';
+export { Scheduler } from './scheduler.ts';

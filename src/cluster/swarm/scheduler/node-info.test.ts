@@ -1,8 +1,8 @@
 /** The scheduler's bookkeeping for one node, as in swarmkit's `nodeinfo.go`. */
 import { expect, test } from 'vitest';
-import { SECOND_US } from '../../../lib/base';
-import { NodeInfo } from './node-info';
-import { GIB, gpus, nodeOf, publishing, reserving, taskOf } from './testdata/records';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { NodeInfo } from './node-info.ts';
+import { GIB, gpus, nodeOf, publishing, reserving, taskOf } from './testdata/records.ts';
 
 const HEAVY = taskOf('heavy', {
   ...reserving({ NanoCPUs: 5e8, MemoryBytes: GIB, ...gpus(1) }),

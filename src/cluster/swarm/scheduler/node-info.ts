@@ -3,10 +3,10 @@
  * `manager/scheduler/nodeinfo.go`). For generic resources such as GPUs, it tracks how many of each kind are
  * reserved, but not which ones.
  */
-import { SECOND_US } from '../../../lib/base';
-import type { Resources } from '../../../api';
-import { COMPLETE, stateRank } from '../orchestrator/task-state';
-import type { StoredNode, StoredTask } from '../store';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { Resources } from '../../../api/index.ts';
+import { COMPLETE, stateRank } from '../orchestrator/task-state.ts';
+import type { StoredNode, StoredTask } from '../store/index.ts';
 
 /** How long a task failure on a node counts against that node when scheduling (`monitorFailures`). */
 export const MONITOR_FAILURES_US = 300 * SECOND_US;

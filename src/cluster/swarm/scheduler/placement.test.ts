@@ -1,9 +1,9 @@
 /** The spread of a service's tasks, as in swarmkit's `scheduleTaskGroup`. */
 import { describe, expect, test } from 'vitest';
-import { Pipeline } from './filters';
-import { NodeInfo } from './node-info';
-import { Placement } from './placement';
-import { nodeOf, taskOf, type NodeFields } from './testdata/records';
+import { Pipeline } from './filters.ts';
+import { NodeInfo } from './node-info.ts';
+import { Placement } from './placement.ts';
+import { nodeOf, taskOf, type NodeFields } from './testdata/records.ts';
 
 interface Host extends NodeFields {
   /** The tasks of the service, and of other services, that the node already runs. */

@@ -4,10 +4,10 @@
  * by placement preferences, then within each branch over the nodes with the fewest tasks of the service. Ties
  * between nodes are broken randomly, as in swarmkit, whose maps are unordered.
  */
-import type { StoredTask } from '../store';
-import { ENGINE_LABEL_PREFIX, label, NODE_LABEL_PREFIX } from './constraint';
-import type { Pipeline } from './filters';
-import { MAX_FAILURES, type NodeInfo } from './node-info';
+import type { StoredTask } from '../store/index.ts';
+import { ENGINE_LABEL_PREFIX, label, NODE_LABEL_PREFIX } from './constraint.ts';
+import type { Pipeline } from './filters.ts';
+import { MAX_FAILURES, type NodeInfo } from './node-info.ts';
 
 /** Assigns one task to a node. From then on, the task counts toward that node's load. */
 export interface Placer {

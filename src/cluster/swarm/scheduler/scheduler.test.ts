@@ -1,9 +1,9 @@
 /** The scheduler's reaction to changes in the store, as in swarmkit's `scheduler.go`. */
 import { describe, expect, test } from 'vitest';
-import type { TaskState } from '../../../api';
-import { ERR_LOST_LEADERSHIP, type StoredService } from '../store';
-import { Leader } from './testdata/leader';
-import { nodeOf, reserving, taskOf, type TaskFields } from './testdata/records';
+import type { TaskState } from '../../../api/index.ts';
+import { ERR_LOST_LEADERSHIP, type StoredService } from '../store/index.ts';
+import { Leader } from './testdata/leader.ts';
+import { nodeOf, reserving, taskOf, type TaskFields } from './testdata/records.ts';
 
 /** A task that needs a whole node. */
 const BIG = reserving({ NanoCPUs: 2e9 });

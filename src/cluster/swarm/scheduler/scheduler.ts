@@ -4,9 +4,14 @@
  * service and spec. Groups are handled in arrival order, whereas swarmkit's order is random. Ties
  * between nodes are broken randomly.
  */
-import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import type { PlacementXray, TaskRecord } from '../../../api';
-import type { LeaderComponent, ManagerContext } from '../leader';
+import {
+  MILLISECOND_US,
+  SECOND_US,
+  type TimerHandle,
+  type Wakeable,
+} from '../../../lib/base/index.ts';
+import type { PlacementXray, TaskRecord } from '../../../api/index.ts';
+import type { LeaderComponent, ManagerContext } from '../leader.ts';
 import {
   ASSIGNED,
   COMPLETE,
@@ -14,8 +19,8 @@ import {
   RUNNING,
   SHUTDOWN,
   stateRank,
-} from '../orchestrator/task-state';
-import { OwnedBatch, type BatchWriter } from '../orchestrator/writing';
+} from '../orchestrator/task-state.ts';
+import { OwnedBatch, type BatchWriter } from '../orchestrator/writing.ts';
 import type {
   RpcError,
   StoredNode,
@@ -23,10 +28,10 @@ import type {
   StoreEvent,
   StoreListener,
   WriteView,
-} from '../store';
-import { Pipeline, placementOf } from './filters';
-import { NodeInfo } from './node-info';
-import { Placement, type Placer } from './placement';
+} from '../store/index.ts';
+import { Pipeline, placementOf } from './filters.ts';
+import { NodeInfo } from './node-info.ts';
+import { Placement, type Placer } from './placement.ts';
 
 const DEBOUNCE_GAP_US = 50 * MILLISECOND_US;
 const MAX_LATENCY_US = SECOND_US;

@@ -3,7 +3,7 @@
  * plus the Unix time at which the run started. The format is Go's: RFC 3339 with nanoseconds and no trailing
  * zeros.
  */
-import { MILLISECOND_US, type Runtime, type RandomStream } from '../../../lib/base';
+import { MILLISECOND_US, type Runtime, type RandomStream } from '../../../lib/base/index.ts';
 
 /** Go's zero time, which the API shows for unset times. */
 export const ZERO_TIME = '0001-01-01T00:00:00Z';

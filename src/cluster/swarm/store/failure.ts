@@ -2,7 +2,7 @@
  * Errors of store and control calls, as gRPC statuses. Models grpc `status.Error` and the errors of swarmkit
  * `manager/state/store/memory.go`. `rpcText` produces the message that an Engine API client sees.
  */
-import { refusalText, type SwarmRefusal } from '../../../api';
+import { refusalText, type SwarmRefusal } from '../../../api/index.ts';
 
 export type RpcCode =
   | 'Unknown'

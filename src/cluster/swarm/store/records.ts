@@ -3,7 +3,7 @@
  * (`api/objects.proto`). control/ builds API responses from them and omits those fields. Every record in the
  * store is deeply frozen.
  */
-import type * as Api from '../../../api';
+import type * as Api from '../../../api/index.ts';
 
 export interface Annotations {
   readonly Name: string;

@@ -3,8 +3,8 @@
  * asynchronously.
  */
 import { describe, expect, test } from 'vitest';
-import { Runtime } from '../../../lib/base';
-import type { Proposer, StoreChange } from '../seams';
+import { Runtime } from '../../../lib/base/index.ts';
+import type { Proposer, StoreChange } from '../seams.ts';
 import {
   ERR_LOST_LEADERSHIP,
   Store,
@@ -18,7 +18,7 @@ import {
   type StoredSecret,
   type Transaction,
   type WriteView,
-} from '.';
+} from './index.ts';
 
 class ManualLog implements Proposer {
   commitIndex = 7;

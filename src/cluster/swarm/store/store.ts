@@ -3,13 +3,20 @@
  * changes become one log entry. Once the log commits the entry, the changes are applied to the tables and the
  * listeners are notified. On a follower, log entries are the only source of writes.
  */
-import { assert, deepFreeze, type Runtime } from '../../../lib/base';
-import type { Proposer, StoreChange, TableName } from '../seams';
-import type { SwarmClock } from './clock';
-import { ERR_TOO_LARGE, type RpcError } from './failure';
-import type { StoredTask, Tables } from './records';
-import { StoreTables, TABLE_NAMES, TransactionView } from './tables';
-import type { Batch, ReadView, StoreEvent, StoreListener, Transaction, WriteView } from './views';
+import { assert, deepFreeze, type Runtime } from '../../../lib/base/index.ts';
+import type { Proposer, StoreChange, TableName } from '../seams.ts';
+import type { SwarmClock } from './clock.ts';
+import { ERR_TOO_LARGE, type RpcError } from './failure.ts';
+import type { StoredTask, Tables } from './records.ts';
+import { StoreTables, TABLE_NAMES, TransactionView } from './tables.ts';
+import type {
+  Batch,
+  ReadView,
+  StoreEvent,
+  StoreListener,
+  Transaction,
+  WriteView,
+} from './views.ts';
 
 /** The maximum number of changes in one transaction (swarmkit's `MaxChangesPerTransaction`). */
 export const MAX_CHANGES_PER_TRANSACTION = 200;

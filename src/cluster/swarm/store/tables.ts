@@ -2,11 +2,11 @@
  * The committed tables of the store with their indexes, and the overlay that a transaction writes into
  * (swarmkit uses a transactional radix tree, go-memdb).
  */
-import { deepFreeze } from '../../../lib/base';
-import type { StoreChange, TableName } from '../seams';
-import * as failure from './failure';
-import { recordName, type StoredTask, type Tables } from './records';
-import type { ReadView, StoreEvent, WriteView } from './views';
+import { deepFreeze } from '../../../lib/base/index.ts';
+import type { StoreChange, TableName } from '../seams.ts';
+import * as failure from './failure.ts';
+import { recordName, type StoredTask, type Tables } from './records.ts';
+import type { ReadView, StoreEvent, WriteView } from './views.ts';
 
 export const TABLE_NAMES: readonly TableName[] = [
   'cluster',

@@ -3,9 +3,9 @@
  * (`manager/state/store/memory.go`) and its table indexes. Lists are in creation order, whereas swarmkit
  * orders them by ID, which is random.
  */
-import type { TableName } from '../seams';
-import type { RpcRefusal, RpcError } from './failure';
-import type { StoredTask, Tables } from './records';
+import type { TableName } from '../seams.ts';
+import type { RpcRefusal, RpcError } from './failure.ts';
+import type { StoredTask, Tables } from './records.ts';
 
 export interface ReadView {
   get<T extends TableName>(table: T, id: string): Tables[T] | undefined;

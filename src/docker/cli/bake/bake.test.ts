@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { choose, bakingJson } from '.';
-import { parseHcl, parseHclJson, type Surroundings } from './hcl';
-import { readHcl } from './read-hcl';
+import { choose, bakingJson } from './index.ts';
+import { parseHcl, parseHclJson, type Surroundings } from './hcl/index.ts';
+import { readHcl } from './read-hcl.ts';
 
 const around = (env: Surroundings['env'] = {}): Surroundings => ({
   env,

@@ -2,12 +2,12 @@
  * Target resolution: selects what to build from everything the bake files describe (docker/buildx
  * `bake/bake.go: ReadTargets`).
  */
-import { Nesting } from '../../../lib/base';
-import { compareText, goQuote, matchPath } from '../../../lib/go-compat';
-import { CliError, notSimulated } from '../errors';
-import { override, parseOverrides, type Overrides } from './overrides';
-import type { BakeConfig, Group } from './read-hcl';
-import { merge, normalize, type Fields } from './target';
+import { Nesting } from '../../../lib/base/index.ts';
+import { compareText, goQuote, matchPath } from '../../../lib/go-compat/index.ts';
+import { CliError, notSimulated } from '../errors.ts';
+import { override, parseOverrides, type Overrides } from './overrides.ts';
+import type { BakeConfig, Group } from './read-hcl.ts';
+import { merge, normalize, type Fields } from './target.ts';
 
 export interface Baking {
   readonly groups: ReadonlyMap<string, Group>;

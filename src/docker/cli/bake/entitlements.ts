@@ -2,12 +2,12 @@
  * Entitlements: privileges that a bake file must be granted (docker/buildx `bake/entitlements.go`). Symlinks
  * are not followed.
  */
-import { wordTable } from '../../../lib/base';
-import { cleanPath, compareText, goQuote, parseBoolean } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { CliError, notSimulated } from '../errors';
-import { err, readLine } from '../invocation';
-import { textOf, type Entry, type Fields } from './target';
+import { wordTable } from '../../../lib/base/index.ts';
+import { cleanPath, compareText, goQuote, parseBoolean } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { CliError, notSimulated } from '../errors.ts';
+import { err, readLine } from '../invocation.ts';
+import { textOf, type Entry, type Fields } from './target.ts';
 
 interface Rights {
   readonly named: Set<string>;

@@ -1,13 +1,19 @@
 /** Bake file discovery and reading, shown in the progress output as "load local bake definitions". */
-import type { VertexStatus } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { newRef, type BuildxDisplay } from '../buildx';
-import { CliError } from '../errors';
-import { errnoText } from '../files';
-import { parseHcl, parseHclJson, type Body, type SourceText, type Surroundings } from './hcl';
-import { readCompose } from './read-compose';
-import { mergedTargets, readHcl, type BakeConfig } from './read-hcl';
+import type { VertexStatus } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { newRef, type BuildxDisplay } from '../buildx/index.ts';
+import { CliError } from '../errors.ts';
+import { errnoText } from '../files.ts';
+import {
+  parseHcl,
+  parseHclJson,
+  type Body,
+  type SourceText,
+  type Surroundings,
+} from './hcl/index.ts';
+import { readCompose } from './read-compose.ts';
+import { mergedTargets, readHcl, type BakeConfig } from './read-hcl.ts';
 
 const COMPOSE = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
 const DEFAULT = [

@@ -1,7 +1,7 @@
 /** `--set TARGET.FIELD=VALUE` (docker/buildx `bake/bake.go: newOverrides, AddOverrides`). */
-import { wordTable } from '../../../lib/base';
-import { parseBoolean } from '../../../lib/go-compat';
-import { CliError } from '../errors';
+import { wordTable } from '../../../lib/base/index.ts';
+import { parseBoolean } from '../../../lib/go-compat/index.ts';
+import { CliError } from '../errors.ts';
 import {
   FIELDS,
   isFieldName,
@@ -11,7 +11,7 @@ import {
   type FieldName,
   type FieldValue,
   type Fields,
-} from './target';
+} from './target.ts';
 
 interface Override {
   readonly key: string;

@@ -5,11 +5,18 @@ import {
   sortedByBytes,
   tabulate,
   type GoOutput,
-} from '../../../lib/go-compat';
-import type { Baking } from './config';
-import type { Variable } from './hcl';
-import type { BakeConfig, Group } from './read-hcl';
-import { FIELDS, textOf, type Entry, type FieldName, type FieldValue, type Fields } from './target';
+} from '../../../lib/go-compat/index.ts';
+import type { Baking } from './config.ts';
+import type { Variable } from './hcl/index.ts';
+import type { BakeConfig, Group } from './read-hcl.ts';
+import {
+  FIELDS,
+  textOf,
+  type Entry,
+  type FieldName,
+  type FieldValue,
+  type Fields,
+} from './target.ts';
 
 /** Fields in which `${` is escaped, because it would be interpolated when the output is read back. */
 const ESCAPED: readonly FieldName[] = [

@@ -1,11 +1,11 @@
 /** Compose files as bake files: one target per service that is built (docker/buildx `bake/compose.go`). */
-import { cleanPath } from '../../../lib/go-compat';
-import type { Sys } from '../../../linux/kernel';
-import { loadProject, sortedServices } from '../compose';
-import { CliError } from '../errors';
-import type { BakeConfig } from './read-hcl';
-import { parseEntries, readField, type FieldName, type FieldValue, type Target } from './target';
-import type { HclValue } from './hcl';
+import { cleanPath } from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { loadProject, sortedServices } from '../compose/index.ts';
+import { CliError } from '../errors.ts';
+import type { BakeConfig } from './read-hcl.ts';
+import { parseEntries, readField, type FieldName, type FieldValue, type Target } from './target.ts';
+import type { HclValue } from './hcl/index.ts';
 
 type Project = ReturnType<typeof loadProject> extends Sys<infer T> ? T : never;
 type Service = Project['services'][string];

@@ -1,5 +1,5 @@
 /** Reader for the groups and targets of HCL and JSON bake files. */
-import { compareText, goQuote } from '../../../lib/go-compat';
+import { compareText, goQuote } from '../../../lib/go-compat/index.ts';
 import {
   Evaluation,
   HclError,
@@ -13,7 +13,7 @@ import {
   type Scope,
   type Surroundings,
   type Variable,
-} from './hcl';
+} from './hcl/index.ts';
 import {
   isFieldName,
   merge,
@@ -21,7 +21,7 @@ import {
   type FieldName,
   type FieldValue,
   type Target,
-} from './target';
+} from './target.ts';
 
 export interface Group {
   readonly name: string;

@@ -2,10 +2,10 @@
  * Conversion of a target to the same build spec that flags would produce (docker/buildx `bake/bake.go:
  * toBuildOpt`).
  */
-import { cleanPath, joinPath, readRamSize } from '../../../lib/go-compat';
-import { NO_SPEC, isRemoteContext, parseOutput, type BuildSpec } from '../buildx';
-import { CliError, notSimulated } from '../errors';
-import { entryText, textOf, type Entry, type FieldName, type Fields } from './target';
+import { cleanPath, joinPath, readRamSize } from '../../../lib/go-compat/index.ts';
+import { NO_SPEC, isRemoteContext, parseOutput, type BuildSpec } from '../buildx/index.ts';
+import { CliError, notSimulated } from '../errors.ts';
+import { entryText, textOf, type Entry, type FieldName, type Fields } from './target.ts';
 
 const ownPath = (place: string) => cleanPath(place.replace(/^cwd:\/\//, ''));
 

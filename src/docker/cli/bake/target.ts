@@ -1,7 +1,7 @@
 /** A bake target and all its fields (docker/buildx `bake/bake.go`). */
-import { sortedByBytes, splitCsv } from '../../../lib/go-compat';
-import { CliError } from '../errors';
-import { asText, isList, isMap, type HclValue } from './hcl';
+import { sortedByBytes, splitCsv } from '../../../lib/go-compat/index.ts';
+import { CliError } from '../errors.ts';
+import { asText, isList, isMap, type HclValue } from './hcl/index.ts';
 
 /** A set of key-value pairs, such as `type=local,dest=out`. */
 export type Entry = ReadonlyMap<string, string>;

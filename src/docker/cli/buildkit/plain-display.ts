@@ -2,9 +2,9 @@
  * The `--progress=plain` display, which prints blocks of lines for one build step at a time (progressui
  * `textMux`).
  */
-import { BUILD_DISPLAY } from '../../../api/versions';
-import { inRelease } from '../release';
-import { isCanceled, unitBytes, type Trace, type TracedVertex } from './trace';
+import { BUILD_DISPLAY } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
+import { isCanceled, unitBytes, type Trace, type TracedVertex } from './trace.ts';
 
 /** How long a build step that is producing output may keep the display before another step is shown. */
 const ANTI_FLICKER_SECONDS = 5;

@@ -1,10 +1,10 @@
 /** Shows a build's status on stderr, at most ten times a second (progressui `DisplaySolveStatus`). */
-import { withNotes, type BuildStatus, type VertexWarning } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { PlainDisplay } from './plain-display';
-import { Trace } from './trace';
-import { TtyDisplay } from './tty-display';
+import { withNotes, type BuildStatus, type VertexWarning } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { PlainDisplay } from './plain-display.ts';
+import { Trace } from './trace.ts';
+import { TtyDisplay } from './tty-display.ts';
 
 const LIMIT_US = 100_000;
 

@@ -9,9 +9,9 @@ import {
   unixPermissions,
   type Packet,
   type SyncStat,
-} from '../../../api';
-import { concatBytes } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
+} from '../../../api/index.ts';
+import { concatBytes } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
 
 const SPECIAL = [0x0400_0000, 0x0200_0000, 0x0100_0000];
 

@@ -1,7 +1,7 @@
 /** `docker build` with BuildKit (docker/cli: cli/command/image/build_buildkit.go). */
-import { readJson } from '../json';
-import { isArchive } from '../archive';
-import { goQuote } from '../../../lib/go-compat';
+import { readJson } from '../json.ts';
+import { isArchive } from '../archive.ts';
+import { goQuote } from '../../../lib/go-compat/index.ts';
 import {
   CREDENTIALS,
   DIFF_COPY,
@@ -11,18 +11,18 @@ import {
   SEND_FILES,
   readBuildStatus,
   type BuildStatus,
-} from '../../../api';
-import { NO_BYTES, concatBytes, decodeUtf8, fromBase64, toHex } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
-import { open, type Query } from '../client';
-import { CliError } from '../errors';
-import { removeImageIdFile, writeImageIdFile } from '../image-id-file';
-import { out, type Invocation } from '../invocation';
-import type { WireMessage } from '../message-display';
-import { BuildProgress } from './progress';
-import { roundsOfTurn } from './rounds';
-import { SessionServer, type SessionOffer } from './session-server';
-import { checkSsh, parseOutputs, readSecrets, targetOf } from './specs';
+} from '../../../api/index.ts';
+import { NO_BYTES, concatBytes, decodeUtf8, fromBase64, toHex } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { open, type Query } from '../client.ts';
+import { CliError } from '../errors.ts';
+import { removeImageIdFile, writeImageIdFile } from '../image-id-file.ts';
+import { out, type Invocation } from '../invocation.ts';
+import type { WireMessage } from '../message-display.ts';
+import { BuildProgress } from './progress.ts';
+import { roundsOfTurn } from './rounds.ts';
+import { SessionServer, type SessionOffer } from './session-server.ts';
+import { checkSsh, parseOutputs, readSecrets, targetOf } from './specs.ts';
 
 const UPLOAD = 'upload-request';
 const SESSION = 'client-session';

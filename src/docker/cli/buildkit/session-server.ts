@@ -22,14 +22,14 @@ import {
   writePacket,
   type GrpcEvent,
   type Header,
-} from '../../../api';
-import { NO_BYTES } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { pathErrorText } from '../files';
-import { sizeRefusal } from '../size-limit';
-import { FileReceiver } from './receive';
-import { SendFailure, walkFolder } from './walk';
-import { storedLogin } from '../registry-auth';
+} from '../../../api/index.ts';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { pathErrorText } from '../files.ts';
+import { sizeRefusal } from '../size-limit.ts';
+import { FileReceiver } from './receive.ts';
+import { SendFailure, walkFolder } from './walk.ts';
+import { storedLogin } from '../registry-auth.ts';
 
 export interface SessionOffer {
   /** Directories, keyed by the name the daemon uses for them. */

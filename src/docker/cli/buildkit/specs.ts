@@ -1,11 +1,11 @@
 /** `--output`, `--secret` and `--ssh` (docker/cli: cli/command/image/build_buildkit.go). */
-import { NOTICES } from '../../../api';
-import { encodeUtf8 } from '../../../lib/base';
-import { splitCsv, goQuote } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { CliError } from '../errors';
-import { errnoText } from '../files';
-import type { SessionOffer } from './session-server';
+import { NOTICES } from '../../../api/index.ts';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { splitCsv, goQuote } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { CliError } from '../errors.ts';
+import { errnoText } from '../files.ts';
+import type { SessionOffer } from './session-server.ts';
 
 export interface OutputSpec {
   readonly type: string;

@@ -2,10 +2,10 @@
  * The progress of a build so far, shared by the plain and terminal displays (moby/buildkit
  * `util/progress/progressui`: `trace`). It holds only plain data, so that simulation snapshots can copy it.
  */
-import type { BuildStatus, BuildVertex, VertexStatus, VertexWarning } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import { BUILD_DISPLAY } from '../../../api/versions';
-import { inRelease } from '../release';
+import type { BuildStatus, BuildVertex, VertexStatus, VertexWarning } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { BUILD_DISPLAY } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
 
 export class TracedVertex {
   /** The step number shown after `#`. */

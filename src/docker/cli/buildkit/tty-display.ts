@@ -1,5 +1,5 @@
 /** The display of a build on a terminal, redrawn in place (progressui `display`). */
-import { isCanceled, unitBytes, type Trace, type TracedVertex } from './trace';
+import { isCanceled, unitBytes, type Trace, type TracedVertex } from './trace.ts';
 
 const TERM_HEIGHT = 6;
 const TERM_PAD = 10;

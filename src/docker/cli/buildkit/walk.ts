@@ -10,8 +10,15 @@ import {
   type IgnoreRules,
   type SyncStat,
   GO_TYPE_BITS,
-} from '../../../api';
-import { SysError, deeper, onDeepStack, sys, type FileStat, type Sys } from '../../../linux/kernel';
+} from '../../../api/index.ts';
+import {
+  SysError,
+  deeper,
+  onDeepStack,
+  sys,
+  type FileStat,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
 
 /**
  * An error that aborts the transfer of files to BuildKit. Its message is the one that the sending client

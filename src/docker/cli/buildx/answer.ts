@@ -1,12 +1,12 @@
 /** `--call`: queries run against a Dockerfile instead of a build, and the display of their results. */
-import { showLocation, type SourceLocation } from '../../../api';
-import { decodeUtf8, fromBase64 } from '../../../lib/base';
-import { parseBoolean, splitCsv } from '../../../lib/go-compat';
-import type { Sys } from '../../../linux/kernel';
-import { CliError } from '../errors';
-import type { FlagSet } from '../flags';
-import { line, out } from '../invocation';
-import { readJson } from '../json';
+import { showLocation, type SourceLocation } from '../../../api/index.ts';
+import { decodeUtf8, fromBase64 } from '../../../lib/base/index.ts';
+import { parseBoolean, splitCsv } from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { CliError } from '../errors.ts';
+import type { FlagSet } from '../flags.ts';
+import { line, out } from '../invocation.ts';
+import { readJson } from '../json.ts';
 
 export interface Call {
   /** The query to run, such as `check` or `outline`; '' for a regular build. */

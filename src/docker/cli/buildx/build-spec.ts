@@ -2,19 +2,25 @@
  * The build spec, whether it comes from flags, a bake file or a Compose file, and its translation to a
  * BuildKit request (docker/buildx `build/opt.go`).
  */
-import { rejection, NOTICES, isReferenceError, parseReference } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import { parseBoolean, cleanPath, goQuote, joinPath, splitCsv } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { isArchive } from '../archive';
-import { readSecrets, checkSsh } from '../buildkit';
-import { CliError, notSimulated } from '../errors';
-import { errnoText } from '../files';
-import { openOutput, type Output } from './outputs';
-import type { Exporter, SolveRequest } from './solve';
-import { findWorker } from './workers';
-import { BUILDS_INDEXES } from '../../../api/versions';
-import { inRelease } from '../release';
+import { rejection, NOTICES, isReferenceError, parseReference } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import {
+  parseBoolean,
+  cleanPath,
+  goQuote,
+  joinPath,
+  splitCsv,
+} from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { isArchive } from '../archive.ts';
+import { readSecrets, checkSsh } from '../buildkit/index.ts';
+import { CliError, notSimulated } from '../errors.ts';
+import { errnoText } from '../files.ts';
+import { openOutput, type Output } from './outputs.ts';
+import type { Exporter, SolveRequest } from './solve.ts';
+import { findWorker } from './workers.ts';
+import { BUILDS_INDEXES } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
 
 export interface BuildSpec {
   /** Whether the builder was made by `docker buildx create`. */

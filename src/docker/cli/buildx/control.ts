@@ -11,10 +11,10 @@ import {
   type GrpcStatus,
   type Header,
   type SourceLocation,
-} from '../../../api';
-import { sys, type Sys } from '../../../linux/kernel';
-import { open } from '../client';
-import { CliError } from '../errors';
+} from '../../../api/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { open } from '../client.ts';
+import { CliError } from '../errors.ts';
 
 export const CONTROL = '/moby.buildkit.v1.Control/';
 export const GATEWAY = '/moby.buildkit.v1.frontend.LLBBridge/';

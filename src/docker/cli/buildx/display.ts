@@ -1,11 +1,11 @@
 /** Build progress output (buildkit `util/progress/progressui`, docker/buildx `util/progress/printer.go`). */
-import { showLocation, type BuildStatus, type VertexWarning } from '../../../api';
-import { encodeUtf8, toBase64 } from '../../../lib/base';
-import { formatTime } from '../../../lib/go-compat';
-import { sys, type Sys } from '../../../linux/kernel';
-import { BuildProgress, type BuildDisplay } from '../buildkit';
-import { CliError } from '../errors';
-import { err, type Invocation } from '../invocation';
+import { showLocation, type BuildStatus, type VertexWarning } from '../../../api/index.ts';
+import { encodeUtf8, toBase64 } from '../../../lib/base/index.ts';
+import { formatTime } from '../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { BuildProgress, type BuildDisplay } from '../buildkit/index.ts';
+import { CliError } from '../errors.ts';
+import { err, type Invocation } from '../invocation.ts';
 
 export type DisplayMode = 'auto' | 'plain' | 'tty' | 'quiet' | 'rawjson';
 

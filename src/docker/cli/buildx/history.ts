@@ -1,11 +1,17 @@
 /** The builder's build history (`ListenBuildHistory`; docker/buildx `commands/history`). */
-import { ProtoWriter, readBuildStatus, readProto, readTimestamp, textOf } from '../../../api';
-import type { Sys } from '../../../linux/kernel';
-import type { Environment } from '../config-file';
-import { CliError } from '../errors';
-import { askControl } from './control';
-import type { BuildxDisplay } from './display';
-import { recallContext } from './local-state';
+import {
+  ProtoWriter,
+  readBuildStatus,
+  readProto,
+  readTimestamp,
+  textOf,
+} from '../../../api/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import type { Environment } from '../config-file.ts';
+import { CliError } from '../errors.ts';
+import { askControl } from './control.ts';
+import type { BuildxDisplay } from './display.ts';
+import { recallContext } from './local-state.ts';
 
 export interface PastBuild {
   readonly ref: string;

@@ -4,13 +4,13 @@
  *
  * Unlike in real buildx, a `docker-container` builder uses the engine's BuildKit, and stays inactive.
  */
-import { encodeUtf8, english } from '../../../lib/base';
-import { goQuote } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { configFolder, type Environment } from '../config-file';
-import { CliError, notSimulated } from '../errors';
-import type { Invocation } from '../invocation';
-import { readJson } from '../json';
+import { encodeUtf8, english } from '../../../lib/base/index.ts';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { configFolder, type Environment } from '../config-file.ts';
+import { CliError, notSimulated } from '../errors.ts';
+import type { Invocation } from '../invocation.ts';
+import { readJson } from '../json.ts';
 
 export interface BuilderNode {
   readonly Name: string;

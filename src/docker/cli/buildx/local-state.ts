@@ -2,12 +2,12 @@
  * The client's records of its own builds, needed because the builder does not know local paths (docker/buildx
  * `localstate`).
  */
-import { encodeUtf8 } from '../../../lib/base';
-import { cleanPath } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { configFolder, type Environment } from '../config-file';
-import { readJson } from '../json';
-import type { BuildSpec } from './build-spec';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { cleanPath } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { configFolder, type Environment } from '../config-file.ts';
+import { readJson } from '../json.ts';
+import type { BuildSpec } from './build-spec.ts';
 
 interface State {
   readonly Target: string;

@@ -1,7 +1,7 @@
 /** `docker buildx imagetools inspect --format` (docker/buildx `util/imagetools/printers.go`). */
-import { Template, TemplateError, type GoObject } from '../../../lib/go-compat';
-import { CliError, notSimulated } from '../errors';
-import type { FoundManifest } from './manifests';
+import { Template, TemplateError, type GoObject } from '../../../lib/go-compat/index.ts';
+import { CliError, notSimulated } from '../errors.ts';
+import type { FoundManifest } from './manifests.ts';
 
 /** An object whose fields are accessed by name in templates and keep their order in JSON. */
 class Fields implements GoObject {

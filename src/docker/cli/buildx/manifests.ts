@@ -9,16 +9,16 @@ import {
   parseReference,
   withDefaultTag,
   type ImageReference,
-} from '../../../api';
-import { encodeUtf8, toHex } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { get, post } from '../client';
-import type { Environment } from '../config-file';
-import { CliError } from '../errors';
-import { readJson } from '../json';
-import { registryAuth } from '../registry-auth';
-import { BUILDS_INDEXES } from '../../../api/versions';
-import { inRelease } from '../release';
+} from '../../../api/index.ts';
+import { encodeUtf8, toHex } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { get, post } from '../client.ts';
+import type { Environment } from '../config-file.ts';
+import { CliError } from '../errors.ts';
+import { readJson } from '../json.ts';
+import { registryAuth } from '../registry-auth.ts';
+import { BUILDS_INDEXES } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
 
 export interface Platform {
   readonly architecture: string;

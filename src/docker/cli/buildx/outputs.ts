@@ -1,9 +1,9 @@
 /** `--output` and its shorthands (docker/buildx `util/buildflags/export.go`, `build/opt.go: CreateExports`). */
-import { splitCsv } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import type { SessionOffer } from '../buildkit';
-import { CliError } from '../errors';
-import { errnoText } from '../files';
+import { splitCsv } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import type { SessionOffer } from '../buildkit/index.ts';
+import { CliError } from '../errors.ts';
+import { errnoText } from '../files.ts';
 
 export interface Output {
   readonly type: string;

@@ -2,16 +2,16 @@
  * A single build, with its progress output and the source locations of its errors (docker/buildx
  * `commands/build.go`).
  */
-import { showLocation, type VertexStatus } from '../../../api';
-import { sys, type Sys } from '../../../linux/kernel';
-import { JsonStream, open } from '../client';
-import { CliError } from '../errors';
-import { err } from '../invocation';
-import type { WireMessage } from '../message-display';
-import { registryAuth } from '../registry-auth';
-import { prepareBuild, removeTemporary, type BuildSpec, type PreparedBuild } from './build-spec';
-import type { BuildDisplay } from '../buildkit';
-import { newRef, solve, type Solved } from './solve';
+import { showLocation, type VertexStatus } from '../../../api/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { JsonStream, open } from '../client.ts';
+import { CliError } from '../errors.ts';
+import { err } from '../invocation.ts';
+import type { WireMessage } from '../message-display.ts';
+import { registryAuth } from '../registry-auth.ts';
+import { prepareBuild, removeTemporary, type BuildSpec, type PreparedBuild } from './build-spec.ts';
+import type { BuildDisplay } from '../buildkit/index.ts';
+import { newRef, solve, type Solved } from './solve.ts';
 
 export interface Built<D extends BuildDisplay = BuildDisplay> extends Solved<D> {
   readonly prepared: PreparedBuild;

@@ -14,11 +14,16 @@ import {
   textOf,
   type BuildStatus,
   type GrpcStatus,
-} from '../../../api';
-import { toHex, toRadix } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
-import { roundsOfTurn, SessionServer, type BuildDisplay, type SessionOffer } from '../buildkit';
-import { open } from '../client';
+} from '../../../api/index.ts';
+import { toHex, toRadix } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import {
+  roundsOfTurn,
+  SessionServer,
+  type BuildDisplay,
+  type SessionOffer,
+} from '../buildkit/index.ts';
+import { open } from '../client.ts';
 import {
   CONTROL,
   GATEWAY,
@@ -26,7 +31,7 @@ import {
   errorOf,
   openControl,
   type ControlError,
-} from './control';
+} from './control.ts';
 
 const DISPLAY_TICK_US = 150_000;
 

@@ -1,9 +1,9 @@
 /** Build cache records as returned by `DiskUsage` and `Prune`. */
-import { ProtoWriter, readProto, readTimestamp, textOf } from '../../../api';
-import { goQuote, parseDuration } from '../../../lib/go-compat';
-import type { Sys } from '../../../linux/kernel';
-import { CliError } from '../errors';
-import { askControl } from './control';
+import { ProtoWriter, readProto, readTimestamp, textOf } from '../../../api/index.ts';
+import { goQuote, parseDuration } from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { CliError } from '../errors.ts';
+import { askControl } from './control.ts';
 
 export interface CacheRecord {
   readonly id: string;

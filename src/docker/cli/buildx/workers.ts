@@ -1,8 +1,8 @@
 /** BuildKit worker information (`ListWorkers`): platforms, labels and cache retention policy. */
-import { NO_BYTES } from '../../../lib/base';
-import { readProto, textOf, type ProtoField } from '../../../api';
-import type { Sys } from '../../../linux/kernel';
-import { askControl } from './control';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import { readProto, textOf, type ProtoField } from '../../../api/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { askControl } from './control.ts';
 
 export interface CacheRule {
   readonly all: boolean;

@@ -2,23 +2,23 @@
  * Shared create, inspect and remove commands for secrets and configs, parameterized by their differences
  * (docker/cli `cli/command/secret` and `cli/command/config`, which are near duplicates).
  */
-import { EMPTY_CONTENT, NOT_INSPECTED, UNREADABLE_CONTENT } from '../../../api/versions';
-import { inRelease } from '../release';
-import { type Config, type Secret } from '../../../api';
-import { humanDuration } from '../../../lib/go-compat';
-import { sys, SysError, type Sys } from '../../../linux/kernel';
-import { encodeFilters, get, remove } from '../client';
-import { atLeast, noArgs, type Command } from '../command';
-import { CliError } from '../errors';
-import { errnoText } from '../files';
-import { printRows, type Columns } from '../format/formatter';
-import { listFormat } from '../format/list-format';
-import { naturalCompare, secondsOf } from '../format/text';
-import { inspectAll, wantsPretty } from '../inspect';
-import { nowSeconds, out } from '../invocation';
-import { forEach } from './container/each';
-import { labelText } from './network/format';
-import { swarmObject } from '../swarm-shapes';
+import { EMPTY_CONTENT, NOT_INSPECTED, UNREADABLE_CONTENT } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
+import { type Config, type Secret } from '../../../api/index.ts';
+import { humanDuration } from '../../../lib/go-compat/index.ts';
+import { sys, SysError, type Sys } from '../../../linux/kernel/index.ts';
+import { encodeFilters, get, remove } from '../client.ts';
+import { atLeast, noArgs, type Command } from '../command.ts';
+import { CliError } from '../errors.ts';
+import { errnoText } from '../files.ts';
+import { printRows, type Columns } from '../format/formatter.ts';
+import { listFormat } from '../format/list-format.ts';
+import { naturalCompare, secondsOf } from '../format/text.ts';
+import { inspectAll, wantsPretty } from '../inspect.ts';
+import { nowSeconds, out } from '../invocation.ts';
+import { forEach } from './container/each.ts';
+import { labelText } from './network/format.ts';
+import { swarmObject } from '../swarm-shapes.ts';
 
 export type Payload = Config | Secret;
 

@@ -1,9 +1,9 @@
 /** The commands that people try first on an empty engine. They work before the rest of the CLI is downloaded. */
-import { shortcut, type Command, type Group } from '../command';
-import { containerLs } from './container/ls';
-import { imageLs } from './image/ls';
-import { systemInfo } from './system/info';
-import { version } from './top/version';
+import { shortcut, type Command, type Group } from '../command.ts';
+import { containerLs } from './container/ls.ts';
+import { imageLs } from './image/ls.ts';
+import { systemInfo } from './system/info.ts';
+import { version } from './top/version.ts';
 
 const group = (name: string, ...commands: (Command | Group)[]): Group => ({
   kind: 'group',

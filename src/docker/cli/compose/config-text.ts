@@ -8,22 +8,22 @@ import {
   compareText,
   goQuote,
   type GoOutput,
-} from '../../../lib/go-compat';
-import type { Sys } from '../../../linux/kernel';
-import { CliError } from '../errors';
-import { loadModel, loadProject, sortedServices, type LoadSteps } from './load-project';
-import { variablesOf, type NamedVariable } from './model/template';
-import { isDict, type Tree } from './model/tree';
-import { lockModel, lockProject, pinModel, pinProject } from './pin-images';
-import type { Project, ProjectOptions } from './project';
-import { anyOutput } from './typed/collections';
-import { checkContainerNames } from './typed/consistency';
-import { withPlatforms } from './typed/platforms';
-import { projectJson, projectYaml, serviceHash } from './typed/project-codec';
-import { COMPOSE_LOADER } from '../../../api/versions';
-import { inRelease } from '../release';
-import { warn } from '../invocation';
-import { checkServices, onlyServices } from './converge/order';
+} from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { CliError } from '../errors.ts';
+import { loadModel, loadProject, sortedServices, type LoadSteps } from './load-project.ts';
+import { variablesOf, type NamedVariable } from './model/template.ts';
+import { isDict, type Tree } from './model/tree.ts';
+import { lockModel, lockProject, pinModel, pinProject } from './pin-images.ts';
+import type { Project, ProjectOptions } from './project.ts';
+import { anyOutput } from './typed/collections.ts';
+import { checkContainerNames } from './typed/consistency.ts';
+import { withPlatforms } from './typed/platforms.ts';
+import { projectJson, projectYaml, serviceHash } from './typed/project-codec.ts';
+import { COMPOSE_LOADER } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
+import { warn } from '../invocation.ts';
+import { checkServices, onlyServices } from './converge/order.ts';
 
 /**
  * Lists that `docker compose config` can print instead of the whole project. If several are requested, the

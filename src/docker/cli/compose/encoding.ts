@@ -2,10 +2,10 @@
  * Character decoding for YAML files (go-yaml, readerc.go): UTF-8, or UTF-16 with a byte order mark, as
  * PowerShell writes it. Anything else is rejected with the reader's error message.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { CliError } from '../errors';
-import { COMPOSE_LOADER } from '../../../api/versions';
-import { inRelease } from '../release';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { CliError } from '../errors.ts';
+import { COMPOSE_LOADER } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
 
 const refuse = (words: string) =>
   new CliError(

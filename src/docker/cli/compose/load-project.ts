@@ -1,25 +1,25 @@
 /** Project loading for `docker compose` commands (docker/compose: cmd/compose, compose-go: loader). */
-import type { EvidenceFact } from '../../../api';
-import { compareText } from '../../../lib/go-compat';
-import { sys, onDeepStack, type Sys } from '../../../linux/kernel';
-import { CliError } from '../errors';
-import { warn as printWarning } from '../invocation';
-import { loadTree } from './model/load';
-import { normalize } from './model/normalize';
-import type { TreeDict } from './model/tree';
-import type { Project, ProjectOptions, ServiceConfig } from './project';
-import { findProject, type ProjectFiles } from './project-files';
-import { checkConsistency } from './typed/consistency';
-import { withServicesEnvironment, withServicesLabels } from './typed/env-files';
-import { projectOf } from './typed/project-codec';
+import type { EvidenceFact } from '../../../api/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, onDeepStack, type Sys } from '../../../linux/kernel/index.ts';
+import { CliError } from '../errors.ts';
+import { warn as printWarning } from '../invocation.ts';
+import { loadTree } from './model/load.ts';
+import { normalize } from './model/normalize.ts';
+import type { TreeDict } from './model/tree.ts';
+import type { Project, ProjectOptions, ServiceConfig } from './project.ts';
+import { findProject, type ProjectFiles } from './project-files.ts';
+import { checkConsistency } from './typed/consistency.ts';
+import { withServicesEnvironment, withServicesLabels } from './typed/env-files.ts';
+import { projectOf } from './typed/project-codec.ts';
 import {
   withProfiles,
   withSelectedServices,
   withServicesEnabled,
   withoutUnusedResources,
-} from './typed/select';
-import { COMPOSE_LOADER } from '../../../api/versions';
-import { inRelease } from '../release';
+} from './typed/select.ts';
+import { COMPOSE_LOADER } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
 
 /** Loading steps that the flags of `docker compose config` can turn off, such as `--no-interpolate`. */
 export interface LoadSteps {

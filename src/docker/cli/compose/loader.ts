@@ -1,14 +1,14 @@
 /** The loader of `docker compose`, for use without a node. Call it inside `withRelease`. */
-import type { EvidenceFact } from '../../../api';
-import { API, COMPOSE } from '../../../api/versions';
-import { NO_BYTES } from '../../../lib/base';
-import { SysError, type Sys, type Syscall } from '../../../linux/kernel';
-import { inRelease } from '../release';
-import { requestWith } from './converge/container-config';
-import { readProject } from './load-project';
-import type { Project, ProjectOptions, ServiceConfig } from './project';
+import type { EvidenceFact } from '../../../api/index.ts';
+import { API, COMPOSE } from '../../../api/versions/index.ts';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import { SysError, type Sys, type Syscall } from '../../../linux/kernel/index.ts';
+import { inRelease } from '../release.ts';
+import { requestWith } from './converge/container-config.ts';
+import { readProject } from './load-project.ts';
+import type { Project, ProjectOptions, ServiceConfig } from './project.ts';
 
-export { COMPOSE_SPEC, type Rule as ComposeRule } from './model/schema';
+export { COMPOSE_SPEC, type Rule as ComposeRule } from './model/schema.ts';
 
 export interface Outside {
   readonly cwd: string;

@@ -2,13 +2,13 @@
  * `config --resolve-image-digests` and `--lock-image-digests`, for a typed project and for the raw model of
  * `--no-interpolate` (docker/compose: cmd/compose/config.go).
  */
-import { COMPOSE_LOADER } from '../../../api/versions';
-import { goQuote } from '../../../lib/go-compat';
-import type { Sys } from '../../../linux/kernel';
-import { warn } from '../invocation';
-import { inRelease } from '../release';
-import { isDict, type Tree, type TreeDict } from './model/tree';
-import type { Project, ServiceConfig } from './project';
+import { COMPOSE_LOADER } from '../../../api/versions/index.ts';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { warn } from '../invocation.ts';
+import { inRelease } from '../release.ts';
+import { isDict, type Tree, type TreeDict } from './model/tree.ts';
+import type { Project, ServiceConfig } from './project.ts';
 
 type Pin = (image: string) => Sys<string>;
 

@@ -2,10 +2,17 @@
  * Project discovery: finds a project's files, directory, variables and name from the flags, the environment
  * and `.env` (compose-go: cli).
  */
-import { rejection } from '../../../api';
-import { YamlError, baseOf, dirOf, goQuote, joinPath, parseBoolean } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { CliError, ifPossible } from '../errors';
+import { rejection } from '../../../api/index.ts';
+import {
+  YamlError,
+  baseOf,
+  dirOf,
+  goQuote,
+  joinPath,
+  parseBoolean,
+} from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { CliError, ifPossible } from '../errors.ts';
 import {
   readEnvFiles,
   readYaml,
@@ -13,12 +20,12 @@ import {
   refuseRemote,
   statIfAny,
   workingFolder,
-} from './model/files';
-import { SourceText } from './model/source';
-import { substitute } from './model/template';
-import type { ProjectOptions } from './project';
-import { COMPOSE_LOADER } from '../../../api/versions';
-import { inRelease } from '../release';
+} from './model/files.ts';
+import { SourceText } from './model/source.ts';
+import { substitute } from './model/template.ts';
+import type { ProjectOptions } from './project.ts';
+import { COMPOSE_LOADER } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
 
 /** Default Compose file names, in search order. */
 export const PROJECT_FILES = [

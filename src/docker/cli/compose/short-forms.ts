@@ -2,11 +2,11 @@
  * Short syntax for ports and mounts, as typed for `docker compose run` (compose-go: ParsePortConfig,
  * ParseVolume).
  */
-import { CliError } from '../errors';
-import { ValueError } from '../value-error';
-import { parsePortSpec } from './model/port-spec';
-import { parseVolumeSpec } from './model/volume-spec';
-import type { ServicePortConfig, ServiceVolumeConfig } from './project';
+import { CliError } from '../errors.ts';
+import { ValueError } from '../value-error.ts';
+import { parsePortSpec } from './model/port-spec.ts';
+import { parseVolumeSpec } from './model/volume-spec.ts';
+import type { ServicePortConfig, ServiceVolumeConfig } from './project.ts';
 
 function parsed<T>(parse: () => unknown): T {
   try {

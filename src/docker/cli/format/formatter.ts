@@ -8,13 +8,13 @@ import {
   type Template,
   TemplateError,
   tabulate,
-} from '../../../lib/go-compat';
-import type { Sys } from '../../../linux/kernel';
-import type { ByRelease } from '../../../api/versions';
-import { CliError } from '../errors';
-import { out } from '../invocation';
-import { inRelease } from '../release';
-import { clientTemplate } from './template';
+} from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import type { ByRelease } from '../../../api/versions/index.ts';
+import { CliError } from '../errors.ts';
+import { out } from '../invocation.ts';
+import { inRelease } from '../release.ts';
+import { clientTemplate } from './template.ts';
 
 export interface Columns<T> {
   /** The Go name of the row's type, for error messages. */

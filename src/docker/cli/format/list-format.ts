@@ -2,11 +2,11 @@
  * Format selection for lists: `--format`, else the setting in `~/.docker/config.json`, else the command's
  * default table (docker/cli: `NewContainerFormat` and similar).
  */
-import { inRelease } from '../release';
-import { JSON_IS_A_FORMAT } from '../../../api/versions';
-import type { Sys } from '../../../linux/kernel';
-import { readConfig } from '../config-file';
-import type { Invocation } from '../invocation';
+import { inRelease } from '../release.ts';
+import { JSON_IS_A_FORMAT } from '../../../api/versions/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { readConfig } from '../config-file.ts';
+import type { Invocation } from '../invocation.ts';
 
 export interface ListFormats {
   /** The template for `--format table`. */

@@ -1,7 +1,7 @@
 /** Text helpers shared by many lists: short IDs, ellipses, relative times, ports and natural sort order. */
-import { familiarImage } from '../../../api';
-import { parseDate } from '../../../lib/base';
-import { humanDuration } from '../../../lib/go-compat';
+import { familiarImage } from '../../../api/index.ts';
+import { parseDate } from '../../../lib/base/index.ts';
+import { humanDuration } from '../../../lib/go-compat/index.ts';
 
 /** Strips `sha256:` and keeps 12 digits (stringid.TruncateID). */
 export function shortId(id: string): string {

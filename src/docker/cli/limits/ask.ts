@@ -2,11 +2,11 @@
  * Pre-build query for the parts of a Dockerfile that will not work in the simulator. Only Drydock's daemon
  * answers it.
  */
-import { BUILD_LIMITS, type BuildLimit, type BuildLimitsQuestion } from '../../../api';
-import { joinPath } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { post } from '../client';
-import { ifPossible } from '../errors';
+import { BUILD_LIMITS, type BuildLimit, type BuildLimitsQuestion } from '../../../api/index.ts';
+import { joinPath } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { post } from '../client.ts';
+import { ifPossible } from '../errors.ts';
 
 export interface PlannedBuild {
   /** The build context, which is a directory on this host. */

@@ -1,5 +1,5 @@
 /** A prediction of how each service of a project will run in Drydock, made from the project's files alone. */
-import { english } from '../../../lib/base';
+import { english } from '../../../lib/base/index.ts';
 import {
   BUILD_LIMITS,
   VERDICTS,
@@ -7,15 +7,15 @@ import {
   type BuildLimitsQuestion,
   type ServiceReport,
   type Verdict,
-} from '../../../api';
-import { baseOf, joinPath } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { get, post } from '../client';
-import { PROJECT_FILES, readProject, type ServiceConfig } from '../compose';
-import { CliError, ifPossible } from '../errors';
-import { tellingFiles, textOf } from './ask';
-import { asRelease } from '../release';
-import { releaseOf } from '../../../api/versions';
+} from '../../../api/index.ts';
+import { baseOf, joinPath } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { get, post } from '../client.ts';
+import { PROJECT_FILES, readProject, type ServiceConfig } from '../compose/index.ts';
+import { CliError, ifPossible } from '../errors.ts';
+import { tellingFiles, textOf } from './ask.ts';
+import { asRelease } from '../release.ts';
+import { releaseOf } from '../../../api/versions/index.ts';
 
 type Finding = readonly [verdict: Verdict, reason: string];
 

@@ -1,5 +1,10 @@
 /** Terminal output that lists the parts of a build that are not simulated. */
-import { ALLOW_PLACEHOLDERS, VERDICTS, type BuildLimit, type ServiceReport } from '../../../api';
+import {
+  ALLOW_PLACEHOLDERS,
+  VERDICTS,
+  type BuildLimit,
+  type ServiceReport,
+} from '../../../api/index.ts';
 
 /** Formats the note about the parts of a build that are not simulated. Returns '' if there are none. */
 export function limitsText(limits: readonly BuildLimit[], dockerfile: string): string {

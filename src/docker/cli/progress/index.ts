@@ -1,7 +1,7 @@
 /** Compose progress output. */
-export { COLORS, MONOCHROME } from './colors';
-export { done, failed, warning, working, type Event } from './event';
-export { COMPOSE_ITSELF, ResourceWriter } from './resource-writer';
+export { COLORS, MONOCHROME } from './colors.ts';
+export { done, failed, warning, working, type Event } from './event.ts';
+export { COMPOSE_ITSELF, ResourceWriter } from './resource-writer.ts';
 export {
   JsonWriter,
   PlainWriter,
@@ -11,4 +11,4 @@ export {
   type ProgressMode,
   type ProgressOptions,
   type Writer,
-} from './writer';
+} from './writer.ts';

@@ -1,9 +1,9 @@
 /**
  * The table that Compose 5 redraws on a terminal, with a row per resource (docker/compose: cmd/display/tty.go).
  */
-import type { Palette } from './colors';
-import { wordsOf, type Event } from './event';
-import { colored, progressOf, record, spinner, type Line } from './tty-writer';
+import type { Palette } from './colors.ts';
+import { wordsOf, type Event } from './event.ts';
+import { colored, progressOf, record, spinner, type Line } from './tty-writer.ts';
 
 /** A line's cells, which are shortened to fit the terminal. */
 interface Row {

@@ -1,10 +1,10 @@
 /** The progress output of Compose 5, which lasts for a whole command (docker/compose: cmd/display). */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { err, warn } from '../invocation';
-import { wordsOf, type Event } from './event';
-import { ResourceTable } from './resource-table';
-import { colored } from './tty-writer';
-import type { ProgressOptions, Writer } from './writer';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { err, warn } from '../invocation.ts';
+import { wordsOf, type Event } from './event.ts';
+import { ResourceTable } from './resource-table.ts';
+import { colored } from './tty-writer.ts';
+import type { ProgressOptions, Writer } from './writer.ts';
 
 /** The ID of events about the command itself. */
 export const COMPOSE_ITSELF = 'Compose';

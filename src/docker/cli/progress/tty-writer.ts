@@ -2,10 +2,10 @@
  * Terminal progress writer: one line per event, redrawn ten times a second (docker/compose:
  * pkg/progress/tty.go).
  */
-import { encodeUtf8 } from '../../../lib/base';
-import { humanSize } from '../../../lib/go-compat';
-import type { Palette } from './colors';
-import type { Event, Status } from './event';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { humanSize } from '../../../lib/go-compat/index.ts';
+import type { Palette } from './colors.ts';
+import type { Event, Status } from './event.ts';
 
 const SPINNER = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏'];
 /** Glyphs for a layer's progress, from empty to complete. */

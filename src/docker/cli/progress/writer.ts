@@ -2,10 +2,10 @@
  * Compose progress writers: redrawn lines, one line per event, JSON, or silent (docker/compose:
  * pkg/progress/writer.go).
  */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import type { Palette } from './colors';
-import type { Event } from './event';
-import { TtyWriter } from './tty-writer';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import type { Palette } from './colors.ts';
+import type { Event } from './event.ts';
+import { TtyWriter } from './tty-writer.ts';
 
 export type ProgressMode = 'auto' | 'tty' | 'plain' | 'json' | 'quiet';
 

@@ -2,15 +2,15 @@
  * Contexts on the client's disk: `~/.docker/contexts/meta/ID/meta.json` and `tls/ID/ENDPOINT/FILE`, where
  * ID is the sha256 of the name (docker/cli: cli/context/store).
  */
-import { CONTEXT_MISSING } from '../../../api/versions';
-import { inRelease } from '../release';
-import { readJson } from '../json';
-import { goQuote } from '../../../lib/go-compat';
+import { CONTEXT_MISSING } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
+import { readJson } from '../json.ts';
+import { goQuote } from '../../../lib/go-compat/index.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { decodeUtf8, encodeUtf8, toHex } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { configFolder, type Environment } from '../config-file';
-import { CliError } from '../errors';
+import { decodeUtf8, encodeUtf8, toHex } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { configFolder, type Environment } from '../config-file.ts';
+import { CliError } from '../errors.ts';
 
 /** PEM contents by file name: ca.pem, cert.pem, key.pem. */
 export type TlsMaterial = Readonly<Record<string, string>>;

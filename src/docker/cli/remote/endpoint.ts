@@ -3,16 +3,16 @@
  * context, and the TLS flags (docker/cli: cli/command/cli.go, cli/command/defaultcontextstore.go,
  * cli/flags/common.go).
  */
-import { goQuote } from '../../../lib/go-compat';
-import { decodeUtf8 } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { configFolder, configPath, type ConfigFile, type Environment } from '../config-file';
-import { CliError } from '../errors';
-import { readUserBytes } from '../files';
-import type { FlagSet } from '../flags';
-import { statOf } from '../output-file';
-import { ContextStore, type TlsMaterial } from './context-store';
-import { LOCAL_HOST, parseHost } from './host';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { configFolder, configPath, type ConfigFile, type Environment } from '../config-file.ts';
+import { CliError } from '../errors.ts';
+import { readUserBytes } from '../files.ts';
+import type { FlagSet } from '../flags.ts';
+import { statOf } from '../output-file.ts';
+import { ContextStore, type TlsMaterial } from './context-store.ts';
+import { LOCAL_HOST, parseHost } from './host.ts';
 
 export const DEFAULT_CONTEXT = 'default';
 

@@ -1,8 +1,8 @@
 /** The client's own `http.Get`, used for a build context given as a URL (docker/cli: getWithStatusError). */
-import { concatBytes, decodeUtf8, wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
-import { CliError } from '../errors';
-import { DialError, dialTcp } from './through';
+import { concatBytes, decodeUtf8, wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { CliError } from '../errors.ts';
+import { DialError, dialTcp } from './through.ts';
 
 export interface Fetched {
   readonly body: Uint8Array;

@@ -2,8 +2,8 @@
  * Parsing of `-H`, DOCKER_HOST and a context's host (docker/cli opts/hosts.go, cli/connhelper/ssh): pure
  * functions from text to address, with Go's error messages.
  */
-import { goQuote } from '../../../lib/go-compat';
-import { CliError } from '../errors';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import { CliError } from '../errors.ts';
 
 export const LOCAL_HOST = 'unix:///var/run/docker.sock';
 

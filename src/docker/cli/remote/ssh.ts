@@ -2,12 +2,18 @@
  * `ssh://` hosts (docker/cli cli/connhelper). Each connection is a separate `ssh` process, which runs `docker
  * system dial-stdio` on the remote host to relay to its daemon.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { SSH_HELPER } from '../../../api/versions';
-import { SysError, sys, type Signal, type Sys, type WaitStatus } from '../../../linux/kernel';
-import type { Environment } from '../config-file';
-import { inRelease } from '../release';
-import { parseSsh } from './host';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { SSH_HELPER } from '../../../api/versions/index.ts';
+import {
+  SysError,
+  sys,
+  type Signal,
+  type Sys,
+  type WaitStatus,
+} from '../../../linux/kernel/index.ts';
+import type { Environment } from '../config-file.ts';
+import { inRelease } from '../release.ts';
+import { parseSsh } from './host.ts';
 
 const SSH = '/usr/bin/ssh';
 const REMOTE = 'docker system dial-stdio';

@@ -3,11 +3,11 @@
  * separate connections (moby client/request.go, docker/cli cli/context/docker/load.go). This is transparent
  * to the command; only its errors mention the host.
  */
-import { inRelease } from '../release';
-import { goQuote } from '../../../lib/go-compat';
-import { rejection, compareVersions, type ApiRequest } from '../../../api';
-import { API, EXPLAINS_CONNECTION, PARSES_API_VERSION } from '../../../api/versions';
-import { NO_BYTES } from '../../../lib/base';
+import { inRelease } from '../release.ts';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import { rejection, compareVersions, type ApiRequest } from '../../../api/index.ts';
+import { API, EXPLAINS_CONNECTION, PARSES_API_VERSION } from '../../../api/versions/index.ts';
+import { NO_BYTES } from '../../../lib/base/index.ts';
 import {
   SysError,
   sys,
@@ -16,15 +16,15 @@ import {
   type Sys,
   type Syscall,
   isUnresolved,
-} from '../../../linux/kernel';
-import type { Environment } from '../config-file';
-import { CliError, ConnectionError } from '../errors';
-import type { Connection } from './endpoint';
-import { LOCAL_HOST } from './host';
-import { SshConnection } from './ssh';
-import { openTls, tlsSettings, type TlsSettings } from './tls';
-import { unreachable } from './unreachable';
-import { pingDaemon } from '../client';
+} from '../../../linux/kernel/index.ts';
+import type { Environment } from '../config-file.ts';
+import { CliError, ConnectionError } from '../errors.ts';
+import type { Connection } from './endpoint.ts';
+import { LOCAL_HOST } from './host.ts';
+import { SshConnection } from './ssh.ts';
+import { openTls, tlsSettings, type TlsSettings } from './tls.ts';
+import { unreachable } from './unreachable.ts';
+import { pingDaemon } from '../client.ts';
 
 /** Dial timeouts: `defaultTimeout` of docker/go-connections, and the client's own timeout when TLS is used. */
 const DIAL_US = 32_000_000;

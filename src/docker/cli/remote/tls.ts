@@ -9,10 +9,10 @@ import {
   readPrivateKey,
   samePublicKey,
   type Certificate,
-} from '../../../lib/pki'; // deferred
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { CliError } from '../errors';
-import type { TlsMaterial } from './context-store';
+} from '../../../lib/pki/index.ts'; // deferred
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { CliError } from '../errors.ts';
+import type { TlsMaterial } from './context-store.ts';
 
 export interface TlsSettings {
   readonly roots: readonly Certificate[];

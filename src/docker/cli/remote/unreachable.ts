@@ -1,7 +1,7 @@
 /** Errors for an engine that can't be reached (moby: client/request.go). */
-import { EXPLAINS_CONNECTION } from '../../../api/versions';
-import type { Errno } from '../../../linux/kernel';
-import { inRelease } from '../release';
+import { EXPLAINS_CONNECTION } from '../../../api/versions/index.ts';
+import type { Errno } from '../../../linux/kernel/index.ts';
+import { inRelease } from '../release.ts';
 
 export function unreachable(host: string, errno?: Errno): string {
   if (inRelease(EXPLAINS_CONNECTION)) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadCompose, Namespace, parseCompose, serviceSpec, type ServiceContext } from '.';
+import { loadCompose, Namespace, parseCompose, serviceSpec, type ServiceContext } from './index.ts';
 
 function load(text: string, env: Record<string, string> = {}) {
   return loadCompose([{ folder: '/root', config: parseCompose(text) }], env);

@@ -3,12 +3,12 @@
  * cli/compose/loader, its transformers under mapstructure). They are found before anything is created, and
  * all of a service's errors are reported together.
  */
-import { parseRamSize } from '../../../lib/go-compat';
-import { CliError } from '../errors';
-import { ValueError } from '../value-error';
-import { parsePortSpec } from '../values/port';
-import { splitCommand } from '../values/words';
-import { isDict, type Dict } from './document';
+import { parseRamSize } from '../../../lib/go-compat/index.ts';
+import { CliError } from '../errors.ts';
+import { ValueError } from '../value-error.ts';
+import { parsePortSpec } from '../values/port.ts';
+import { splitCommand } from '../values/words.ts';
+import { isDict, type Dict } from './document.ts';
 
 const dict = (value: unknown): Dict => (isDict(value) ? value : {});
 const items = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -2,8 +2,8 @@
  * A stack file parsed into plain values (docker/cli: cli/compose/loader ParseYAML). The real client uses
  * go-yaml, whose version depends on the Docker release.
  */
-import { inRelease } from '../release';
-import { COMPOSE_IS_NO_MAPPING, STACK_YAML } from '../../../api/versions';
+import { inRelease } from '../release.ts';
+import { COMPOSE_IS_NO_MAPPING, STACK_YAML } from '../../../api/versions/index.ts';
 import {
   GoDate,
   GoFloat,
@@ -11,9 +11,9 @@ import {
   YamlDocuments,
   YamlError,
   type YamlData,
-} from '../../../lib/go-compat';
-import { CliError } from '../errors';
-import { OldYamlDecoder, isNumber, type YamlValue } from './yaml-values';
+} from '../../../lib/go-compat/index.ts';
+import { CliError } from '../errors.ts';
+import { OldYamlDecoder, isNumber, type YamlValue } from './yaml-values.ts';
 
 export type Dict = Record<string, unknown>;
 

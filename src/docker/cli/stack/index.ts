@@ -1,9 +1,16 @@
 /** Compose files as `docker stack deploy` reads them. `docker compose` has a different loader, in `../compose`. */
-export { ignoredAddresses } from './decode';
-export { parseCompose, isDict, type Dict } from './document';
-export { absolute, labelsOf, loadCompose, strings, type Compose, type ComposeFile } from './load';
-export { Namespace } from './namespace';
-export { ignoredText } from './properties';
-export { isUserDefined, LABEL_IMAGE, serviceSpec, type ServiceContext } from './service';
-export { stackConfigText } from './stack-config';
-export { versionOf } from './validate';
+export { ignoredAddresses } from './decode.ts';
+export { parseCompose, isDict, type Dict } from './document.ts';
+export {
+  absolute,
+  labelsOf,
+  loadCompose,
+  strings,
+  type Compose,
+  type ComposeFile,
+} from './load.ts';
+export { Namespace } from './namespace.ts';
+export { ignoredText } from './properties.ts';
+export { isUserDefined, LABEL_IMAGE, serviceSpec, type ServiceContext } from './service.ts';
+export { stackConfigText } from './stack-config.ts';
+export { versionOf } from './validate.ts';

@@ -2,9 +2,9 @@
  * Interpolation of `$NAME` and `${NAME:-default}` in the values of a Compose file (docker/cli:
  * cli/compose/template and interpolation). A changed value is cast to the type its key expects.
  */
-import { goQuote } from '../../../lib/go-compat';
-import { CliError } from '../errors';
-import { isDict, setField, type Dict } from './document';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import { CliError } from '../errors.ts';
+import { isDict, setField, type Dict } from './document.ts';
 
 type Lookup = (name: string) => string | undefined;
 

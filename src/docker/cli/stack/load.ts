@@ -2,15 +2,15 @@
  * Loading of Compose files into one configuration (docker/cli: cli/compose/loader). Later files are merged
  * over earlier ones, short syntax is expanded, and paths and the environment are resolved.
  */
-import { goQuote, joinPath } from '../../../lib/go-compat';
-import { valueOf } from '../env-file';
-import { CliError } from '../errors';
-import { splitCommand } from '../values/words';
-import { checkService } from './decode';
-import { isDict, setField, type Dict } from './document';
-import { interpolate } from './interpolate';
-import { refuseForbidden } from './properties';
-import { validate, versionOf } from './validate';
+import { goQuote, joinPath } from '../../../lib/go-compat/index.ts';
+import { valueOf } from '../env-file.ts';
+import { CliError } from '../errors.ts';
+import { splitCommand } from '../values/words.ts';
+import { checkService } from './decode.ts';
+import { isDict, setField, type Dict } from './document.ts';
+import { interpolate } from './interpolate.ts';
+import { refuseForbidden } from './properties.ts';
+import { validate, versionOf } from './validate.ts';
 
 export interface ComposeFile {
   /** Base directory for relative paths. */

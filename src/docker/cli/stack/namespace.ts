@@ -1,5 +1,5 @@
 /** Names and labels of a stack's objects (docker/cli: cli/compose/convert/compose.go). */
-import { isDict, type Dict } from './document';
+import { isDict, type Dict } from './document.ts';
 
 const NAMESPACE = 'com.docker.stack.namespace';
 

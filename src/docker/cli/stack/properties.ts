@@ -1,7 +1,7 @@
 /** Service keys that swarm does not support: forbidden, ignored or deprecated (docker/cli: compose/types). */
-import { wordTable } from '../../../lib/base';
-import { CliError } from '../errors';
-import { isDict, type Dict } from './document';
+import { wordTable } from '../../../lib/base/index.ts';
+import { CliError } from '../errors.ts';
+import { isDict, type Dict } from './document.ts';
 
 const UNSUPPORTED = [
   'build',

@@ -1,5 +1,5 @@
 /** Conversion of a Compose service to a service spec (docker/cli: cli/compose/convert/service.go). */
-import { STACKS_HAVE_JOBS, CHECKS_STACK_RESTART } from '../../../api/versions';
+import { STACKS_HAVE_JOBS, CHECKS_STACK_RESTART } from '../../../api/versions/index.ts';
 import type {
   ContainerSpec,
   FileReference,
@@ -11,19 +11,27 @@ import type {
   ServiceSpec,
   TaskSpec,
   UpdateConfig,
-} from '../../../api';
-import { compareText, parseDuration, parseRamSize, goQuote } from '../../../lib/go-compat';
-import { valueOf } from '../env-file';
-import { RefusalError, CliError } from '../errors';
-import { inRelease } from '../release';
-import { ValueError } from '../value-error';
-import { parsePortSpec } from '../values/port';
-import { changeCapabilities } from '../values/capabilities';
-import { parseCpus } from '../values/cpus';
-import { isDict, type Dict } from './document';
-import { absolute, labelsOf, pairs, strings, words, type Compose, type Environment } from './load';
-import type { Namespace } from './namespace';
-import { mountsOf } from './volumes';
+} from '../../../api/index.ts';
+import { compareText, parseDuration, parseRamSize, goQuote } from '../../../lib/go-compat/index.ts';
+import { valueOf } from '../env-file.ts';
+import { RefusalError, CliError } from '../errors.ts';
+import { inRelease } from '../release.ts';
+import { ValueError } from '../value-error.ts';
+import { parsePortSpec } from '../values/port.ts';
+import { changeCapabilities } from '../values/capabilities.ts';
+import { parseCpus } from '../values/cpus.ts';
+import { isDict, type Dict } from './document.ts';
+import {
+  absolute,
+  labelsOf,
+  pairs,
+  strings,
+  words,
+  type Compose,
+  type Environment,
+} from './load.ts';
+import type { Namespace } from './namespace.ts';
+import { mountsOf } from './volumes.ts';
 
 export const LABEL_IMAGE = 'com.docker.stack.image';
 

@@ -1,13 +1,13 @@
 /** Output of `docker stack config` (docker/cli: cli/command/stack/config.go, cli/compose/loader). */
-import { marshalYaml, newDict, type GoOutput } from '../../../lib/go-compat';
-import { valueOf } from '../env-file';
-import { CliError } from '../errors';
-import { isDict, type Dict } from './document';
-import { absolute, pairs, strings, type Compose, type Environment } from './load';
-import { EXTENSIONS } from '../compose/model/extensions';
-import type { Tree, TreeDict } from '../compose/model/tree';
-import { STACK_SECTIONS } from './stack-structs';
-import type { Flaws } from '../compose/typed/codec';
+import { marshalYaml, newDict, type GoOutput } from '../../../lib/go-compat/index.ts';
+import { valueOf } from '../env-file.ts';
+import { CliError } from '../errors.ts';
+import { isDict, type Dict } from './document.ts';
+import { absolute, pairs, strings, type Compose, type Environment } from './load.ts';
+import { EXTENSIONS } from '../compose/model/extensions.ts';
+import type { Tree, TreeDict } from '../compose/model/tree.ts';
+import { STACK_SECTIONS } from './stack-structs.ts';
+import type { Flaws } from '../compose/typed/codec.ts';
 
 export interface StackConfigOptions {
   readonly version: string;

@@ -2,12 +2,12 @@
  * The structs of a stack's Compose file, with fields in the order Go prints them (docker/cli:
  * cli/compose/types).
  */
-import { newDict, type GoOutput } from '../../../lib/go-compat';
-import { parsePortSpec } from '../values/port';
-import { shortVolume } from './decode';
-import { goText, isDict, type Tree, type TreeDict } from '../compose/model/tree';
-import { bool, float32, integer, text, type Codec } from '../compose/typed/codec';
-import { listOf, mapOf, pointer, struct, type Fields } from '../compose/typed/collections';
+import { newDict, type GoOutput } from '../../../lib/go-compat/index.ts';
+import { parsePortSpec } from '../values/port.ts';
+import { shortVolume } from './decode.ts';
+import { goText, isDict, type Tree, type TreeDict } from '../compose/model/tree.ts';
+import { bool, float32, integer, text, type Codec } from '../compose/typed/codec.ts';
+import { listOf, mapOf, pointer, struct, type Fields } from '../compose/typed/collections.ts';
 import {
   bytes,
   command,
@@ -20,7 +20,7 @@ import {
   stringList,
   ulimit,
   variables,
-} from '../compose/typed/values';
+} from '../compose/typed/values.ts';
 
 const uint32 = integer('uint32');
 const uint64 = integer('uint64');

@@ -2,13 +2,13 @@
  * Validation of a Compose file against its version's rules. Like docker/cli's `schema.Validate`, it reports
  * the most specific error on one line.
  */
-import { wordTable } from '../../../lib/base';
-import { inRelease } from '../release';
-import { COMPOSE_VERSIONS } from '../../../api/versions';
-import { parseDuration } from '../../../lib/go-compat';
-import { CliError } from '../errors';
-import { isDict, type Dict } from './document';
-import { COMPOSE, type Rule } from './rules';
+import { wordTable } from '../../../lib/base/index.ts';
+import { inRelease } from '../release.ts';
+import { COMPOSE_VERSIONS } from '../../../api/versions/index.ts';
+import { parseDuration } from '../../../lib/go-compat/index.ts';
+import { CliError } from '../errors.ts';
+import { isDict, type Dict } from './document.ts';
+import { COMPOSE, type Rule } from './rules.ts';
 
 interface Problem {
   readonly path: readonly string[];

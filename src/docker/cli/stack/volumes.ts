@@ -1,11 +1,11 @@
 /** The volumes of a service in a compose file (docker/cli: cli/compose/loader/volume.go, convert/volume.go). */
-import { goQuote } from '../../../lib/go-compat';
-import type { Mount } from '../../../api';
-import { CliError } from '../errors';
-import { shortVolume } from './decode';
-import { isDict, type Dict } from './document';
-import { absolute, labelsOf } from './load';
-import type { ServiceContext } from './service';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import type { Mount } from '../../../api/index.ts';
+import { CliError } from '../errors.ts';
+import { shortVolume } from './decode.ts';
+import { isDict, type Dict } from './document.ts';
+import { absolute, labelsOf } from './load.ts';
+import type { ServiceContext } from './service.ts';
 
 const dict = (value: unknown): Dict => (isDict(value) ? value : {});
 const text = (value: unknown): string => (typeof value === 'string' ? value : '');

@@ -4,12 +4,12 @@
  * many more.
  */
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../../lib/base';
-import { Template, TemplateError } from '../../../lib/go-compat';
-import { CliError } from '../errors';
-import { oddComposeFile, oddTemplate } from '../testdata/odd-files';
-import { yamlText } from '../compose';
-import { loadCompose, parseCompose } from '.';
+import { RandomStream } from '../../../lib/base/index.ts';
+import { Template, TemplateError } from '../../../lib/go-compat/index.ts';
+import { CliError } from '../errors.ts';
+import { oddComposeFile, oddTemplate } from '../testdata/odd-files.ts';
+import { yamlText } from '../compose/index.ts';
+import { loadCompose, parseCompose } from './index.ts';
 
 const [FIRST = 1, LAST = 20] = (process.env['SEEDS'] ?? '1-20').split('-').map(Number);
 const ROUNDS = 10;

@@ -2,7 +2,7 @@
  * YAML values as go-yaml v2 decodes them (decode.go): plain scalars follow YAML 1.1, merges apply in document
  * order, and aliases are copied, up to a limit.
  */
-import { NO_BYTES, Nesting, decodeUtf8, fromBase64 } from '../../../lib/base';
+import { NO_BYTES, Nesting, decodeUtf8, fromBase64 } from '../../../lib/base/index.ts';
 import {
   YAML_DEPTH_MAX,
   YAML_TOO_DEEP,
@@ -13,7 +13,7 @@ import {
   type YamlNode,
   type YamlNumber,
   type YamlScalar,
-} from '../../../lib/go-compat';
+} from '../../../lib/go-compat/index.ts';
 
 export type YamlValue = YamlScalar | readonly YamlValue[] | YamlMapping;
 export type YamlMapping = Map<string | number | boolean | null, YamlValue>;

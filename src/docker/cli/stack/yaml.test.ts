@@ -1,9 +1,9 @@
 /** Tests of YAML parsing in stack files. Expected values and errors come from docker client 20.10.24. */
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../lib/base';
-import { CliError } from '../errors';
-import { yamlText } from '../compose';
-import { loadCompose, parseCompose, type Dict } from '.';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { CliError } from '../errors.ts';
+import { yamlText } from '../compose/index.ts';
+import { loadCompose, parseCompose, type Dict } from './index.ts';
 
 const HEAD = 'version: "3.8"\nservices:\n  w:\n    image: alpine\n';
 

@@ -1,5 +1,5 @@
 /** Generators of malformed Compose files and Go templates, for fuzzing the Docker CLI. */
-import { encodeUtf8, type RandomStream } from '../../../lib/base';
+import { encodeUtf8, type RandomStream } from '../../../lib/base/index.ts';
 
 const COMPOSE = [
   `version: "3.8"

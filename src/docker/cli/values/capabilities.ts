@@ -1,5 +1,5 @@
 /** Capabilities that a service adds and drops (docker/cli: opts/capabilities.go, `updateCapabilities`). */
-import { compareText } from '../../../lib/go-compat';
+import { compareText } from '../../../lib/go-compat/index.ts';
 
 export interface Capabilities {
   CapabilityAdd?: string[];

@@ -2,7 +2,7 @@
  * Conversion of decimal CPUs to nanoseconds of CPU time per second (docker/cli: opts.ParseCPUs). Throws a
  * ValueError.
  */
-import { ValueError } from '../value-error';
+import { ValueError } from '../value-error.ts';
 
 export function parseCpus(text: string): number {
   const match = /^([+-]?)(\d*)(?:\.(\d*))?$/.exec(text);

@@ -2,8 +2,8 @@
  * Values such as `/dev/sda:1mb` for the block device flags (docker/cli: opts/throttledevice.go,
  * weightdevice.go).
  */
-import { parseRamSize } from '../../../lib/go-compat';
-import { ValueError } from '../value-error';
+import { parseRamSize } from '../../../lib/go-compat/index.ts';
+import { ValueError } from '../value-error.ts';
 
 function parts(text: string): readonly [path: string, value: string] {
   const mark = text.indexOf(':');

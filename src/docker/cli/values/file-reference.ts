@@ -2,9 +2,9 @@
  * `--secret NAME` or `source=,target=,uid=,gid=,mode=` (docker/cli: opts/secret.go,
  * opts/config.go).
  */
-import { parseUnsigned } from '../../../lib/go-compat';
-import { ValueError } from '../value-error';
-import { csvFields } from './words';
+import { parseUnsigned } from '../../../lib/go-compat/index.ts';
+import { ValueError } from '../value-error.ts';
+import { csvFields } from './words.ts';
 
 export interface FileFlag {
   readonly source: string;

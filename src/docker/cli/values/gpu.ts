@@ -2,11 +2,11 @@
  * `--gpus all`, `--gpus 'device=0,capabilities=compute'` (docker/cli: opts/gpus.go), parsed into the API's
  * DeviceRequest.
  */
-import { parseAtoi } from '../../../lib/go-compat';
-import { BAD_GPU_COUNT } from '../../../api/versions';
-import { inRelease } from '../release';
-import { ValueError } from '../value-error';
-import { csvFields } from './words';
+import { parseAtoi } from '../../../lib/go-compat/index.ts';
+import { BAD_GPU_COUNT } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
+import { ValueError } from '../value-error.ts';
+import { csvFields } from './words.ts';
 
 interface DeviceRequest {
   readonly Driver: string;

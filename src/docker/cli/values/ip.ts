@@ -1,7 +1,7 @@
 /** IP address validation (net.ParseIP), to the extent that flags need it. */
-import { PARSES_ADDRESSES } from '../../../api/versions';
-import { addrError } from '../../../lib/go-compat';
-import { inRelease } from '../release';
+import { PARSES_ADDRESSES } from '../../../api/versions/index.ts';
+import { addrError } from '../../../lib/go-compat/index.ts';
+import { inRelease } from '../release.ts';
 
 export function isIp(text: string): boolean {
   if (inRelease(PARSES_ADDRESSES)) return !text.includes('%') && !addrError(text);

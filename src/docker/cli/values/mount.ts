@@ -2,15 +2,19 @@
  * `--mount type=bind,source=/a,target=/b,ro` (docker/cli: opts/mount.go) for both containers and services,
  * parsed into the API's Mount record.
  */
-import { wordTable } from '../../../lib/base';
-import { type Mount } from '../../../api';
-import { joinPath, parseRamSize, goQuote } from '../../../lib/go-compat';
-import { sys, type Sys } from '../../../linux/kernel';
-import { BINDS_RELATIVE_PATHS, MOUNTS_PARTS, HAS_STRICT_MOUNTS } from '../../../api/versions';
-import type { FlagSet } from '../flags';
-import { inRelease } from '../release';
-import { ValueError } from '../value-error';
-import { csvFields } from './words';
+import { wordTable } from '../../../lib/base/index.ts';
+import { type Mount } from '../../../api/index.ts';
+import { joinPath, parseRamSize, goQuote } from '../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import {
+  BINDS_RELATIVE_PATHS,
+  MOUNTS_PARTS,
+  HAS_STRICT_MOUNTS,
+} from '../../../api/versions/index.ts';
+import type { FlagSet } from '../flags.ts';
+import { inRelease } from '../release.ts';
+import { ValueError } from '../value-error.ts';
+import { csvFields } from './words.ts';
 
 export type MountFlag = Mount;
 

@@ -2,11 +2,11 @@
  * `--network NAME` or `--network name=NAME,alias=A,driver-opt=K=V` (docker/cli:
  * opts/network.go).
  */
-import { parseInteger, addrError } from '../../../lib/go-compat';
-import { NETWORK_KEYS, PARSES_ADDRESSES } from '../../../api/versions';
-import { inRelease } from '../release';
-import { ValueError } from '../value-error';
-import { csvFields } from './words';
+import { parseInteger, addrError } from '../../../lib/go-compat/index.ts';
+import { NETWORK_KEYS, PARSES_ADDRESSES } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
+import { ValueError } from '../value-error.ts';
+import { csvFields } from './words.ts';
 
 export interface NetworkFlag {
   readonly target: string;

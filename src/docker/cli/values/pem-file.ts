@@ -1,10 +1,10 @@
 /** Flags that name a PEM file, such as `--ca-cert FILE`. */
-import { goQuote } from '../../../lib/go-compat';
-import type { Sys } from '../../../linux/kernel';
-import { WRONG_FLAG } from '../../../api/versions';
-import { CliError, messageOf } from '../errors';
-import { readUserFile } from '../files';
-import { inRelease } from '../release';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { WRONG_FLAG } from '../../../api/versions/index.ts';
+import { CliError, messageOf } from '../errors.ts';
+import { readUserFile } from '../files.ts';
+import { inRelease } from '../release.ts';
 
 /**
  * Reads the PEM file that a flag names. A bad file is reported as an invalid argument, because the real client

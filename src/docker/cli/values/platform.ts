@@ -1,10 +1,10 @@
 /** `--platform` values (containerd's platforms.Parse). */
-import { SENDS_PLATFORMS } from '../../../api/versions';
-import { wordTable } from '../../../lib/base';
-import { goQuote } from '../../../lib/go-compat';
-import { CliError } from '../errors';
-import type { FlagSet } from '../flags';
-import { inRelease } from '../release';
+import { SENDS_PLATFORMS } from '../../../api/versions/index.ts';
+import { wordTable } from '../../../lib/base/index.ts';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import { CliError } from '../errors.ts';
+import type { FlagSet } from '../flags.ts';
+import { inRelease } from '../release.ts';
 
 const SYSTEMS =
   /^(aix|android|darwin|dragonfly|freebsd|hurd|illumos|js|linux|nacl|netbsd|openbsd|plan9|solaris|windows|zos)$/;

@@ -2,13 +2,13 @@
  * Parser for a service's `--publish` values, such as `80:8080/udp`, `8000-8002:80-82` and
  * `published=80,target=8080,protocol=tcp,mode=host` (docker/cli: opts/port.go, go-connections/nat).
  */
-import { inRelease } from '../release';
-import { BAD_PUBLISH, NEWER_PORT_PARSER } from '../../../api/versions';
-import { parseUnsigned } from '../../../lib/go-compat';
-import type { PortConfig, PortProtocol } from '../../../api';
-import { ValueError } from '../value-error';
-import { isIp } from './ip';
-import { csvFields } from './words';
+import { inRelease } from '../release.ts';
+import { BAD_PUBLISH, NEWER_PORT_PARSER } from '../../../api/versions/index.ts';
+import { parseUnsigned } from '../../../lib/go-compat/index.ts';
+import type { PortConfig, PortProtocol } from '../../../api/index.ts';
+import { ValueError } from '../value-error.ts';
+import { isIp } from './ip.ts';
+import { csvFields } from './words.ts';
 
 export function parsePorts(text: string): readonly PortConfig[] {
   return /\w+=\w+(,\w+=\w+)*/.test(text) && text.includes('=') ? longPort(text) : shortPort(text);

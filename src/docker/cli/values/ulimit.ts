@@ -1,6 +1,6 @@
 /** `--ulimit nofile=1024:2048` (go-units ParseUlimit). */
-import { parseInteger } from '../../../lib/go-compat';
-import { ValueError, checked } from '../value-error';
+import { parseInteger } from '../../../lib/go-compat/index.ts';
+import { ValueError, checked } from '../value-error.ts';
 
 export interface UlimitFlag {
   readonly Name: string;

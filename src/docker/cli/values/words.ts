@@ -1,6 +1,6 @@
 /** String splitting that matches Go's libraries. */
-import { splitCsv } from '../../../lib/go-compat';
-import { ValueError } from '../value-error';
+import { splitCsv } from '../../../lib/go-compat/index.ts';
+import { ValueError } from '../value-error.ts';
 
 /**
  * Splits a command string into words by shell quoting rules (google/shlex, as docker/cli uses). A string

@@ -2,10 +2,10 @@
  * Root filesystems made of one BusyBox binary and its links: Alpine, busybox itself, and the placeholder
  * images.
  */
-import { ALPINE_APPLETS, alpineFolder, APPLETS, DEBIAN_APPLETS } from '../applets';
-import { alpineFiles } from './distribution-files';
-import { LayerBuilder } from '../layer';
-import { groupFile, groupOf, lines, passwdOf, shadowFile } from './users';
+import { ALPINE_APPLETS, alpineFolder, APPLETS, DEBIAN_APPLETS } from '../applets.ts';
+import { alpineFiles } from './distribution-files.ts';
+import { LayerBuilder } from '../layer.ts';
+import { groupFile, groupOf, lines, passwdOf, shadowFile } from './users.ts';
 
 const ALPINE_PATHS =
   '/bin /dev /etc/apk /etc/conf.d /etc/init.d /etc/network /etc/periodic /etc/profile.d /home /lib ' +

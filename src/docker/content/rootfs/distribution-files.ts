@@ -1,6 +1,6 @@
 /** Files that identify a distribution and its package sources. */
-import { wordTable } from '../../../lib/base';
-import type { LayerBuilder } from '../layer';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { LayerBuilder } from '../layer.ts';
 
 const valueOf = (osRelease: string, name: string) =>
   new RegExp(`^${name}="?([^"\\n]*)`, 'm').exec(osRelease)?.[1] ?? '';

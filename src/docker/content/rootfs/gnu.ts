@@ -1,10 +1,10 @@
 /** Root filesystems with the GNU tools: Debian, Ubuntu and the Red Hat family. */
-import type { LayerBuilder } from '../layer';
-import { debianPackages, dpkgEntry } from '../../../api/debian-packages';
-import { debianFiles, redhatFiles } from './distribution-files';
-import { DEBIAN_SCRIPTS } from './debian-scripts';
-import { zoneFiles } from './zones';
-import { groupOf, passwdOf, shadowFile } from './users';
+import type { LayerBuilder } from '../layer.ts';
+import { debianPackages, dpkgEntry } from '../../../api/debian-packages.ts';
+import { debianFiles, redhatFiles } from './distribution-files.ts';
+import { DEBIAN_SCRIPTS } from './debian-scripts.ts';
+import { zoneFiles } from './zones.ts';
+import { groupOf, passwdOf, shadowFile } from './users.ts';
 
 const PATHS =
   '/boot /dev /etc /home /media /mnt /opt /proc /run /srv /sys /usr/games /usr/include ' +

@@ -1,5 +1,5 @@
 /** /etc/passwd and /etc/group of the base images. */
-import { alpineGroup, alpinePasswd } from './alpine-users';
+import { alpineGroup, alpinePasswd } from './alpine-users.ts';
 
 const USERS_DEBIAN = [
   'root:x:0:0:root:/root:/bin/bash',

@@ -1,9 +1,14 @@
 /** Lookup of the simulated program that a command would run in an image, without creating a container. */
-import { decodeUtf8 } from '../../../lib/base';
-import type { ContainerConfig, Image } from '../../content';
-import { ELF_HEADER_BYTES, elfKind, programNames, type Kernel } from '../../../linux/kernel';
-import { UnionFs } from '../files/union-fs';
-import { findIn } from './dockerfile/source';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import type { ContainerConfig, Image } from '../../content/index.ts';
+import {
+  ELF_HEADER_BYTES,
+  elfKind,
+  programNames,
+  type Kernel,
+} from '../../../linux/kernel/index.ts';
+import { UnionFs } from '../files/union-fs.ts';
+import { findIn } from './dockerfile/source.ts';
 
 const HEAD_BYTES = 256;
 const DEFAULT_PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';

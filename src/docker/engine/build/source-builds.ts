@@ -22,17 +22,17 @@ import {
   type SourceAnswer,
   type SourceJob,
   type SourceTree,
-} from '../../../api';
-import { NO_BYTES, assert, decodeUtf8, english } from '../../../lib/base';
-import { writeTar, type TarEntry } from '../../../lib/go-compat';
-import { computeOutside, type Computed } from '../../../linux/kernel';
-import { COURSE_SOURCES, isSimulatedRepository, manifestText } from '../../hub';
-import { describe } from '../containerd/content';
-import { EngineCore, EngineDisk } from '../core';
-import type { ImagePreparer, ImageWaiter } from '../images/pull';
-import { published } from '../registry/hub-target';
-import { BuildKit } from './buildkit';
-import { readBuildOptions } from './dockerfile/options';
+} from '../../../api/index.ts';
+import { NO_BYTES, assert, decodeUtf8, english } from '../../../lib/base/index.ts';
+import { writeTar, type TarEntry } from '../../../lib/go-compat/index.ts';
+import { computeOutside, type Computed } from '../../../linux/kernel/index.ts';
+import { COURSE_SOURCES, isSimulatedRepository, manifestText } from '../../hub/index.ts';
+import { describe } from '../containerd/content.ts';
+import { EngineCore, EngineDisk } from '../core.ts';
+import type { ImagePreparer, ImageWaiter } from '../images/pull.ts';
+import { published } from '../registry/hub-target.ts';
+import { BuildKit } from './buildkit/index.ts';
+import { readBuildOptions } from './dockerfile/options.ts';
 
 export class SourceBuilds implements ImagePreparer {
   private readonly attempts = new Map<string, SourceBuild>();

@@ -2,15 +2,15 @@
  * Pre-build analysis of a Dockerfile: the stages its target needs, and the programs and files of their base
  * images.
  */
-import { isReferenceError, parseReference, type Verdict } from '../../../api';
-import type { EngineCore } from '../core';
-import { findImage } from './buildkit/image-source';
-import { planStages, type StagePlan } from './buildkit/stages';
-import { parseDockerfile } from './dockerfile/dockerfile';
-import { BuildFailure } from './dockerfile/failure';
-import { parseStages, type Instruction } from './dockerfile/instructions';
-import { ImagePrograms } from './image-programs';
-import { mayLack } from '../../hub';
+import { isReferenceError, parseReference, type Verdict } from '../../../api/index.ts';
+import type { EngineCore } from '../core.ts';
+import { findImage } from './buildkit/image-source.ts';
+import { planStages, type StagePlan } from './buildkit/stages.ts';
+import { parseDockerfile } from './dockerfile/dockerfile.ts';
+import { BuildFailure } from './dockerfile/failure.ts';
+import { parseStages, type Instruction } from './dockerfile/instructions.ts';
+import { ImagePrograms } from './image-programs.ts';
+import { mayLack } from '../../hub/index.ts';
 
 export interface StageAhead {
   readonly lines: readonly [number, number];

@@ -8,8 +8,8 @@ import {
   parseReference,
   withDefaultTag,
   type ImageReference,
-} from '../../../api';
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
+} from '../../../api/index.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
 import {
   ArchiveError,
   MANIFEST_TYPE,
@@ -19,14 +19,14 @@ import {
   type Image,
   type ImageIndex,
   type Layer,
-} from '../../content';
-import type { EngineCore } from '../core';
-import { readJson, type ArchiveFiles, type ManifestItem } from '../images/archive-files';
-import { noSpaceError } from '../images/disk-space';
-import { archiveItems, readImage } from '../images/load';
-import { pathOf, verifiedBlob } from '../images/load-oci';
-import { addFile, addFolder, sortedTar, type SavedFiles, type SavedImage } from '../images/save';
-import type { ImageStore } from '../images/store';
+} from '../../content/index.ts';
+import type { EngineCore } from '../core.ts';
+import { readJson, type ArchiveFiles, type ManifestItem } from '../images/archive-files.ts';
+import { noSpaceError } from '../images/disk-space.ts';
+import { archiveItems, readImage } from '../images/load.ts';
+import { pathOf, verifiedBlob } from '../images/load-oci.ts';
+import { addFile, addFolder, sortedTar, type SavedFiles, type SavedImage } from '../images/save.ts';
+import type { ImageStore } from '../images/store.ts';
 import {
   ATTESTS,
   OCI_INDEX,
@@ -40,8 +40,8 @@ import {
   preferredOf,
   withOnly,
   type Descriptor,
-} from './content';
-import { longName } from './list';
+} from './content.ts';
+import { longName } from './list.ts';
 
 const NAME = 'io.containerd.image.name';
 const TAG = 'org.opencontainers.image.ref.name';

@@ -1,7 +1,7 @@
 /**
  * The blobs that make up an image in containerd's content store (OCI image-spec: index, manifest, config, layers).
  */
-import { decodeGoJson, encodeUtf8, memoized, recordOf } from '../../../lib/base';
+import { decodeGoJson, encodeUtf8, memoized, recordOf } from '../../../lib/base/index.ts';
 import {
   blobOf,
   configIdOf,
@@ -10,8 +10,8 @@ import {
   type Image,
   type ImageIndex,
   type Layer,
-} from '../../content';
-import { manifestText } from '../../hub';
+} from '../../content/index.ts';
+import { manifestText } from '../../hub/index.ts';
 
 export const OCI_MANIFEST = 'application/vnd.oci.image.manifest.v1+json';
 export const OCI_INDEX = 'application/vnd.oci.image.index.v1+json';

@@ -1,16 +1,16 @@
 /**
  * Image details in the containerd image store (moby `daemon/containerd/image_inspect.go`, `image_identity.go`).
  */
-import { familiarString, isApiError, queryBool, type ApiCall } from '../../../api';
-import { decodeGoJson } from '../../../lib/base';
-import { formatTime } from '../../../lib/go-compat';
-import type { Image } from '../../content';
-import { queryList } from '../containers/query-list';
-import type { EngineDisk } from '../core';
-import { manifestsOf, platformDescriptor } from '../images/descriptors';
-import { packedBytes, type ImageStore } from '../images/store';
-import { ATTESTS, childrenOf, describe, manifestOf, textIn } from './content';
-import { findVariant } from './platforms';
+import { familiarString, isApiError, queryBool, type ApiCall } from '../../../api/index.ts';
+import { decodeGoJson } from '../../../lib/base/index.ts';
+import { formatTime } from '../../../lib/go-compat/index.ts';
+import type { Image } from '../../content/index.ts';
+import { queryList } from '../containers/query-list.ts';
+import type { EngineDisk } from '../core.ts';
+import { manifestsOf, platformDescriptor } from '../images/descriptors.ts';
+import { packedBytes, type ImageStore } from '../images/store.ts';
+import { ATTESTS, childrenOf, describe, manifestOf, textIn } from './content.ts';
+import { findVariant } from './platforms.ts';
 
 /** The build that made an image, and the repositories that it was pulled from or pushed to. */
 function identityOf(store: ImageStore, id: string): object | undefined {

@@ -13,13 +13,13 @@ import {
   type Filters,
   type ImageReference,
   type ImageSummary,
-} from '../../../api';
-import { compareText, parseRfc3339 } from '../../../lib/go-compat';
-import type { Image } from '../../content';
-import type { EngineDisk } from '../core';
-import { descriptorOf, usersOf } from '../images/descriptors'; // deferred
-import type { ImageStore } from '../images/store';
-import { imageSummary, isPattern, matchesPattern } from '../images/view';
+} from '../../../api/index.ts';
+import { compareText, parseRfc3339 } from '../../../lib/go-compat/index.ts';
+import type { Image } from '../../content/index.ts';
+import type { EngineDisk } from '../core.ts';
+import { descriptorOf, usersOf } from '../images/descriptors.ts'; // deferred
+import type { ImageStore } from '../images/store.ts';
+import { imageSummary, isPattern, matchesPattern } from '../images/view.ts';
 
 export const longName = (name: ImageReference): string =>
   fullName(name) + familiarString(name).slice(familiarName(name).length);

@@ -1,10 +1,15 @@
 /** The tables of `ctr`. The real program talks to containerd; here it asks a route that dockerd doesn't have. */
-import { isReferenceError, parseReference, withDefaultTag, type ApiCall } from '../../../api';
-import { compareText } from '../../../lib/go-compat';
-import type { EngineDisk } from '../core';
-import { descriptorOf } from '../images/descriptors';
-import { chainsOf, packedBytes } from '../images/store';
-import { longName } from './list';
+import {
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+  type ApiCall,
+} from '../../../api/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import type { EngineDisk } from '../core.ts';
+import { descriptorOf } from '../images/descriptors.ts';
+import { chainsOf, packedBytes } from '../images/store.ts';
+import { longName } from './list.ts';
 
 type Row = readonly string[];
 

@@ -1,12 +1,12 @@
 /** The `platform` parameters of image routes, which hold JSON (moby `httputils.DecodePlatform`). */
-import { isApiError, type ApiCall, type ApiError } from '../../../api';
-import { BACKFILLS_LEGACY_FIELDS } from '../../../api/versions';
-import { recordOf } from '../../../lib/base';
-import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat';
-import type { Image } from '../../content';
-import { normalised, platformMismatch } from '../build/dockerfile/platform';
-import { queryList } from '../containers/query-list';
-import type { ImageStore } from '../images/store';
+import { isApiError, type ApiCall, type ApiError } from '../../../api/index.ts';
+import { BACKFILLS_LEGACY_FIELDS } from '../../../api/versions/index.ts';
+import { recordOf } from '../../../lib/base/index.ts';
+import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat/index.ts';
+import type { Image } from '../../content/index.ts';
+import { normalised, platformMismatch } from '../build/dockerfile/platform.ts';
+import { queryList } from '../containers/query-list.ts';
+import type { ImageStore } from '../images/store.ts';
 
 export function askedPlatforms(call: ApiCall, parameter = 'platform'): string[] | ApiError {
   if (!call.speaks('1.46') || !call.inRelease(BACKFILLS_LEGACY_FIELDS)) return [];

@@ -9,14 +9,14 @@ import {
   type ApiError,
   type Filters,
   type ImageReference,
-} from '../../../api';
-import { compareText } from '../../../lib/go-compat';
-import type { Image } from '../../content';
-import type { EngineCore, EngineDisk } from '../core';
-import type { RemovedImage } from '../images/remove-manifest';
-import { chainsOf, type ImageStore } from '../images/store';
-import { isFor, manifestOf, totalSize } from './content';
-import { isSelected, longName } from './list';
+} from '../../../api/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import type { Image } from '../../content/index.ts';
+import type { EngineCore, EngineDisk } from '../core.ts';
+import type { RemovedImage } from '../images/remove-manifest.ts';
+import { chainsOf, type ImageStore } from '../images/store.ts';
+import { isFor, manifestOf, totalSize } from './content.ts';
+import { isSelected, longName } from './list.ts';
 
 /** The names that containers were created with. A container protects only that name of its image. */
 function usedNames({ containers }: EngineDisk): Set<string> {

@@ -2,11 +2,11 @@
  * A container's snapshots, and their mount on the host (moby `daemon/containerd/image_snapshot.go`,
  * `daemon/snapshotter`).
  */
-import { attempt } from '../../../linux/kernel';
-import type { Image } from '../../content';
-import type { Container } from '../containers/container';
-import type { EngineCore } from '../core';
-import { snapshotFolder } from './snapshots';
+import { attempt } from '../../../linux/kernel/index.ts';
+import type { Image } from '../../content/index.ts';
+import type { Container } from '../containers/container.ts';
+import type { EngineCore } from '../core.ts';
+import { snapshotFolder } from './snapshots.ts';
 
 export const rootfsFolder = (root: string): string => `${root}/rootfs/overlayfs`;
 

@@ -2,7 +2,7 @@
  * containerd's overlayfs snapshotter: one numbered directory for each unpacked layer, and two for each container.
  * A layer's snapshot lives as long as an image, a container or the build cache refers to it.
  */
-import type { Layer } from '../../content';
+import type { Layer } from '../../content/index.ts';
 
 export const CONTAINERD_ROOT = '/var/lib/containerd';
 export const SNAPSHOTTER = 'io.containerd.snapshotter.v1.overlayfs';

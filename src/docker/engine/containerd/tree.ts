@@ -4,9 +4,9 @@
  * Differences from containerd: the tree is read-only, its databases are empty files, and it has only the
  * blobs that images refer to.
  */
-import type { StoreContents } from '../core';
-import { Made, folder, listed, text, type Shown } from '../files/store-tree';
-import { CONTENT_STORE, METADATA_STORE, SNAPSHOTTER } from './snapshots';
+import type { StoreContents } from '../core.ts';
+import { Made, folder, listed, text, type Shown } from '../files/store-tree.ts';
+import { CONTENT_STORE, METADATA_STORE, SNAPSHOTTER } from './snapshots.ts';
 
 type Entry = readonly [string, Shown];
 

@@ -8,10 +8,10 @@ import {
   attempt,
   elfKind,
   type MountNamespace,
-} from '../../../linux/kernel';
-import type { Image } from '../../content';
-import type { EngineCore } from '../core';
-import type { Container } from './container';
+} from '../../../linux/kernel/index.ts';
+import type { Image } from '../../content/index.ts';
+import type { EngineCore } from '../core.ts';
+import type { Container } from './container.ts';
 
 const isNative = ({ architecture }: Image) => ['amd64', '386', ''].includes(architecture);
 

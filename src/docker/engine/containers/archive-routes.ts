@@ -9,23 +9,23 @@ import {
   type ApiError,
   type Router,
   type RouteParams,
-} from '../../../api';
-import type { Shape } from '../../../lib/go-compat';
-import { TAGS_STRICTLY } from '../../../api/versions';
-import type { EngineCore } from '../core';
-import { archiveOf, extractArchive, findPath } from './archive';
-import { changesOf } from './changes';
-import { Commit, nameOf } from './commit';
-import { emptyConfig, type ContainerConfig } from '../../content';
-import { mergeSettings } from './create';
-import type { Container } from './container';
-import { changedConfig } from './config-changes';
-import { recordCopy } from './evidence';
-import { exportArchive } from './export';
-import { CREATE_SHAPE } from './host-config';
-import { queryList } from './query-list';
-import { resolveUser } from './users';
-import { layerLimitError } from '../files/upper-tree';
+} from '../../../api/index.ts';
+import type { Shape } from '../../../lib/go-compat/index.ts';
+import { TAGS_STRICTLY } from '../../../api/versions/index.ts';
+import type { EngineCore } from '../core.ts';
+import { archiveOf, extractArchive, findPath } from './archive.ts';
+import { changesOf } from './changes.ts';
+import { Commit, nameOf } from './commit.ts';
+import { emptyConfig, type ContainerConfig } from '../../content/index.ts';
+import { mergeSettings } from './create.ts';
+import type { Container } from './container.ts';
+import { changedConfig } from './config-changes.ts';
+import { recordCopy } from './evidence.ts';
+import { exportArchive } from './export.ts';
+import { CREATE_SHAPE } from './host-config.ts';
+import { queryList } from './query-list.ts';
+import { resolveUser } from './users.ts';
+import { layerLimitError } from '../files/upper-tree.ts';
 
 const NO_PATH: ApiError = { status: 400, message: 'bad parameter: pathcannot be empty' };
 const COPY: Shape = { struct: 'types.CopyConfig', fields: { Resource: 'string' } };

@@ -3,9 +3,9 @@
  * Paths are resolved within the container, so no symlink can escape it. An archive is fully read and
  * validated before the first file is written.
  */
-import { encodeUtf8, toBase64, shownSize } from '../../../lib/base';
-import type { ApiError } from '../../../api';
-import { cleanPath, formatTime, goJson } from '../../../lib/go-compat';
+import { encodeUtf8, toBase64, shownSize } from '../../../lib/base/index.ts';
+import type { ApiError } from '../../../api/index.ts';
+import { cleanPath, formatTime, goJson } from '../../../lib/go-compat/index.ts';
 import {
   attempt,
   SysError,
@@ -18,8 +18,8 @@ import {
   type VfsPath,
   type Walker,
   removeTree,
-} from '../../../linux/kernel';
-import type { EngineCore } from '../core';
+} from '../../../linux/kernel/index.ts';
+import type { EngineCore } from '../core.ts';
 import {
   plainArchive,
   entryOf,
@@ -31,13 +31,13 @@ import {
   writeTar,
   type TarEntry,
   safePath,
-} from '../../content';
-import { errnoWords } from '../errno-words';
-import type { Container, ContainerMount } from './container';
-import { ownNames, treeOf, type Cover } from './export';
-import { MountFailure } from './kernel-mounts';
-import { mergedFolder } from './mount-points';
-import { bindOwnFiles, mountOne, mountsByDepth } from './rootfs';
+} from '../../content/index.ts';
+import { errnoWords } from '../errno-words.ts';
+import type { Container, ContainerMount } from './container.ts';
+import { ownNames, treeOf, type Cover } from './export.ts';
+import { MountFailure } from './kernel-mounts.ts';
+import { mergedFolder } from './mount-points.ts';
+import { bindOwnFiles, mountOne, mountsByDepth } from './rootfs.ts';
 
 /** Bit masks of Go's `os.FileMode`. */
 const GO_TYPE: Readonly<Record<FileStat['type'], number>> = {

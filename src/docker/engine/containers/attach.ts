@@ -2,8 +2,8 @@
  * Clients attached to the standard streams of a container or an exec (moby `container/stream`,
  * `daemon/attach.go`): multiplexed frames or raw bytes, and the detach keys.
  */
-import { streamFrame, type ApiCall, type ApiReceiver } from '../../../api';
-import { NO_BYTES } from '../../../lib/base';
+import { streamFrame, type ApiCall, type ApiReceiver } from '../../../api/index.ts';
+import { NO_BYTES } from '../../../lib/base/index.ts';
 
 export interface StreamChoice {
   readonly stdin: boolean;

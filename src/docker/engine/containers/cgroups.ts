@@ -2,14 +2,14 @@
  * A container's cgroup: where the cgroup driver puts it, and its limits. Docker uses the cgroupfs driver on cgroup
  * v1, and the systemd driver on cgroup v2 (moby `daemon/oci_linux.go`: WithCgroups; runc's `ExpandSlice`).
  */
-import { OOM_KILLED_AT_ONCE, ROUNDS_CPU_QUOTA } from '../../../api/versions';
-import { SECOND_US } from '../../../lib/base';
-import { cleanPath } from '../../../lib/go-compat';
-import { CPU_PERIOD_US, LoadMeter, type Cgroup, type Kernel } from '../../../linux/kernel';
-import type { EngineCore } from '../core';
-import type { Container } from './container';
-import type { HostConfig } from './host-config';
-import { OverloadRecorder } from './load'; // deferred
+import { OOM_KILLED_AT_ONCE, ROUNDS_CPU_QUOTA } from '../../../api/versions/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { cleanPath } from '../../../lib/go-compat/index.ts';
+import { CPU_PERIOD_US, LoadMeter, type Cgroup, type Kernel } from '../../../linux/kernel/index.ts';
+import type { EngineCore } from '../core.ts';
+import type { Container } from './container.ts';
+import type { HostConfig } from './host-config.ts';
+import { OverloadRecorder } from './load.ts'; // deferred
 
 const PERCENT_US = SECOND_US / 100;
 const NAME_MAX = 255;

@@ -3,11 +3,11 @@
  * pkg/archive `ChangesDirs`). It compares the visible files, so a copy-up without a visible change is not
  * reported. It only looks where the upper directory has entries.
  */
-import { descend, down, type Descent } from '../../../lib/base';
-import type { LayerNode } from '../../content';
-import { lowersUnder } from '../files/lower-lookup';
-import type { UnionFs } from '../files/union-fs';
-import type { UnionInode, UpperNode } from '../files/union-inode';
+import { descend, down, type Descent } from '../../../lib/base/index.ts';
+import type { LayerNode } from '../../content/index.ts';
+import { lowersUnder } from '../files/lower-lookup.ts';
+import type { UnionFs } from '../files/union-fs.ts';
+import type { UnionInode, UpperNode } from '../files/union-inode.ts';
 
 export interface Change {
   readonly Path: string;

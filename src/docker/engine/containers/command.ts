@@ -1,13 +1,13 @@
 /** Lookup of a container's command, with runc's error messages for one that cannot run. */
-import type { FatalReason, ApiError } from '../../../api';
-import { errnoWords } from '../errno-words';
+import type { FatalReason, ApiError } from '../../../api/index.ts';
+import { errnoWords } from '../errno-words.ts';
 import {
   attempt,
   SysError,
   type Errno,
   type Kernel,
   type MountNamespace,
-} from '../../../linux/kernel';
+} from '../../../linux/kernel/index.ts';
 
 export interface CommandFailure {
   /** runc's part of the error message, without the "OCI runtime ..." prefix and the ": unknown" suffix. */

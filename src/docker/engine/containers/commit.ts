@@ -12,7 +12,7 @@ import {
   type ApiError,
   type ImageReference,
   type ReferenceReader,
-} from '../../../api';
+} from '../../../api/index.ts';
 import {
   layerCountError,
   type Image,
@@ -20,15 +20,15 @@ import {
   sealSoon,
   type LayersTaker,
   sealImage,
-} from '../../content';
-import { formatTime } from '../../../lib/go-compat';
-import { TAGS_STRICTLY, REPORTS_IMAGE_CREATION } from '../../../api/versions';
-import type { EngineCore } from '../core';
-import { noSpaceError } from '../images/disk-space';
-import { writtenIn } from '../files/upper-tree';
-import type { Container } from './container';
-import { withOciManifest } from '../containerd/content'; // deferred
-import { recordCopy } from './evidence';
+} from '../../content/index.ts';
+import { formatTime } from '../../../lib/go-compat/index.ts';
+import { TAGS_STRICTLY, REPORTS_IMAGE_CREATION } from '../../../api/versions/index.ts';
+import type { EngineCore } from '../core.ts';
+import { noSpaceError } from '../images/disk-space.ts';
+import { writtenIn } from '../files/upper-tree.ts';
+import type { Container } from './container.ts';
+import { withOciManifest } from '../containerd/content.ts'; // deferred
+import { recordCopy } from './evidence.ts';
 
 interface CommitOptions {
   /**

@@ -2,15 +2,15 @@
  * `--change` for commit and import (moby builder/dockerfile `BuildFromConfig`), which supports a subset of
  * Dockerfile instructions.
  */
-import type { ApiError, ReferenceReader } from '../../../api';
-import { CHANGE_WORD } from '../../../api/versions';
-import { BuildArgs } from '../build/dockerfile/build-args';
-import { applyConfigStep, Expander, normalizeWorkdir } from '../build/dockerfile/config-steps';
-import { parseDockerfile, type Line } from '../build/dockerfile/dockerfile';
-import { BuildFailure } from '../build/dockerfile/failure';
-import { parseInstruction, writtenWord } from '../build/dockerfile/instructions';
-import { StageState, copyConfig } from '../build/dockerfile/state';
-import type { ContainerConfig } from '../../content';
+import type { ApiError, ReferenceReader } from '../../../api/index.ts';
+import { CHANGE_WORD } from '../../../api/versions/index.ts';
+import { BuildArgs } from '../build/dockerfile/build-args.ts';
+import { applyConfigStep, Expander, normalizeWorkdir } from '../build/dockerfile/config-steps.ts';
+import { parseDockerfile, type Line } from '../build/dockerfile/dockerfile.ts';
+import { BuildFailure } from '../build/dockerfile/failure.ts';
+import { parseInstruction, writtenWord } from '../build/dockerfile/instructions.ts';
+import { StageState, copyConfig } from '../build/dockerfile/state.ts';
+import type { ContainerConfig } from '../../content/index.ts';
 
 const SILENT = { stdout: () => undefined };
 

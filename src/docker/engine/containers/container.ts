@@ -3,20 +3,20 @@
  * transitions are in lifecycle.ts. The record, logs and upper layer are on the node's disk and survive a
  * power loss; running processes do not.
  */
-import type { TimerHandle } from '../../../lib/base';
-import type { ContainerState, HealthConfig, MountPoint } from '../../../api';
+import type { TimerHandle } from '../../../lib/base/index.ts';
+import type { ContainerState, HealthConfig, MountPoint } from '../../../api/index.ts';
 import type {
   Cgroup,
   InputPipe,
   Namespaces,
   Terminal,
   TerminalRegistry,
-} from '../../../linux/kernel';
-import { type ContainerConfig, type Image } from '../../content';
-import type { UnionFs } from '../files/union-fs';
-import type { StreamReader } from './attach';
-import type { HostConfig } from './host-config';
-import type { ContainerLog } from './log';
+} from '../../../linux/kernel/index.ts';
+import { type ContainerConfig, type Image } from '../../content/index.ts';
+import type { UnionFs } from '../files/union-fs.ts';
+import type { StreamReader } from './attach.ts';
+import type { HostConfig } from './host-config.ts';
+import type { ContainerLog } from './log.ts';
 
 /** A container's mount: the `MountPoint` that the API reports, and the source of the mounted files. */
 export interface ContainerMount {

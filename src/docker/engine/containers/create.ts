@@ -3,8 +3,8 @@
  * config, mounts and volumes, and the writable layer. Nothing here takes virtual time; the caller responds
  * later.
  */
-import { english } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
+import { english } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
 import {
   LOGS_BURSTS_BY_STREAM,
   FOLLOWS_CLIENT,
@@ -13,7 +13,7 @@ import {
   COMPLETES_PORT_BINDINGS,
   DEPRECATES_LINKS,
   IMAGE_MOUNTS_ARE_STABLE,
-} from '../../../api/versions';
+} from '../../../api/versions/index.ts';
 import {
   familiarString,
   isApiError,
@@ -26,33 +26,38 @@ import {
   type ApiError,
   type HealthConfig,
   type MountPoint,
-} from '../../../api';
-import { platformMismatch, normalised } from '../build/dockerfile/platform';
-import { emptyConfig, type ContainerConfig, type Image, type LayerNode } from '../../content';
-import type { EngineCore } from '../core';
-import { CopyUpReporter } from '../files/copy-up-report';
-import { UnionFs } from '../files/union-fs';
-import { newId } from '../ids';
-import { layerFolder } from '../images/view';
-import { chainsOf } from '../images/store';
-import { attempt, SysError } from '../../../linux/kernel';
-import { mountpointOf } from '../volumes/volumes';
-import { errnoWords } from '../errno-words';
-import { Container, type ContainerMount } from './container';
-import { fillHostConfig, type CreateRequest, type HostConfig } from './host-config';
-import { registerLinks } from './links';
-import { ContainerLog } from './log';
-import { anonymousVolume, missingSource, withDriver, type MountSpec } from './mount-specs';
-import { checkPlaces, mountFolder } from './mount-points';
-import { noticeHostConfig } from './notices';
-import { noticeEndpoint } from '../network/notices';
-import { initLayer } from './rootfs';
-import { requestedMounts, validateName, validateRequest } from './validate';
-import { resourceWarnings } from './validate-resources';
-import type { ServiceBinding } from '../network/contract';
-import { withCreateDefaults } from '../settings';
-import { platformWarnings } from './architecture';
-import { prepareSnapshot } from '../containerd/rootfs';
+} from '../../../api/index.ts';
+import { platformMismatch, normalised } from '../build/dockerfile/platform.ts';
+import {
+  emptyConfig,
+  type ContainerConfig,
+  type Image,
+  type LayerNode,
+} from '../../content/index.ts';
+import type { EngineCore } from '../core.ts';
+import { CopyUpReporter } from '../files/copy-up-report.ts';
+import { UnionFs } from '../files/union-fs.ts';
+import { newId } from '../ids.ts';
+import { layerFolder } from '../images/view.ts';
+import { chainsOf } from '../images/store.ts';
+import { attempt, SysError } from '../../../linux/kernel/index.ts';
+import { mountpointOf } from '../volumes/volumes.ts';
+import { errnoWords } from '../errno-words.ts';
+import { Container, type ContainerMount } from './container.ts';
+import { fillHostConfig, type CreateRequest, type HostConfig } from './host-config.ts';
+import { registerLinks } from './links.ts';
+import { ContainerLog } from './log.ts';
+import { anonymousVolume, missingSource, withDriver, type MountSpec } from './mount-specs.ts';
+import { checkPlaces, mountFolder } from './mount-points.ts';
+import { noticeHostConfig } from './notices.ts';
+import { noticeEndpoint } from '../network/notices.ts';
+import { initLayer } from './rootfs.ts';
+import { requestedMounts, validateName, validateRequest } from './validate.ts';
+import { resourceWarnings } from './validate-resources.ts';
+import type { ServiceBinding } from '../network/contract.ts';
+import { withCreateDefaults } from '../settings.ts';
+import { platformWarnings } from './architecture.ts';
+import { prepareSnapshot } from '../containerd/rootfs.ts';
 
 export interface CreateOptions {
   /** The requested container name; '' for a random name. */

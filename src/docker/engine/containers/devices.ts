@@ -1,15 +1,15 @@
 /** Devices that a container gets in addition to the defaults (moby `oci/devices_linux.go`). */
-import { rejection, isApiError, type ApiError } from '../../../api';
+import { rejection, isApiError, type ApiError } from '../../../api/index.ts';
 import {
   attempt,
   SysError,
   type FileStat,
   type Kernel,
   type MemoryFileSystem,
-} from '../../../linux/kernel';
-import { errnoWords } from '../errno-words';
-import type { HostConfig } from './host-config';
-import { ordinaryPathError } from './ordinary-paths';
+} from '../../../linux/kernel/index.ts';
+import { errnoWords } from '../errno-words.ts';
+import type { HostConfig } from './host-config.ts';
+import { ordinaryPathError } from './ordinary-paths.ts';
 
 interface DeviceRequest {
   readonly Driver?: string;

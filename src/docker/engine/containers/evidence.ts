@@ -4,13 +4,13 @@ import {
   recordEvidence,
   type ContainerDetails,
   type ObservedContainer,
-} from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import type { NetNamespace, Signal } from '../../../linux/kernel';
-import type { EngineCore } from '../core';
-import type { Container } from './container';
-import { writtenFiles } from './storage-xray';
-import { inspectContainer } from './view';
+} from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { NetNamespace, Signal } from '../../../linux/kernel/index.ts';
+import type { EngineCore } from '../core.ts';
+import type { Container } from './container.ts';
+import { writtenFiles } from './storage-xray.ts';
+import { inspectContainer } from './view.ts';
 
 const isTask = ({ config }: Container) => config.Labels?.['com.docker.swarm.task.id'] !== undefined;
 

@@ -2,9 +2,14 @@
  * `docker exec`: an additional process in a running container's namespaces (moby `daemon/exec.go`,
  * `daemon/exec`). Health checks use it too.
  */
-import { EXEC_NOT_FOUND_CODE, FOLDER_COMMAND, releaseOf, withWording } from '../../../api/versions';
-import { MILLISECOND_US, type Wakeable } from '../../../lib/base';
-import { recordEvidence, isApiError, type ApiError } from '../../../api';
+import {
+  EXEC_NOT_FOUND_CODE,
+  FOLDER_COMMAND,
+  releaseOf,
+  withWording,
+} from '../../../api/versions/index.ts';
+import { MILLISECOND_US, type Wakeable } from '../../../lib/base/index.ts';
+import { recordEvidence, isApiError, type ApiError } from '../../../api/index.ts';
 import {
   describeExec,
   joinCommand,
@@ -13,20 +18,20 @@ import {
   type Kernel,
   type MountNamespace,
   type Process,
-} from '../../../linux/kernel';
-import type { EngineCore } from '../core';
-import { errnoWords } from '../errno-words';
-import { newId } from '../ids';
-import type { Attachment } from './attach';
-import { environmentOf, execFailure, findCommand, type CommandFailure } from './command'; // deferred
-import type { Container, ContainerExec } from './container';
-import { containerEnvironment, skipRuncThreadPids } from './launch'; // deferred
-import { linkEnvironment } from './links'; // deferred
-import { privilegesOf } from './privileges'; // deferred
-import { Stdio, type StdioOwner } from './stdio'; // deferred
-import { userOf } from '../placeholders/containers'; // deferred
-import { resolveUser } from './users'; // deferred
-import { withStartDefaults } from '../settings';
+} from '../../../linux/kernel/index.ts';
+import type { EngineCore } from '../core.ts';
+import { errnoWords } from '../errno-words.ts';
+import { newId } from '../ids.ts';
+import type { Attachment } from './attach.ts';
+import { environmentOf, execFailure, findCommand, type CommandFailure } from './command.ts'; // deferred
+import type { Container, ContainerExec } from './container.ts';
+import { containerEnvironment, skipRuncThreadPids } from './launch.ts'; // deferred
+import { linkEnvironment } from './links.ts'; // deferred
+import { privilegesOf } from './privileges.ts'; // deferred
+import { Stdio, type StdioOwner } from './stdio.ts'; // deferred
+import { userOf } from '../placeholders/containers.ts'; // deferred
+import { resolveUser } from './users.ts'; // deferred
+import { withStartDefaults } from '../settings.ts';
 
 /** Time for runc exec to join the namespaces. */
 const EXEC_START_US = 60 * MILLISECOND_US;

@@ -1,9 +1,9 @@
 /** Conversion of a directory's visible contents to an immutable tree, for `docker export` and `docker cp`. */
-import { descend, down, type Descent } from '../../../lib/base';
-import type { Inode } from '../../../linux/kernel';
-import { namer, type LayerNode, layerEntries, writeTar } from '../../content';
-import type { UnionFs } from '../files/union-fs';
-import { readContainerFile } from './users';
+import { descend, down, type Descent } from '../../../lib/base/index.ts';
+import type { Inode } from '../../../linux/kernel/index.ts';
+import { namer, type LayerNode, layerEntries, writeTar } from '../../content/index.ts';
+import type { UnionFs } from '../files/union-fs.ts';
+import { readContainerFile } from './users.ts';
 
 /** `docker export`: the container's directory as the daemon sees it, without mounts. */
 export function exportArchive(fs: UnionFs): Uint8Array {

@@ -1,19 +1,19 @@
 /** Health checks (moby `daemon/health.go`): periodic probes, their results, and the events. */
-import { HEALTH_START_INTERVAL_NS } from '../../../api/versions';
-import { concatBytes, decodeUtf8, type Wakeable } from '../../../lib/base';
+import { HEALTH_START_INTERVAL_NS } from '../../../api/versions/index.ts';
+import { concatBytes, decodeUtf8, type Wakeable } from '../../../lib/base/index.ts';
 import {
   HEALTH_RETRIES,
   recordEvidence,
   type ApiError,
   type HealthConfig,
   isApiError,
-} from '../../../api';
-import { formatTime } from '../../../lib/go-compat';
-import type { EngineCore } from '../core';
-import type { Container } from './container';
-import { countBusyWorkers, ignoreLateProbe } from './evidence';
-import { Execs, type Exec, type ExecListener } from './exec';
-import { excusesProbe } from '../placeholders/containers'; // deferred
+} from '../../../api/index.ts';
+import { formatTime } from '../../../lib/go-compat/index.ts';
+import type { EngineCore } from '../core.ts';
+import type { Container } from './container.ts';
+import { countBusyWorkers, ignoreLateProbe } from './evidence.ts';
+import { Execs, type Exec, type ExecListener } from './exec.ts';
+import { excusesProbe } from '../placeholders/containers.ts'; // deferred
 
 /** Probe defaults, in ns (moby's `defaultProbeInterval` and `defaultProbeTimeout`). */
 const INTERVAL_NS = 30e9;

@@ -1,9 +1,9 @@
 /** The API's `container.HostConfig` with its defaults, with keys in the order that inspect shows them. */
-import { wordTable } from '../../../lib/base';
-import { HOST_DEFAULTS, OLDEST, type ByRelease } from '../../../api/versions';
-import type { HealthConfig, Labels, Mount } from '../../../api';
-import type { Shape, StructShape } from '../../../lib/go-compat';
-import type { ContainerConfig } from '../../content';
+import { wordTable } from '../../../lib/base/index.ts';
+import { HOST_DEFAULTS, OLDEST, type ByRelease } from '../../../api/versions/index.ts';
+import type { HealthConfig, Labels, Mount } from '../../../api/index.ts';
+import type { Shape, StructShape } from '../../../lib/go-compat/index.ts';
+import type { ContainerConfig } from '../../content/index.ts';
 
 export interface PortBinding {
   HostIp: string;

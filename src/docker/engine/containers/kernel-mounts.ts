@@ -2,7 +2,7 @@
  * A container's /proc, /dev and /sys, with their masked and read-only paths. This is the image-independent
  * part of Docker's default spec (moby `oci/defaults.go`, runc `rootfs_linux.go`).
  */
-import type { ApiError } from '../../../api';
+import type { ApiError } from '../../../api/index.ts';
 import {
   attempt,
   DEVICE_LINKS,
@@ -17,9 +17,9 @@ import {
   type Kernel,
   type MountNamespace,
   type PidNamespace,
-} from '../../../linux/kernel';
-import { addDevices } from './devices';
-import type { HostConfig } from './host-config';
+} from '../../../linux/kernel/index.ts';
+import { addDevices } from './devices.ts';
+import type { HostConfig } from './host-config.ts';
 
 const NODEV = 'nosuid,nodev,noexec,relatime';
 const DEV_BYTES = 65536 * 1024;

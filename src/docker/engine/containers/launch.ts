@@ -2,9 +2,13 @@
  * Startup of a container's main process: sandbox, mounts, user and command, in the order in which dockerd and
  * runc detect errors (moby `daemon/start.go`, `daemon/oci_linux.go`).
  */
-import { FOLDER_COMMAND, JOINS_NETWORKS_LAST, NETWORKING_FAILED } from '../../../api/versions';
-import { isApiError, type ApiError } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
+import {
+  FOLDER_COMMAND,
+  JOINS_NETWORKS_LAST,
+  NETWORKING_FAILED,
+} from '../../../api/versions/index.ts';
+import { isApiError, type ApiError } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
 import {
   describeExec,
   joinCommand,
@@ -12,32 +16,32 @@ import {
   SysError,
   type Kernel,
   type NetworkNamespace,
-} from '../../../linux/kernel';
-import { startWithShim } from '../background';
-import { writeContainerFile, type EngineCore } from '../core';
-import { errnoWords } from '../errno-words';
-import { cgroupFlaw, makeCgroup, setLimits } from './cgroups';
-import { findCommand, environmentOf, startFailure } from './command';
-import type { Container, RunningPart } from './container';
-import { linkEnvironment, linkFlaw } from './links';
-import type { StartedSandbox } from '../network/contract';
-import { logDriverFlaw } from './log-drivers';
-import { openLogFile } from './log-file';
-import { logFlaw } from './log-rotation';
-import { ipcNamespaceOf, namespacesOf, pidNamespaceOf } from './namespaces';
-import { privilegesOf } from './privileges';
-import { MountFailure } from './kernel-mounts';
-import { CONTAINER_INIT, mountContainer } from './rootfs';
-import { profileFlaw } from './seccomp';
-import { Stdio, type StdioOwner } from './stdio';
-import { resolveGroup, resolveUser } from './users';
-import { applySysctls } from './sysctls';
-import { checkSysctls } from './validate-modes';
-import { mountVolumes, unmountVolumes } from './volume-use';
-import { makeWorkingDir } from './working-dir';
-import { userOf, forcedApp, forMissingCommand } from '../placeholders/containers';
-import { withStartDefaults } from '../settings';
-import { isForeignProgram } from './architecture';
+} from '../../../linux/kernel/index.ts';
+import { startWithShim } from '../background.ts';
+import { writeContainerFile, type EngineCore } from '../core.ts';
+import { errnoWords } from '../errno-words.ts';
+import { cgroupFlaw, makeCgroup, setLimits } from './cgroups.ts';
+import { findCommand, environmentOf, startFailure } from './command.ts';
+import type { Container, RunningPart } from './container.ts';
+import { linkEnvironment, linkFlaw } from './links.ts';
+import type { StartedSandbox } from '../network/contract.ts';
+import { logDriverFlaw } from './log-drivers.ts';
+import { openLogFile } from './log-file.ts';
+import { logFlaw } from './log-rotation.ts';
+import { ipcNamespaceOf, namespacesOf, pidNamespaceOf } from './namespaces.ts';
+import { privilegesOf } from './privileges.ts';
+import { MountFailure } from './kernel-mounts.ts';
+import { CONTAINER_INIT, mountContainer } from './rootfs.ts';
+import { profileFlaw } from './seccomp.ts';
+import { Stdio, type StdioOwner } from './stdio.ts';
+import { resolveGroup, resolveUser } from './users.ts';
+import { applySysctls } from './sysctls.ts';
+import { checkSysctls } from './validate-modes.ts';
+import { mountVolumes, unmountVolumes } from './volume-use.ts';
+import { makeWorkingDir } from './working-dir.ts';
+import { userOf, forcedApp, forMissingCommand } from '../placeholders/containers.ts';
+import { withStartDefaults } from '../settings.ts';
+import { isForeignProgram } from './architecture.ts';
 
 /** The prefix that `--init` adds to the command. The binary is bind-mounted into the container. */
 const INIT_COMMAND: readonly string[] = [CONTAINER_INIT, '--'];

@@ -11,23 +11,28 @@ import {
   withWording,
   DIE_EVENT_HAS_DURATION,
   KILL_NAMES_CONTAINER,
-} from '../../../api/versions';
-import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import { recordEvidence, type ApiError, type TimerPurpose } from '../../../api';
-import type { Signal } from '../../../linux/kernel';
-import type { Completion, EngineCore } from '../core';
-import { haveServersAnswered, unmountVolumes } from './volume-use';
-import { endBackground } from '../background';
-import { setHealthMonitor, stopHealthMonitor, type HealthMonitor } from './health';
-import type { Container, ExitWaiter } from './container';
-import { isLaunchFailure, launch, networkFailure } from './launch'; // deferred
-import { recordEnd, recordExit, recordRemoval, recordStopTimeout } from './evidence'; // deferred
-import { logQuota } from './log'; // deferred
-import { LogFiles, removeContainerFolder, writeLogFile } from './log-file';
-import { delayOfRestart, forgetRestarts, wantsRestart } from './restart-policy';
-import { parseSignal } from './signal-names';
-import type { Stdio, StdioOwner } from './stdio';
-import { mountRootfs, unmountRootfs } from '../containerd/rootfs'; // deferred
+} from '../../../api/versions/index.ts';
+import {
+  MILLISECOND_US,
+  SECOND_US,
+  type TimerHandle,
+  type Wakeable,
+} from '../../../lib/base/index.ts';
+import { recordEvidence, type ApiError, type TimerPurpose } from '../../../api/index.ts';
+import type { Signal } from '../../../linux/kernel/index.ts';
+import type { Completion, EngineCore } from '../core.ts';
+import { haveServersAnswered, unmountVolumes } from './volume-use.ts';
+import { endBackground } from '../background.ts';
+import { setHealthMonitor, stopHealthMonitor, type HealthMonitor } from './health.ts';
+import type { Container, ExitWaiter } from './container.ts';
+import { isLaunchFailure, launch, networkFailure } from './launch.ts'; // deferred
+import { recordEnd, recordExit, recordRemoval, recordStopTimeout } from './evidence.ts'; // deferred
+import { logQuota } from './log.ts'; // deferred
+import { LogFiles, removeContainerFolder, writeLogFile } from './log-file.ts';
+import { delayOfRestart, forgetRestarts, wantsRestart } from './restart-policy.ts';
+import { parseSignal } from './signal-names.ts';
+import type { Stdio, StdioOwner } from './stdio.ts';
+import { mountRootfs, unmountRootfs } from '../containerd/rootfs.ts'; // deferred
 
 /** Default time from the request to the running process: network, mounts, shim, runc. */
 const START_US = 400 * MILLISECOND_US;

@@ -3,11 +3,11 @@
  * describe the linked container, and the extra names the API lists it under. Links on a user-defined network
  * are DNS aliases (engine/network).
  */
-import { isApiError, type ApiError } from '../../../api';
-import { DEPRECATES_LINKS } from '../../../api/versions';
-import { compareText } from '../../../lib/go-compat';
-import type { EngineCore } from '../core';
-import type { Container } from './container';
+import { isApiError, type ApiError } from '../../../api/index.ts';
+import { DEPRECATES_LINKS } from '../../../api/versions/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import type { EngineCore } from '../core.ts';
+import type { Container } from './container.ts';
 
 /**
  * Resolves a new container's `--link` names to containers. From then on, each link points to the same

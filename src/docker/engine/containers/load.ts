@@ -1,9 +1,14 @@
 /** The load of a node's containers, derived from their cgroups' meters and limits. Reading it changes nothing. */
-import { LOAD_SECONDS, isOverloaded, recordEvidence } from '../../../api';
-import type { ContainerLoad, LoadLimit, LoadScreen, RequestLoad } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { CPU_PERIOD_US, countCpus, type Cgroup, type MeteredSecond } from '../../../linux/kernel';
-import type { EngineCore } from '../core';
+import { LOAD_SECONDS, isOverloaded, recordEvidence } from '../../../api/index.ts';
+import type { ContainerLoad, LoadLimit, LoadScreen, RequestLoad } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import {
+  CPU_PERIOD_US,
+  countCpus,
+  type Cgroup,
+  type MeteredSecond,
+} from '../../../linux/kernel/index.ts';
+import type { EngineCore } from '../core.ts';
 
 /** A limit counts as reached from this fraction on. */
 const FULL = 0.93;

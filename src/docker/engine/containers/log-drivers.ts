@@ -3,14 +3,14 @@
  * `daemon/logger/factory.go` and the drivers next to it). `docker logs` works with all but `none`, because
  * the daemon keeps a copy. Nothing is actually sent anywhere.
  */
-import { wordTable } from '../../../lib/base';
-import { type ApiError } from '../../../api';
-import { parseRamSize } from '../../../lib/go-compat';
-import { NetNamespace } from '../../../linux/kernel';
-import type { EngineCore } from '../core';
-import { readHostFile } from '../registry/host-file';
-import type { Container } from './container';
-import type { HostConfig } from './host-config';
+import { wordTable } from '../../../lib/base/index.ts';
+import { type ApiError } from '../../../api/index.ts';
+import { parseRamSize } from '../../../lib/go-compat/index.ts';
+import { NetNamespace } from '../../../linux/kernel/index.ts';
+import type { EngineCore } from '../core.ts';
+import { readHostFile } from '../registry/host-file.ts';
+import type { Container } from './container.ts';
+import type { HostConfig } from './host-config.ts';
 
 type Options = Readonly<Record<string, string>>;
 

@@ -4,17 +4,17 @@
  * Docker: without `max-size`, the file is truncated after 8 MiB (less if there are many containers), because
  * memory in the browser is limited.
  */
-import { isApiError, type Labels } from '../../../api';
-import type { Wakeable } from '../../../lib/base';
-import { oncePer, english } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { attempt, type Inode } from '../../../linux/kernel';
-import { containerFolder, type EngineCore } from '../core';
-import type { Container } from './container';
-import { missingLines } from './log'; // deferred
-import { JsonLines } from './log-json';
-import type { LineVisitor, LogEntry } from './log-lines';
-import { rotationOf, type Rotation } from './log-rotation';
+import { isApiError, type Labels } from '../../../api/index.ts';
+import type { Wakeable } from '../../../lib/base/index.ts';
+import { oncePer, english } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { attempt, type Inode } from '../../../linux/kernel/index.ts';
+import { containerFolder, type EngineCore } from '../core.ts';
+import type { Container } from './container.ts';
+import { missingLines } from './log.ts'; // deferred
+import { JsonLines } from './log-json.ts';
+import type { LineVisitor, LogEntry } from './log-lines.ts';
+import { rotationOf, type Rotation } from './log-rotation.ts';
 
 const FILE_BYTES_MAX = 8 << 20;
 /** Total size limit for all log files on a node. With many containers, each gets an equal share. */

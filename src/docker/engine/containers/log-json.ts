@@ -1,8 +1,8 @@
 /** Log lines in the json-file driver's format: one object per line (moby `jsonfilelog/jsonlog`). */
-import type { Labels } from '../../../api';
-import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { formatFixedTime } from '../../../lib/go-compat';
-import type { LineVisitor, LogEntry } from './log-lines';
+import type { Labels } from '../../../api/index.ts';
+import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { formatFixedTime } from '../../../lib/go-compat/index.ts';
+import type { LineVisitor, LogEntry } from './log-lines.ts';
 
 const BEGIN = encodeUtf8('{"log":"');
 const QUOTE = 34;

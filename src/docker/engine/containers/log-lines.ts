@@ -2,7 +2,7 @@
  * Log lines stored in blocks: their concatenated bytes, plus a few numbers per line. A program like `yes`
  * logs hundreds of thousands of lines a second, so a line cannot be an object.
  */
-import { CLONE } from '../../../lib/base';
+import { CLONE } from '../../../lib/base/index.ts';
 
 export interface LogEntry {
   readonly stream: 'stdout' | 'stderr';

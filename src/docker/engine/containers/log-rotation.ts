@@ -1,7 +1,7 @@
 /** The log options `max-size`, `max-file` and `compress` (moby `daemon/logger/jsonfilelog`, `local`). */
-import { isApiError, type ApiError, type Labels } from '../../../api';
-import { power } from '../../../lib/base';
-import type { HostConfig } from './host-config';
+import { isApiError, type ApiError, type Labels } from '../../../api/index.ts';
+import { power } from '../../../lib/base/index.ts';
+import type { HostConfig } from './host-config.ts';
 
 export interface Rotation {
   /** The size at which the log file is rotated. If undefined, there is a single file with no size limit. */

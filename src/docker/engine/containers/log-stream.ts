@@ -1,12 +1,12 @@
 /** `GET /containers/X/logs`: past entries, then live ones while the container runs (moby `daemon/logs.go`). */
-import { LOG_HEADERS, BAD_TIMESTAMP } from '../../../api/versions';
+import { LOG_HEADERS, BAD_TIMESTAMP } from '../../../api/versions/index.ts';
 import {
   SECOND_US,
   concatBytes,
   encodeUtf8,
   type TimerHandle,
   type Wakeable,
-} from '../../../lib/base';
+} from '../../../lib/base/index.ts';
 import {
   isApiError,
   queryBool,
@@ -14,18 +14,18 @@ import {
   streamType,
   type ApiCall,
   type ApiReceiver,
-} from '../../../api';
-import { containerFolder, type EngineCore } from '../core';
-import { formatFixedTime, parseUnixTime } from '../../../lib/go-compat';
-import type { Container } from './container';
+} from '../../../api/index.ts';
+import { containerFolder, type EngineCore } from '../core.ts';
+import { formatFixedTime, parseUnixTime } from '../../../lib/go-compat/index.ts';
+import type { Container } from './container.ts';
 import {
   selectEntries,
   wantsEntry,
   type LogEntry,
   type LogListener,
   type LogSelection,
-} from './log';
-import { logAttributes } from './log-file';
+} from './log.ts';
+import { logAttributes } from './log-file.ts';
 
 interface Format {
   readonly timestamps: boolean;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { decodeUtf8, deepClone, encodeUtf8 } from '../../../lib/base';
-import { ContainerLog, logQuota, type LogEntry } from './log';
-import { JsonLines } from './log-json';
+import { decodeUtf8, deepClone, encodeUtf8 } from '../../../lib/base/index.ts';
+import { ContainerLog, logQuota, type LogEntry } from './log.ts';
+import { JsonLines } from './log-json.ts';
 
 const AT = 1_700_000_000_000_000;
 const textOf = (entries: readonly LogEntry[]) => entries.map(({ line }) => decodeUtf8(line));

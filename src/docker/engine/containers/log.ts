@@ -3,11 +3,11 @@
  * pieces, each with its stream and time (moby `daemon/logger/copier.go`, `jsonfilelog`). It is held in memory
  * with a size limit, which the log mentions when lines are missing. Real Docker has no limit by default.
  */
-import { concatBytes, encodeUtf8 } from '../../../lib/base';
-import { LAG_US_MAX, LogLines, PIECE_BYTES, type LogEntry } from './log-lines';
-import type { Inode } from '../../../linux/kernel';
+import { concatBytes, encodeUtf8 } from '../../../lib/base/index.ts';
+import { LAG_US_MAX, LogLines, PIECE_BYTES, type LogEntry } from './log-lines.ts';
+import type { Inode } from '../../../linux/kernel/index.ts';
 
-export type { LogEntry } from './log-lines';
+export type { LogEntry } from './log-lines.ts';
 
 export interface LogListener {
   logged(entry: LogEntry): void;

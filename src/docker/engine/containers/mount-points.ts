@@ -1,13 +1,13 @@
 /** Mount points in a container's filesystem (runc `rootfs_linux.go`, moby `daemon/create_unix.go`). */
-import { type FatalReason, rejection, type ApiError } from '../../../api';
-import type { Kernel, MountNamespace } from '../../../linux/kernel';
-import { findIn, resolveIn } from '../build/dockerfile/source';
-import type { EngineCore } from '../core';
-import { mountpointOf } from '../volumes/volumes';
-import { startFailure } from './command';
-import type { Container } from './container';
-import { MountFailure } from './kernel-mounts';
-import { rootfsFolder } from '../containerd/rootfs';
+import { type FatalReason, rejection, type ApiError } from '../../../api/index.ts';
+import type { Kernel, MountNamespace } from '../../../linux/kernel/index.ts';
+import { findIn, resolveIn } from '../build/dockerfile/source.ts';
+import type { EngineCore } from '../core.ts';
+import { mountpointOf } from '../volumes/volumes.ts';
+import { startFailure } from './command.ts';
+import type { Container } from './container.ts';
+import { MountFailure } from './kernel-mounts.ts';
+import { rootfsFolder } from '../containerd/rootfs.ts';
 
 export interface Mounting {
   /** The mount's source, such as a host path. runc's error message quotes it if the mount fails. */

@@ -3,10 +3,10 @@
  * `volume/mounts/linux_parser.go`, `daemon/volumes_unix.go`). It only returns descriptions and creates
  * nothing.
  */
-import { cleanPath } from '../../../lib/go-compat';
-import { rejection, type ApiError, type Labels, type Mount } from '../../../api';
-import type { HostConfig } from './host-config';
-import { ordinaryPathError } from './ordinary-paths';
+import { cleanPath } from '../../../lib/go-compat/index.ts';
+import { rejection, type ApiError, type Labels, type Mount } from '../../../api/index.ts';
+import type { HostConfig } from './host-config.ts';
+import { ordinaryPathError } from './ordinary-paths.ts';
 
 export interface MountSpec {
   readonly kind: 'volume' | 'bind' | 'tmpfs' | 'image';

@@ -2,16 +2,16 @@
  * A container's namespaces: new ones, the host's, or another container's (moby `daemon/oci_linux.go:
  * WithNamespaces`).
  */
-import { isApiError, type ApiError } from '../../../api';
+import { isApiError, type ApiError } from '../../../api/index.ts';
 import type {
   Cgroup,
   IpcNamespace,
   Namespaces,
   NetworkNamespace,
   PidNamespace,
-} from '../../../linux/kernel';
-import type { EngineCore } from '../core';
-import type { Container } from './container';
+} from '../../../linux/kernel/index.ts';
+import type { EngineCore } from '../core.ts';
+import type { Container } from './container.ts';
 
 /**
  * Returns the container whose namespace is shared, for a mode such as `--pid container:NAME`. Returns

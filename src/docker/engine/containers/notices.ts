@@ -2,10 +2,10 @@
  * Notices for container settings whose effect isn't simulated. For key-value settings such as sysctls, any key not
  * listed here raises one.
  */
-import { NOTICES, type NoticeName } from '../../../api';
-import type { Runtime } from '../../../lib/base';
-import { isEnforced } from '../../../linux/kernel';
-import type { HostConfig } from './host-config';
+import { NOTICES, type NoticeName } from '../../../api/index.ts';
+import type { Runtime } from '../../../lib/base/index.ts';
+import { isEnforced } from '../../../linux/kernel/index.ts';
+import type { HostConfig } from './host-config.ts';
 
 type Found = Iterable<readonly [subject: string, notice: NoticeName]>;
 

@@ -1,11 +1,11 @@
 /** The checks of a container's creation and start that need no image, file, network or other container. */
-import { isApiError, type ApiError } from '../../../api';
-import { valueIn, withWording, type Release } from '../../../api/versions';
-import { logConfigOf } from '../settings';
-import type { CreateRequest } from './host-config';
-import { logFlaw } from './log-rotation';
-import { requestedMounts, validateName, validateRequest, type Validator } from './validate';
-import { checkSysctls } from './validate-modes';
+import { isApiError, type ApiError } from '../../../api/index.ts';
+import { valueIn, withWording, type Release } from '../../../api/versions/index.ts';
+import { logConfigOf } from '../settings.ts';
+import type { CreateRequest } from './host-config.ts';
+import { logFlaw } from './log-rotation.ts';
+import { requestedMounts, validateName, validateRequest, type Validator } from './validate.ts';
+import { checkSysctls } from './validate-modes.ts';
 
 /** What is known of a daemon from outside. A check of anything that is unknown passes. */
 export interface KnownDaemon {

@@ -3,11 +3,11 @@
  * postContainersCreate`). Fields newer than the client's version are dropped or rejected, and legacy fields
  * are moved to their new locations.
  */
-import type { ApiCall, ApiError, EndpointSettings } from '../../../api';
-import { COMPLETES_PORT_BINDINGS, DECODES_TYPED_FIELDS } from '../../../api/versions';
-import { goQuote } from '../../../lib/go-compat';
-import type { CreateRequest, HostConfig } from './host-config';
-import { MAC } from '../network/endpoint-settings';
+import type { ApiCall, ApiError, EndpointSettings } from '../../../api/index.ts';
+import { COMPLETES_PORT_BINDINGS, DECODES_TYPED_FIELDS } from '../../../api/versions/index.ts';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import type { CreateRequest, HostConfig } from './host-config.ts';
+import { MAC } from '../network/endpoint-settings.ts';
 
 type Endpoints = Record<string, Partial<EndpointSettings> | null>;
 type Mount = NonNullable<HostConfig['Mounts']>[number];

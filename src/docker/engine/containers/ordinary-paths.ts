@@ -1,5 +1,5 @@
 /** Paths that an ordinary Linux host with systemd has, but a simulated node doesn't. */
-import type { ApiError } from '../../../api';
+import type { ApiError } from '../../../api/index.ts';
 
 const ORDINARY = [
   /^\/etc\/(machine-id|ssl(\/certs(\/ca-certificates\.crt)?)?)$/,

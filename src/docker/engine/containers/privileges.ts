@@ -9,13 +9,13 @@ import {
   type ResourceLimit,
   type ResourceName,
   type StartOptions,
-} from '../../../linux/kernel';
-import { OPEN_FILES, PRIVATE_TIME_NAMESPACE } from '../../../api/versions';
-import type { UnionFs } from '../files/union-fs';
-import type { HostConfig } from './host-config';
-import { refusedCalls } from './seccomp';
-import { resolveGroup, type ContainerUser } from './users';
-import type { EngineCore } from '../core';
+} from '../../../linux/kernel/index.ts';
+import { OPEN_FILES, PRIVATE_TIME_NAMESPACE } from '../../../api/versions/index.ts';
+import type { UnionFs } from '../files/union-fs.ts';
+import type { HostConfig } from './host-config.ts';
+import { refusedCalls } from './seccomp.ts';
+import { resolveGroup, type ContainerUser } from './users.ts';
+import type { EngineCore } from '../core.ts';
 
 /** Docker's default capabilities for root in a container (`oci/caps/defaults.go`). */
 export const DEFAULT_CAPABILITIES: readonly Capability[] = Object.freeze([

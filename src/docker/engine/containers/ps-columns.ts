@@ -2,7 +2,7 @@
  * The columns that `ps` (procps) prints for its options, and their values. `docker top` runs the host's ps.
  * Known difference: process selection options other than `-p` are ignored.
  */
-import type { ProcessInfo } from '../../../linux/kernel';
+import type { ProcessInfo } from '../../../linux/kernel/index.ts';
 
 export interface PsRow {
   readonly info: ProcessInfo;

@@ -1,5 +1,5 @@
 /** Query parameters that can be repeated (`names`, `changes`). */
-import { parseQuery, type ApiCall } from '../../../api';
+import { parseQuery, type ApiCall } from '../../../api/index.ts';
 
 export function queryList(call: ApiCall, name: string): string[] {
   const text = call.target.includes('?') ? call.target.slice(call.target.indexOf('?') + 1) : '';

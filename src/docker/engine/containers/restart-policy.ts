@@ -2,8 +2,8 @@
  * Restart policies: whether a container is restarted, and after what delay (moby `restartmanager`). Starting a
  * container manually resets its restart count and delay.
  */
-import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
-import type { Container } from './container';
+import { MILLISECOND_US, SECOND_US } from '../../../lib/base/index.ts';
+import type { Container } from './container.ts';
 
 /**
  * The first restart delay (moby's `defaultTimeout`), the longest delay (`maxRestartTimeout`), and how long a

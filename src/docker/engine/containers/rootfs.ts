@@ -2,8 +2,8 @@
  * A container's mount namespace, as runc sets it up from Docker's default spec: the union filesystem, /proc,
  * /dev, /sys, /etc/resolv.conf, /etc/hostname and /etc/hosts, then the container's own mounts.
  */
-import { isApiError } from '../../../api';
-import { SECOND_US, descend, down, type Descent } from '../../../lib/base';
+import { isApiError } from '../../../api/index.ts';
+import { SECOND_US, descend, down, type Descent } from '../../../lib/base/index.ts';
 import {
   attempt,
   find,
@@ -14,22 +14,22 @@ import {
   type MountNamespace,
   type VfsPath,
   type TerminalRegistry,
-} from '../../../linux/kernel';
-import { LayerBuilder, type LayerNode } from '../../content';
-import { findIn } from '../build/dockerfile/source';
-import { containerFolder, type EngineCore } from '../core';
-import { shortLink } from '../files/short-link';
-import type { UnionFs } from '../files/union-fs';
-import { SSHFS } from '../plugins/sshfs-files';
-import { mountpointOf } from '../volumes/volumes';
-import { errnoWords } from '../errno-words';
-import type { Container, ContainerMount } from './container';
+} from '../../../linux/kernel/index.ts';
+import { LayerBuilder, type LayerNode } from '../../content/index.ts';
+import { findIn } from '../build/dockerfile/source.ts';
+import { containerFolder, type EngineCore } from '../core.ts';
+import { shortLink } from '../files/short-link.ts';
+import type { UnionFs } from '../files/union-fs.ts';
+import { SSHFS } from '../plugins/sshfs-files.ts';
+import { mountpointOf } from '../volumes/volumes.ts';
+import { errnoWords } from '../errno-words.ts';
+import type { Container, ContainerMount } from './container.ts';
 import {
   MountFailure,
   mountKernelFiles,
   protectKernelFiles,
   type SeenNamespaces,
-} from './kernel-mounts';
+} from './kernel-mounts.ts';
 import {
   MS_BIND_REC,
   MS_RDONLY,
@@ -37,10 +37,10 @@ import {
   makePointIn,
   mountCall,
   mountRefusal,
-} from './mount-points';
-import { cleanPath } from '../../../lib/go-compat';
-import { newTmpfs, parseTmpfsOptions } from './tmpfs';
-import { overlayOptions } from '../containerd/rootfs';
+} from './mount-points.ts';
+import { cleanPath } from '../../../lib/go-compat/index.ts';
+import { newTmpfs, parseTmpfsOptions } from './tmpfs.ts';
+import { overlayOptions } from '../containerd/rootfs.ts';
 
 /**
  * Creates the `-init` layer: mount points that every container has, so that its own layer stays clean (moby

@@ -16,33 +16,37 @@ import {
   type Handler,
   type Router,
   type RouteParams,
-} from '../../../api';
-import { parseAtoi } from '../../../lib/go-compat';
-import { FOLLOWS_CLIENT, WARNS_OF_KERNEL_MEMORY, BAD_NUMBER_STATUS } from '../../../api/versions';
-import { AnswerEmpty, type Completion } from '../core';
-import type { EngineParts } from '../parts';
-import { untilFilter } from '../system/time-filter';
-import type { Container } from './container';
-import { chooseName, createContainer } from './create'; // deferred
-import { noticeHostConfig } from './notices'; // deferred
+} from '../../../api/index.ts';
+import { parseAtoi } from '../../../lib/go-compat/index.ts';
+import {
+  FOLLOWS_CLIENT,
+  WARNS_OF_KERNEL_MEMORY,
+  BAD_NUMBER_STATUS,
+} from '../../../api/versions/index.ts';
+import { AnswerEmpty, type Completion } from '../core.ts';
+import type { EngineParts } from '../parts.ts';
+import { untilFilter } from '../system/time-filter.ts';
+import type { Container } from './container.ts';
+import { chooseName, createContainer } from './create.ts'; // deferred
+import { noticeHostConfig } from './notices.ts'; // deferred
 import {
   CREATE_SHAPE,
   RESOURCE_FIELDS,
   RESTART_POLICY_SHAPE,
   type CreateRequest,
   type HostConfig,
-} from './host-config';
-import { setLimits } from './cgroups'; // deferred
-import { removeLink } from './links'; // deferred
-import { understand } from './older-requests'; // deferred
-import { openLogs } from './log-stream'; // deferred
-import { openStats } from './stats'; // deferred
-import { openTop } from './top'; // deferred
-import { resourceWarnings } from './validate-resources'; // deferred
-import { updateHostConfig } from './update'; // deferred
-import { inspectContainer, LIST_FILTERS, listContainers, writtenBytes } from './view';
-import { openWait } from './waits';
-import { containerFor, listedContainerFor } from './versions'; // deferred
+} from './host-config.ts';
+import { setLimits } from './cgroups.ts'; // deferred
+import { removeLink } from './links.ts'; // deferred
+import { understand } from './older-requests.ts'; // deferred
+import { openLogs } from './log-stream.ts'; // deferred
+import { openStats } from './stats.ts'; // deferred
+import { openTop } from './top.ts'; // deferred
+import { resourceWarnings } from './validate-resources.ts'; // deferred
+import { updateHostConfig } from './update.ts'; // deferred
+import { inspectContainer, LIST_FILTERS, listContainers, writtenBytes } from './view.ts';
+import { openWait } from './waits.ts';
+import { containerFor, listedContainerFor } from './versions.ts'; // deferred
 
 /** A 304 response has no body; other error responses do. */
 class AnswerOrNotModified implements Completion {

@@ -4,8 +4,8 @@
  *
  * Known difference: rules on arguments (`args`), capabilities and kernel versions are ignored.
  */
-import type { ApiError } from '../../../api';
-import type { Refusals } from '../../../linux/kernel';
+import type { ApiError } from '../../../api/index.ts';
+import type { Refusals } from '../../../linux/kernel/index.ts';
 
 interface Rule {
   readonly name?: string;

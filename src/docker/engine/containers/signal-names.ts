@@ -1,5 +1,10 @@
 /** Signal parsing, as in moby's `signal.ParseSignal`. */
-import { signalByName, signalNumber, signalOfNumber, type Signal } from '../../../linux/kernel';
+import {
+  signalByName,
+  signalNumber,
+  signalOfNumber,
+  type Signal,
+} from '../../../linux/kernel/index.ts';
 
 export interface ParsedSignal {
   readonly number: number;

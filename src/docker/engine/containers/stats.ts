@@ -1,11 +1,11 @@
 /** `GET /containers/X/stats`: a container's cgroup and network counters, one sample per second. */
-import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import { isApiError, queryBool, type ApiCall, type ApiReceiver } from '../../../api';
-import type { EngineCore } from '../core';
-import { FOLLOWS_CLIENT, BACKFILLS_LEGACY_FIELDS } from '../../../api/versions';
-import { ZERO_TIME, formatTime, compareText } from '../../../lib/go-compat';
-import { memoryCounters, pidsMax } from '../../../linux/kernel';
-import type { Container } from './container';
+import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base/index.ts';
+import { isApiError, queryBool, type ApiCall, type ApiReceiver } from '../../../api/index.ts';
+import type { EngineCore } from '../core.ts';
+import { FOLLOWS_CLIENT, BACKFILLS_LEGACY_FIELDS } from '../../../api/versions/index.ts';
+import { ZERO_TIME, formatTime, compareText } from '../../../lib/go-compat/index.ts';
+import { memoryCounters, pidsMax } from '../../../linux/kernel/index.ts';
+import type { Container } from './container.ts';
 
 interface CpuStats {
   readonly cpu_usage: Record<string, unknown>;

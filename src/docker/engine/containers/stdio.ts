@@ -12,8 +12,8 @@ import type {
   Terminal,
   TerminalListener,
   TerminalRegistry,
-} from '../../../linux/kernel';
-import { signalNumber } from '../../../linux/kernel';
+} from '../../../linux/kernel/index.ts';
+import { signalNumber } from '../../../linux/kernel/index.ts';
 
 /** The container or exec that owns a process's stdio streams. */
 export interface StdioOwner {

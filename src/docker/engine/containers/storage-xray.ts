@@ -2,11 +2,17 @@
  * Reads of a container's and an image's files, for explanations. They use the layers directly, because a lookup
  * in a union filesystem assigns inode numbers, which would change the run.
  */
-import type { StorageXray } from '../../../api';
-import { SysError, attempt, find, hasRemoteMount, type Kernel } from '../../../linux/kernel';
-import type { LayerNode } from '../../content';
-import { lowersUnder } from '../files/lower-lookup';
-import type { Container } from './container';
+import type { StorageXray } from '../../../api/index.ts';
+import {
+  SysError,
+  attempt,
+  find,
+  hasRemoteMount,
+  type Kernel,
+} from '../../../linux/kernel/index.ts';
+import type { LayerNode } from '../../content/index.ts';
+import { lowersUnder } from '../files/lower-lookup.ts';
+import type { Container } from './container.ts';
 
 const MAX_FILES = 40;
 const MAX_VISITED = 50_000;

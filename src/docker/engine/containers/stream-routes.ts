@@ -9,16 +9,21 @@ import {
   type ApiError,
   type Router,
   type RouteParams,
-} from '../../../api';
-import { SECOND_US, type Wakeable } from '../../../lib/base';
-import { type Shape, parseAtoi } from '../../../lib/go-compat';
-import { BAD_SIZE, EXEC_GONE, EXEC_NEVER_RAN, FOLLOWS_CLIENT } from '../../../api/versions';
-import type { EngineParts } from '../parts';
-import { Attachment, parseDetachKeys, type AttachTarget, type StreamChoice } from './attach';
-import type { Container } from './container';
-import { resolveUser } from './users';
-import { WebSocketLink } from './websocket';
-import type { Exec, ExecConfig, ExecListener, ExecWaiter } from './exec';
+} from '../../../api/index.ts';
+import { SECOND_US, type Wakeable } from '../../../lib/base/index.ts';
+import { type Shape, parseAtoi } from '../../../lib/go-compat/index.ts';
+import {
+  BAD_SIZE,
+  EXEC_GONE,
+  EXEC_NEVER_RAN,
+  FOLLOWS_CLIENT,
+} from '../../../api/versions/index.ts';
+import type { EngineParts } from '../parts.ts';
+import { Attachment, parseDetachKeys, type AttachTarget, type StreamChoice } from './attach.ts';
+import type { Container } from './container.ts';
+import { resolveUser } from './users.ts';
+import { WebSocketLink } from './websocket.ts';
+import type { Exec, ExecConfig, ExecListener, ExecWaiter } from './exec.ts';
 
 /** Sends client input to a container's main process. */
 class ContainerTarget implements AttachTarget {

@@ -1,11 +1,11 @@
 /** `--sysctl`: kernel settings, which are applied to a container's namespaces before its command starts. */
-import { wordTable } from '../../../lib/base';
-import type { ApiError } from '../../../api';
-import { attempt, SysError, presetSysctl, type Namespaces } from '../../../linux/kernel';
-import { errnoWords } from '../errno-words';
-import { startFailure } from './command';
-import type { Container } from './container';
-import { cleanPath } from '../../../lib/go-compat';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { ApiError } from '../../../api/index.ts';
+import { attempt, SysError, presetSysctl, type Namespaces } from '../../../linux/kernel/index.ts';
+import { errnoWords } from '../errno-words.ts';
+import { startFailure } from './command.ts';
+import type { Container } from './container.ts';
+import { cleanPath } from '../../../lib/go-compat/index.ts';
 
 /** Sysctls that the daemon sets for every container with its own network namespace (moby `oci.WithSysctls`). */
 const OF_EVERY_CONTAINER: Readonly<Record<string, string>> = wordTable({

@@ -1,7 +1,7 @@
 /** Options of a container's tmpfs mounts (moby `pkg/mount: MergeTmpfsOptions`, `volume/mounts`). */
-import { wordTable } from '../../../lib/base';
-import type { ApiError } from '../../../api';
-import { SysError, type Kernel, type MemoryFileSystem } from '../../../linux/kernel';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { ApiError } from '../../../api/index.ts';
+import { SysError, type Kernel, type MemoryFileSystem } from '../../../linux/kernel/index.ts';
 
 /** Pairs of mutually exclusive options; the last one given wins. */
 const PAIRS: readonly (readonly [string, string])[] = [

@@ -2,10 +2,10 @@
  * `GET /containers/X/top`: the host's `ps` with the client's options, for one container (moby
  * `daemon/top_unix.go`).
  */
-import { isApiError, type ApiCall } from '../../../api';
-import type { EngineCore } from '../core';
-import { psTable, type PsRow } from './ps-columns';
-import { readUserNames } from './user-names';
+import { isApiError, type ApiCall } from '../../../api/index.ts';
+import type { EngineCore } from '../core.ts';
+import { psTable, type PsRow } from './ps-columns.ts';
+import { readUserNames } from './user-names.ts';
 
 export function openTop(core: EngineCore, call: ApiCall, name: string): void {
   const container = core.container(name);

@@ -2,12 +2,12 @@
  * `docker update`: changes the limits and restart policy of an existing container (moby
  * `container/container_unix.go: UpdateContainer`, `daemon/update.go`).
  */
-import type { ApiError } from '../../../api';
-import type { Container } from './container';
-import type { HostConfig } from './host-config';
-import { validateRestart } from './validate';
-import type { Hardware } from './validate-resources';
-import { validateResources } from './validate-resources';
+import type { ApiError } from '../../../api/index.ts';
+import type { Container } from './container.ts';
+import type { HostConfig } from './host-config.ts';
+import { validateRestart } from './validate.ts';
+import type { Hardware } from './validate-resources.ts';
+import { validateResources } from './validate-resources.ts';
 
 function refuse(container: Container, reason: string): ApiError {
   return { status: 409, message: `Cannot update container ${container.id}: ${reason}` };

@@ -1,6 +1,6 @@
 /** The host's user names, needed because `docker top` runs the host's `ps`. */
-import { decodeUtf8 } from '../../../lib/base';
-import { attempt, type Kernel } from '../../../linux/kernel';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { attempt, type Kernel } from '../../../linux/kernel/index.ts';
 
 export function readUserNames(kernel: Kernel): Map<number, string> {
   const names = new Map([[0, 'root']]);

@@ -1,8 +1,8 @@
 /** Users and groups of a container's own /etc/passwd and /etc/group (opencontainers `libcontainer/user`). */
-import { decodeUtf8 } from '../../../lib/base';
-import { rejection, type ApiError } from '../../../api';
-import type { UnionFs } from '../files/union-fs';
-import type { Inode } from '../../../linux/kernel';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { rejection, type ApiError } from '../../../api/index.ts';
+import type { UnionFs } from '../files/union-fs.ts';
+import type { Inode } from '../../../linux/kernel/index.ts';
 
 const ID_MAX = 2_147_483_647;
 const RANGE = `uids and gids must be in range 0-${ID_MAX}`;

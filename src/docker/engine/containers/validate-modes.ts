@@ -2,8 +2,8 @@
  * Validation of options that conflict with shared namespaces (moby `runconfig/hostconfig.go` and
  * `runconfig/errors.go`). Most checks run while the request is decoded.
  */
-import type { ApiError } from '../../../api';
-import type { CreateRequest, HostConfig } from './host-config';
+import type { ApiError } from '../../../api/index.ts';
+import type { CreateRequest, HostConfig } from './host-config.ts';
 
 function conflict(what: string): ApiError {
   return { status: 400, message: `conflicting options: ${what}` };

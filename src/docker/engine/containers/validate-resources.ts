@@ -3,8 +3,8 @@
  * verifyPlatformContainerResources), and the cases that only produce warnings. With cgroup v1, there are no
  * block device weights, as in the recordings.
  */
-import type { ApiError } from '../../../api';
-import type { HostConfig } from './host-config';
+import type { ApiError } from '../../../api/index.ts';
+import type { HostConfig } from './host-config.ts';
 
 export interface Hardware {
   readonly cpus: number;

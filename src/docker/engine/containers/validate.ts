@@ -2,22 +2,22 @@
  * Validation of a create request (moby `daemon/container.go: verifyContainerSettings`, `daemon_unix.go`,
  * `runconfig`). It checks only the request itself; images, taken names and networks are checked later.
  */
-import { isApiError, RESTART_POLICIES, type ApiError } from '../../../api';
+import { isApiError, RESTART_POLICIES, type ApiError } from '../../../api/index.ts';
 import {
   ALLOWS_READ_ONLY_ANONYMOUS_VOLUME,
   CHECKS_NAMESPACES_EARLY,
   MOUNTS_PARTS,
   type ByRelease,
-} from '../../../api/versions';
-import { CAPABILITIES } from '../../../linux/kernel';
-import { logConfigOf, type DaemonSettings } from '../settings';
-import { refuseVolumeName } from '../volumes/volumes';
-import { validateLogging } from './log-drivers';
-import { parseBind, parseMount, withDriver, type MountSpec } from './mount-specs';
-import { parseSignal } from './signal-names';
-import { namespaceFlaw, validateModes } from './validate-modes';
-import { validateResources, type Hardware } from './validate-resources';
-import type { CreateRequest, HostConfig, PortBinding } from './host-config';
+} from '../../../api/versions/index.ts';
+import { CAPABILITIES } from '../../../linux/kernel/index.ts';
+import { logConfigOf, type DaemonSettings } from '../settings.ts';
+import { refuseVolumeName } from '../volumes/volumes.ts';
+import { validateLogging } from './log-drivers.ts';
+import { parseBind, parseMount, withDriver, type MountSpec } from './mount-specs.ts';
+import { parseSignal } from './signal-names.ts';
+import { namespaceFlaw, validateModes } from './validate-modes.ts';
+import { validateResources, type Hardware } from './validate-resources.ts';
+import type { CreateRequest, HostConfig, PortBinding } from './host-config.ts';
 
 /** The part of a daemon that validation depends on. */
 export interface Validator {

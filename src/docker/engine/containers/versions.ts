@@ -1,10 +1,10 @@
 /** Docker 29's container responses for each API version (moby `daemon/server/router/container`). */
-import type { ApiCall, ContainerSummary } from '../../../api';
-import { BACKFILLS_LEGACY_FIELDS } from '../../../api/versions';
-import type { ContainerConfig } from '../../content';
-import type { EngineDisk } from '../core';
-import { sortedDeeply } from '../go-order';
-import type { NetworkSettings } from '../network/contract';
+import type { ApiCall, ContainerSummary } from '../../../api/index.ts';
+import { BACKFILLS_LEGACY_FIELDS } from '../../../api/versions/index.ts';
+import type { ContainerConfig } from '../../content/index.ts';
+import type { EngineDisk } from '../core.ts';
+import { sortedDeeply } from '../go-order.ts';
+import type { NetworkSettings } from '../network/contract.ts';
 
 type Fields = Record<string, unknown>;
 

@@ -6,7 +6,7 @@ import {
   LAYER_OWNER,
   LIST_FILTER_ERRORS,
   LISTS_QUOTES_UNESCAPED,
-} from '../../../api/versions';
+} from '../../../api/versions/index.ts';
 import {
   filterExact,
   filterLabels,
@@ -20,20 +20,20 @@ import {
   type EndpointSettings,
   type Filters,
   type MountPoint,
-} from '../../../api';
-import { formatTime, humanDuration } from '../../../lib/go-compat';
-import { containerFolder, type EngineCore } from '../core';
-import { orderedConfig, orderedHostConfig, withMovedFields } from '../go-order';
-import { platformManifest } from '../images/descriptors'; // deferred
-import { SNAPSHOT_DRIVER, graphDriver } from '../images/view';
-import { isPredefined, withOwnNames } from '../network/endpoint-rules';
-import type { Container } from './container';
-import { namesOf } from './links';
-import { shownImage } from './create'; // deferred
-import { appArmorProfile } from './host-config';
-import { withStartDefaults } from '../settings';
-import { inRoot } from '../disk-folders';
-import { mountpointOf } from '../volumes/volumes';
+} from '../../../api/index.ts';
+import { formatTime, humanDuration } from '../../../lib/go-compat/index.ts';
+import { containerFolder, type EngineCore } from '../core.ts';
+import { orderedConfig, orderedHostConfig, withMovedFields } from '../go-order.ts';
+import { platformManifest } from '../images/descriptors.ts'; // deferred
+import { SNAPSHOT_DRIVER, graphDriver } from '../images/view.ts';
+import { isPredefined, withOwnNames } from '../network/endpoint-rules.ts';
+import type { Container } from './container.ts';
+import { namesOf } from './links.ts';
+import { shownImage } from './create.ts'; // deferred
+import { appArmorProfile } from './host-config.ts';
+import { withStartDefaults } from '../settings.ts';
+import { inRoot } from '../disk-folders.ts';
+import { mountpointOf } from '../volumes/volumes.ts';
 
 /** Returns a status such as "Up 5 minutes (healthy)", like moby's `State.String`. */
 export function statusText(core: EngineCore, container: Container): string {

@@ -2,11 +2,11 @@
  * Mounting and unmounting of a container's volumes through their drivers (moby `container.go:
  * UnmountVolumes`).
  */
-import type { ApiError } from '../../../api';
-import type { EngineCore } from '../core';
-import type { MountWaiter } from '../plugins/sshfs-mounts';
-import { mountpointOf } from '../volumes/volumes';
-import type { Container } from './container';
+import type { ApiError } from '../../../api/index.ts';
+import type { EngineCore } from '../core.ts';
+import type { MountWaiter } from '../plugins/sshfs-mounts.ts';
+import { mountpointOf } from '../volumes/volumes.ts';
+import type { Container } from './container.ts';
 
 const volumesOf = (container: Container): string[] =>
   container.mounts.filter(({ kind }) => kind === 'volume').map(({ source }) => source);

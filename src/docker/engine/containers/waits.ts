@@ -1,9 +1,9 @@
 /** `POST /containers/X/wait` (moby `container.State.Wait`). */
-import { FOLLOWS_CLIENT, WAIT_INCLUDES_EMPTY_ERROR } from '../../../api/versions';
-import { isApiError, type ApiCall, type ApiReceiver } from '../../../api';
-import { goQuote } from '../../../lib/go-compat';
-import type { EngineCore } from '../core';
-import type { Container, ExitWaiter } from './container';
+import { FOLLOWS_CLIENT, WAIT_INCLUDES_EMPTY_ERROR } from '../../../api/versions/index.ts';
+import { isApiError, type ApiCall, type ApiReceiver } from '../../../api/index.ts';
+import { goQuote } from '../../../lib/go-compat/index.ts';
+import type { EngineCore } from '../core.ts';
+import type { Container, ExitWaiter } from './container.ts';
 
 class WaitCall implements ExitWaiter, ApiReceiver {
   constructor(

@@ -4,8 +4,8 @@
  * multiplexed.
  */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { NO_BYTES, concatBytes, encodeUtf8, toBase64 } from '../../../lib/base';
-import type { ApiCall, ApiReceiver } from '../../../api';
+import { NO_BYTES, concatBytes, encodeUtf8, toBase64 } from '../../../lib/base/index.ts';
+import type { ApiCall, ApiReceiver } from '../../../api/index.ts';
 
 const GUID = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 const VERSION = '13';

@@ -1,6 +1,6 @@
 /** Creation of a container's working directory if the image lacks it (moby `SetupWorkingDirectory`). */
-import { resolveIn } from '../build/dockerfile/source';
-import type { UnionFs } from '../files/union-fs';
+import { resolveIn } from '../build/dockerfile/source.ts';
+import type { UnionFs } from '../files/union-fs.ts';
 
 /** Creates the working directory and any missing parents. Follows symlinks, including dangling ones. */
 export function makeWorkingDir(fs: UnionFs, path: string): void {

@@ -3,9 +3,9 @@
  * rounded up to a block, and a link takes none. The containerd store reports sizes this way (containerd
  * `snapshots/overlay`, `fs.DiskUsage`).
  */
-import { countedBytes } from '../../../lib/base';
-import type { LayerNode } from '../../content';
-import type { UpperNode } from './union-inode';
+import { countedBytes } from '../../../lib/base/index.ts';
+import type { LayerNode } from '../../content/index.ts';
+import type { UpperNode } from './union-inode.ts';
 
 const BLOCK_BYTES = 4096;
 

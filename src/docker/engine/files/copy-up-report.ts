@@ -1,8 +1,8 @@
 /** Reports to the UI about each copy-up in a container's filesystem. */
-import type { Runtime } from '../../../lib/base';
-import type { CopyUpRecord } from '../../../api';
-import type { CopyUpWatcher, UnionFs } from './union-fs';
-import type { UnionInode } from './union-inode';
+import type { Runtime } from '../../../lib/base/index.ts';
+import type { CopyUpRecord } from '../../../api/index.ts';
+import type { CopyUpWatcher, UnionFs } from './union-fs.ts';
+import type { UnionInode } from './union-inode.ts';
 
 export class CopyUpReporter implements CopyUpWatcher {
   constructor(

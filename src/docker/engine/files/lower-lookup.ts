@@ -1,5 +1,5 @@
 /** Name lookup through a stack of lower directories (overlayfs `ovl_lookup_layer`). */
-import type { LayerNode } from '../../content';
+import type { LayerNode } from '../../content/index.ts';
 
 /**
  * Looks up a name in the lower layers and returns the visible entries, topmost first. The result is either one

@@ -1,6 +1,6 @@
 /** Short names that the overlay2 driver gives to directories, so that mount options fit in a memory page. */
-import { memoized } from '../../../lib/base';
-import { sha256Hex } from '../../content';
+import { memoized } from '../../../lib/base/index.ts';
+import { sha256Hex } from '../../content/index.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 

@@ -1,5 +1,5 @@
 /** A read-only tree of an image store's files, which is generated on access from its layers and blobs. */
-import { NO_BYTES, encodeUtf8, omittedIn } from '../../../lib/base';
+import { NO_BYTES, encodeUtf8, omittedIn } from '../../../lib/base/index.ts';
 import {
   attempt,
   GeneratedTree,
@@ -10,9 +10,9 @@ import {
   type Kernel,
   type TreeNode,
   type TreeSource,
-} from '../../../linux/kernel';
-import { treeBytes, type LayerNode } from '../../content';
-import { UnionInode, UpperNode } from './union-inode';
+} from '../../../linux/kernel/index.ts';
+import { treeBytes, type LayerNode } from '../../content/index.ts';
+import { UnionInode, UpperNode } from './union-inode.ts';
 
 const DIR_BYTES = 4096;
 

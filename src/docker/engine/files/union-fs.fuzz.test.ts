@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RandomSource, Runtime, encodeUtf8, toHex } from '../../../lib/base';
+import { RandomSource, Runtime, encodeUtf8, toHex } from '../../../lib/base/index.ts';
 import {
   attempt,
   Disk,
@@ -8,9 +8,9 @@ import {
   WallClock,
   type FileSystem,
   type Inode,
-} from '../../../linux/kernel';
-import { LayerBuilder } from '../../content/layer';
-import { UnionFs } from './union-fs';
+} from '../../../linux/kernel/index.ts';
+import { LayerBuilder } from '../../content/layer.ts';
+import { UnionFs } from './union-fs.ts';
 
 const NAMES = ['a', 'b', 'c', 'd'];
 

@@ -2,9 +2,9 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { takeFaults } from '../../../lib/base';
-import { replayTrace } from '../../../testing/conformance/run-overlayfs';
-import type { Trace } from '../../../testing/conformance/overlay/trace';
+import { takeFaults } from '../../../lib/base/index.ts';
+import { replayTrace } from '../../../testing/conformance/run-overlayfs.ts';
+import type { Trace } from '../../../testing/conformance/overlay/trace.ts';
 
 const FOLDER = new URL('../../../../e2e/recordings/overlayfs/', import.meta.url);
 

@@ -1,10 +1,10 @@
 /** The rules of overlayfs that its recordings don't show: times, disk space, inode numbers and open files. */
 import { describe, expect, test } from 'vitest';
-import { Runtime, decodeUtf8, encodeUtf8, sizeStub } from '../../../lib/base';
-import { attempt, Disk, SysError, WallClock, type Inode } from '../../../linux/kernel';
-import { LayerBuilder, type LayerNode } from '../../content/layer';
-import { UnionFs } from './union-fs';
-import type { UnionInode } from './union-inode';
+import { Runtime, decodeUtf8, encodeUtf8, sizeStub } from '../../../lib/base/index.ts';
+import { attempt, Disk, SysError, WallClock, type Inode } from '../../../linux/kernel/index.ts';
+import { LayerBuilder, type LayerNode } from '../../content/layer.ts';
+import { UnionFs } from './union-fs.ts';
+import type { UnionInode } from './union-inode.ts';
 
 const OWNER = { mode: 0o644, uid: 0, gid: 0 };
 const DISK_BYTES = 10_000;

@@ -7,7 +7,7 @@
  * Known differences: access times stay as they were set, and a memory mapping made before a copy-up is not
  * modeled.
  */
-import { NO_BYTES, assert, encodeUtf8, omittedIn } from '../../../lib/base';
+import { NO_BYTES, assert, encodeUtf8, omittedIn } from '../../../lib/base/index.ts';
 import {
   FileContent,
   SysError,
@@ -21,13 +21,13 @@ import {
   type NewInode,
   type WaitQueue,
   type WallClock,
-} from '../../../linux/kernel';
-import type { LayerNode } from '../../content';
-import { paddingBelow } from './blocks';
-import { copyUpCostUs } from './copy-up-cost';
-import { lowersUnder } from './lower-lookup';
-import { UnionInode, UpperNode, type UpperSpec } from './union-inode';
-import { bytesBelow } from './upper-tree';
+} from '../../../linux/kernel/index.ts';
+import type { LayerNode } from '../../content/index.ts';
+import { paddingBelow } from './blocks.ts';
+import { copyUpCostUs } from './copy-up-cost.ts';
+import { lowersUnder } from './lower-lookup.ts';
+import { UnionInode, UpperNode, type UpperSpec } from './union-inode.ts';
+import { bytesBelow } from './upper-tree.ts';
 
 /** Maximum number of negative lookups that a directory caches. */
 const MAX_ABSENT = 1024;

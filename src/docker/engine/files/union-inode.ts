@@ -2,8 +2,8 @@
  * The building blocks of a union filesystem: nodes of the writable upper layer, and the merged inodes that
  * processes see. Models `struct ovl_inode` and the upper directory's files.
  */
-import type { FileContent, FileSystem, FileType, Inode } from '../../../linux/kernel';
-import type { LayerNode } from '../../content';
+import type { FileContent, FileSystem, FileType, Inode } from '../../../linux/kernel/index.ts';
+import type { LayerNode } from '../../content/index.ts';
 
 /** The initial attributes of an inode in the overlay filesystem's upper (writable) directory. */
 export interface UpperSpec {

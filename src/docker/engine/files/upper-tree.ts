@@ -1,7 +1,7 @@
 /** Operations on a container's whole upper directory: measuring its size and freezing it into a layer tree. */
-import { descend, down, type Descent } from '../../../lib/base';
-import type { LayerNode } from '../../content';
-import type { UpperNode } from './union-inode';
+import { descend, down, type Descent } from '../../../lib/base/index.ts';
+import type { LayerNode } from '../../content/index.ts';
+import type { UpperNode } from './union-inode.ts';
 
 /** Total size of regular files and symbolic links, counting hard links once (moby `directory.Size`). */
 export function bytesBelow(

@@ -1,7 +1,7 @@
 /** File lookup by name in an image archive of any layout (moby `image/tarexport/load.go`). */
-import { decodeUtf8 } from '../../../lib/base';
-import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat';
-import { plainArchive, ArchiveError, readTar, safePath } from '../../content';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat/index.ts';
+import { plainArchive, ArchiveError, readTar, safePath } from '../../content/index.ts';
 
 export interface ManifestItem {
   readonly config: string;

@@ -9,20 +9,26 @@ import {
   type ApiError,
   type Router,
   familiarString,
-} from '../../../api';
-import { queryList } from '../containers/query-list';
-import { type Layer, hashSoon, type HashesTaker, layerTar, ArchiveError } from '../../content';
-import { SAVES_LAYOUT } from '../../../api/versions';
-import type { EngineCore } from '../core';
-import { noSpaceError } from './disk-space';
-import { ArchiveFiles } from './archive-files';
-import { readImages, type LoadedImage } from './load';
-import { progressBar } from './pulling';
-import { saveArchive, type SavedImage } from './save';
-import { saveLayout } from './save-oci';
-import { chainsOf } from './store';
-import { isWanted, loadContent, saveContent } from '../containerd/archive';
-import { askedPlatforms, findVariant } from '../containerd/platforms';
+} from '../../../api/index.ts';
+import { queryList } from '../containers/query-list.ts';
+import {
+  type Layer,
+  hashSoon,
+  type HashesTaker,
+  layerTar,
+  ArchiveError,
+} from '../../content/index.ts';
+import { SAVES_LAYOUT } from '../../../api/versions/index.ts';
+import type { EngineCore } from '../core.ts';
+import { noSpaceError } from './disk-space.ts';
+import { ArchiveFiles } from './archive-files.ts';
+import { readImages, type LoadedImage } from './load.ts';
+import { progressBar } from './pulling.ts';
+import { saveArchive, type SavedImage } from './save.ts';
+import { saveLayout } from './save-oci.ts';
+import { chainsOf } from './store.ts';
+import { isWanted, loadContent, saveContent } from '../containerd/archive.ts';
+import { askedPlatforms, findVariant } from '../containerd/platforms.ts';
 
 const READ_BYTES = 32_768;
 

@@ -3,7 +3,7 @@
  * (moby `daemon/containerd/image_list.go`, `image_manifest.go`). Difference from Docker: an image in the simulated
  * Hub's catalog is a single manifest for linux/amd64, not an index of many platforms.
  */
-import type { Image } from '../../content';
+import type { Image } from '../../content/index.ts';
 import {
   ATTESTS,
   childrenOf,
@@ -14,9 +14,9 @@ import {
   platformOf,
   totalSize,
   type Descriptor,
-} from '../containerd/content'; // deferred
-import type { Container } from '../containers/container';
-import type { ImageStore } from './store';
+} from '../containerd/content.ts'; // deferred
+import type { Container } from '../containers/container.ts';
+import type { ImageStore } from './store.ts';
 
 /** Descriptor of the blob whose digest is the image ID. */
 export function descriptorOf(store: ImageStore, image: Image): Descriptor {

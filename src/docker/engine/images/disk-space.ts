@@ -2,12 +2,12 @@
  * The error for layers that don't fit on the disk. Difference from Docker: temporary files, such as downloads and
  * uploaded archives, take no space.
  */
-import { countedBytes } from '../../../lib/base';
-import { withWording } from '../../../api/versions';
-import type { Kernel } from '../../../linux/kernel';
-import type { Layer, LayerNode } from '../../content';
-import { chainsOfDiffIds, type ImageStore } from './store';
-import { snapshotFolder } from '../containerd/snapshots';
+import { countedBytes } from '../../../lib/base/index.ts';
+import { withWording } from '../../../api/versions/index.ts';
+import type { Kernel } from '../../../linux/kernel/index.ts';
+import type { Layer, LayerNode } from '../../content/index.ts';
+import { chainsOfDiffIds, type ImageStore } from './store.ts';
+import { snapshotFolder } from '../containerd/snapshots.ts';
 
 /** The stores that hold layers. The build cache's folders are keyed by chain ID. */
 export interface LayerStores {

@@ -1,8 +1,8 @@
 /** An image's files, each with the history entries that added it and hid it. */
-import type { ImageFile, ImageFilesXray } from '../../../api';
-import { Fingerprint } from '../../../lib/base';
-import { treeBytes, type Image, type LayerNode } from '../../content';
-import type { ImageStore } from './store';
+import type { ImageFile, ImageFilesXray } from '../../../api/index.ts';
+import { Fingerprint } from '../../../lib/base/index.ts';
+import { treeBytes, type Image, type LayerNode } from '../../content/index.ts';
+import type { ImageStore } from './store.ts';
 
 const MAX_HASHED_BYTES = 1 << 18;
 

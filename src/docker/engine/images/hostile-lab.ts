@@ -3,16 +3,16 @@
  * operations) as plain functions. Each returns false if the input is rejected with real Docker's error
  * message; any other exception is a simulator bug.
  */
-import { SysError } from '../../../linux/kernel';
-import { readTree } from '../build/dockerfile/context-tar';
-import { parseDockerfile } from '../build/dockerfile/dockerfile';
-import { BuildFailure } from '../build/dockerfile/failure';
-import { parseStages } from '../build/dockerfile/instructions';
-import { contentDigest } from '../build/buildkit/content-digest';
-import { convert } from '../build/buildkit/convert';
-import { specOf } from '../build/buildkit/image-spec';
-import { llbNode, nodesOf } from '../build/buildkit/llb';
-import { planStages } from '../build/buildkit/stages';
+import { SysError } from '../../../linux/kernel/index.ts';
+import { readTree } from '../build/dockerfile/context-tar.ts';
+import { parseDockerfile } from '../build/dockerfile/dockerfile.ts';
+import { BuildFailure } from '../build/dockerfile/failure.ts';
+import { parseStages } from '../build/dockerfile/instructions.ts';
+import { contentDigest } from '../build/buildkit/content-digest.ts';
+import { convert } from '../build/buildkit/convert.ts';
+import { specOf } from '../build/buildkit/image-spec.ts';
+import { llbNode, nodesOf } from '../build/buildkit/llb.ts';
+import { planStages } from '../build/buildkit/stages.ts';
 import {
   emptyConfig,
   type Image,
@@ -24,15 +24,15 @@ import {
   ArchiveError,
   readTar,
   unpackLayer,
-} from '../../content';
-import { Linter } from '../build/lint/linter';
-import { valueIn } from '../../../api/versions';
-import { UnionFs } from '../files/union-fs';
-import { freezeUpper } from '../files/upper-tree';
-import { importImage } from './import';
-import { ArchiveFiles } from './archive-files';
-import { readImages } from './load';
-import { saveArchive } from './save';
+} from '../../content/index.ts';
+import { Linter } from '../build/lint/linter.ts';
+import { valueIn } from '../../../api/versions/index.ts';
+import { UnionFs } from '../files/union-fs.ts';
+import { freezeUpper } from '../files/upper-tree.ts';
+import { importImage } from './import.ts';
+import { ArchiveFiles } from './archive-files.ts';
+import { readImages } from './load.ts';
+import { saveArchive } from './save.ts';
 
 function accepted(work: () => void): boolean {
   try {

@@ -2,20 +2,25 @@
  * `POST /images/create?fromSrc=`: imports an archive from the request body or from a URL that the daemon
  * downloads (moby `daemon/images/image_import.go`).
  */
-import { isApiError, type ApiCall, type ApiError, type ImageReference } from '../../../api';
-import { refusePlatform, systemOf } from '../build/dockerfile/platform';
-import { giveName, nameOf } from '../containers/commit';
-import { changedConfig } from '../containers/config-changes';
-import { queryList } from '../containers/query-list';
-import { emptyConfig, type ContainerConfig, ArchiveError } from '../../content';
-import { formatTime } from '../../../lib/go-compat';
-import type { EngineCore } from '../core';
-import { noSpaceError } from './disk-space';
-import { Download, type DownloadEnd } from '../registry/download';
-import type { HttpAnswer } from '../registry/http-exchange';
-import { importImage } from './import';
-import { progressBar } from './pulling';
-import { withOciManifest } from '../containerd/content';
+import {
+  isApiError,
+  type ApiCall,
+  type ApiError,
+  type ImageReference,
+} from '../../../api/index.ts';
+import { refusePlatform, systemOf } from '../build/dockerfile/platform.ts';
+import { giveName, nameOf } from '../containers/commit.ts';
+import { changedConfig } from '../containers/config-changes.ts';
+import { queryList } from '../containers/query-list.ts';
+import { emptyConfig, type ContainerConfig, ArchiveError } from '../../content/index.ts';
+import { formatTime } from '../../../lib/go-compat/index.ts';
+import type { EngineCore } from '../core.ts';
+import { noSpaceError } from './disk-space.ts';
+import { Download, type DownloadEnd } from '../registry/download.ts';
+import type { HttpAnswer } from '../registry/http-exchange.ts';
+import { importImage } from './import.ts';
+import { progressBar } from './pulling.ts';
+import { withOciManifest } from '../containerd/content.ts';
 
 interface ImportRequest {
   readonly source: string;

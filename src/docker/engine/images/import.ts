@@ -13,7 +13,7 @@ import {
   ArchiveError,
   readTar,
   unpackLayer,
-} from '../../content';
+} from '../../content/index.ts';
 
 export interface ImportOptions {
   /** Source of the archive; '-' for the request body. */

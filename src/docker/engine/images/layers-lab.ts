@@ -2,7 +2,7 @@
  * Image archive and digest operations, exposed as plain functions for inspection and for comparison with
  * output recorded from real Docker.
  */
-import { familiarString } from '../../../api';
+import { familiarString } from '../../../api/index.ts';
 import {
   chainIdOf,
   digestOf,
@@ -15,11 +15,11 @@ import {
   type ReadEntry,
   writeTar,
   type TarEntry,
-} from '../../content';
-import { ArchiveFiles } from './archive-files';
-import { readImages, type LoadedImage } from './load';
-import { saveArchive } from './save';
-import { chainsOf } from './store';
+} from '../../content/index.ts';
+import { ArchiveFiles } from './archive-files.ts';
+import { readImages, type LoadedImage } from './load.ts';
+import { saveArchive } from './save.ts';
+import { chainsOf } from './store.ts';
 
 export const layersLab = {
   digest: digestOf,

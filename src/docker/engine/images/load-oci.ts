@@ -2,9 +2,9 @@
  * Loader for OCI image layouts. Docker 20.10 can't load these, but we read them as later versions do, so that
  * archives from any tool can be inspected. Manifest, config and blob digests are verified.
  */
-import { recordOf } from '../../../lib/base';
-import { digestOf, ArchiveError } from '../../content';
-import { readJson, type ArchiveFiles, type ManifestItem } from './archive-files';
+import { recordOf } from '../../../lib/base/index.ts';
+import { digestOf, ArchiveError } from '../../content/index.ts';
+import { readJson, type ArchiveFiles, type ManifestItem } from './archive-files.ts';
 
 /** A blob descriptor from the layout, limited to fields of the expected type. */
 interface Descriptor {

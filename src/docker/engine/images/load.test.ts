@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { encodeUtf8 } from '../../../lib/base';
-import { digestOf } from '../../content/digest';
-import { ArchiveError, writeTar, type TarEntry } from '../../../lib/go-compat';
-import { ArchiveFiles } from './archive-files';
-import { readImages } from './load';
-import { saveArchive } from './save';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { digestOf } from '../../content/digest.ts';
+import { ArchiveError, writeTar, type TarEntry } from '../../../lib/go-compat/index.ts';
+import { ArchiveFiles } from './archive-files.ts';
+import { readImages } from './load.ts';
+import { saveArchive } from './save.ts';
 
 const BASE = { mode: 0o644, uid: 0, gid: 0, mtimeSeconds: 1_000_000_000 } as const;
 const file = (name: string, text: string): TarEntry => ({

@@ -2,8 +2,8 @@
  * `docker load` (moby image/tarexport/load.go). Reads and validates the whole archive before adding any image
  * or name, so a bad archive changes nothing.
  */
-import { decodeUtf8, deepFreeze } from '../../../lib/base';
-import { isReferenceError, parseReference, type ImageReference } from '../../../api';
+import { decodeUtf8, deepFreeze } from '../../../lib/base/index.ts';
+import { isReferenceError, parseReference, type ImageReference } from '../../../api/index.ts';
 import {
   withStatement,
   chainIdOf,
@@ -17,9 +17,9 @@ import {
   readTar,
   unpackLayer,
   layerCountError,
-} from '../../content';
-import { processing, readJson, type ArchiveFiles, type ManifestItem } from './archive-files';
-import { ociIndex } from './load-oci';
+} from '../../content/index.ts';
+import { processing, readJson, type ArchiveFiles, type ManifestItem } from './archive-files.ts';
+import { ociIndex } from './load-oci.ts';
 
 /** A validated image from the archive. */
 export interface LoadedImage {

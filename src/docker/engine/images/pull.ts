@@ -2,7 +2,7 @@
  * `docker pull` (moby distribution/pull_v2.go), either from the simulated Hub, which is static data, or from
  * a registry on the network. Gets the manifest first, then its layers (pulling.ts).
  */
-import { deepFreeze, type Wakeable, english } from '../../../lib/base';
+import { deepFreeze, type Wakeable, english } from '../../../lib/base/index.ts';
 import {
   type RegistryFailure,
   recordEvidence,
@@ -18,8 +18,8 @@ import {
   unresolvedHost,
   type ApiError,
   type ImageReference,
-} from '../../../api';
-import { readHostFile } from '../registry/host-file';
+} from '../../../api/index.ts';
+import { readHostFile } from '../registry/host-file.ts';
 import {
   findManifest,
   hubTags,
@@ -29,21 +29,21 @@ import {
   substituteManifest,
   manifestText,
   type Hub,
-} from '../../hub';
-import { layerCountError, type Image, type Layer, type Manifest } from '../../content';
-import type { Events } from '../events';
-import type { BasicAuth, RegistryHost } from '../registry/session';
-import { RegistryReader, type ManifestReader, type ReadManifest } from '../registry/reader'; // deferred
-import type { HubContents } from '../registry/hub-contents';
-import type { LayerStores } from './disk-space';
-import { noSpaceError } from './disk-space'; // deferred
-import { TagReader, type TagListener } from '../registry/tag-reader'; // deferred
-import { Pull, SMALLEST_STEP_US, type PullPlan, type PullWatcher } from './pulling'; // deferred
-import { chainsOfDiffIds, isHubName, type ImageStore } from './store';
-import { contentPullError, noPlatform, unresolved } from './remote-words'; // deferred
-import { isPublicName, offerPlaceholder } from '../../../linux/kernel';
-import { HOST_PLATFORM, isFor, withOnly, childrenOf } from '../containerd/content'; // deferred
-import { CONTAINERD_ROOT, CONTENT_STORE } from '../containerd/snapshots';
+} from '../../hub/index.ts';
+import { layerCountError, type Image, type Layer, type Manifest } from '../../content/index.ts';
+import type { Events } from '../events.ts';
+import type { BasicAuth, RegistryHost } from '../registry/session.ts';
+import { RegistryReader, type ManifestReader, type ReadManifest } from '../registry/reader.ts'; // deferred
+import type { HubContents } from '../registry/hub-contents.ts';
+import type { LayerStores } from './disk-space.ts';
+import { noSpaceError } from './disk-space.ts'; // deferred
+import { TagReader, type TagListener } from '../registry/tag-reader.ts'; // deferred
+import { Pull, SMALLEST_STEP_US, type PullPlan, type PullWatcher } from './pulling.ts'; // deferred
+import { chainsOfDiffIds, isHubName, type ImageStore } from './store.ts';
+import { contentPullError, noPlatform, unresolved } from './remote-words.ts'; // deferred
+import { isPublicName, offerPlaceholder } from '../../../linux/kernel/index.ts';
+import { HOST_PLATFORM, isFor, withOnly, childrenOf } from '../containerd/content.ts'; // deferred
+import { CONTAINERD_ROOT, CONTENT_STORE } from '../containerd/snapshots.ts';
 
 export interface RegistryState {
   /** True while the registry-down fault is active. */

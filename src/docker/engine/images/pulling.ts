@@ -2,9 +2,9 @@
  * One pull in virtual time. Layers download three at a time and are extracted in sequence, with real Docker's
  * progress lines (moby distribution/xfer). Concurrent pulls of the same reference share one instance.
  */
-import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
-import { type ApiError, type ImageReference } from '../../../api';
-import { humanSize } from '../../../lib/go-compat';
+import { MILLISECOND_US, SECOND_US } from '../../../lib/base/index.ts';
+import { type ApiError, type ImageReference } from '../../../api/index.ts';
+import { humanSize } from '../../../lib/go-compat/index.ts';
 import {
   layerFromBlob,
   digestOf,
@@ -14,11 +14,11 @@ import {
   type Layer,
   type Manifest,
   type ImageIndex,
-} from '../../content';
-import type { Descriptor, ReadManifest, RegistryReader } from '../registry/reader';
-import { shortId } from '../ids';
-import { chainsOfDiffIds, type ImageStore } from './store';
-import { EMPTY_CONFIG, childrenOf } from '../containerd/content';
+} from '../../content/index.ts';
+import type { Descriptor, ReadManifest, RegistryReader } from '../registry/reader.ts';
+import { shortId } from '../ids.ts';
+import { chainsOfDiffIds, type ImageStore } from './store.ts';
+import { EMPTY_CONFIG, childrenOf } from '../containerd/content.ts';
 
 /** Per-layer bandwidth of a classroom connection: three parallel downloads share 300 Mbit/s. */
 const DOWNLOAD_BYTES_PER_SECOND = 12_500_000;

@@ -1,5 +1,10 @@
 /** Registry errors as worded by containerd's resolver, which BuildKit and the containerd image store use. */
-import { withDefaultTag, familiarString, type ApiError, type ImageReference } from '../../../api';
+import {
+  withDefaultTag,
+  familiarString,
+  type ApiError,
+  type ImageReference,
+} from '../../../api/index.ts';
 
 const NO_ACCESS =
   'access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed';

@@ -12,11 +12,11 @@ import {
   withDefaultTag,
   type ApiError,
   type ImageReference,
-} from '../../../api';
-import type { Image } from '../../content';
-import type { Events } from '../events';
-import { shortId } from '../ids';
-import type { ImageStore } from './store';
+} from '../../../api/index.ts';
+import type { Image } from '../../content/index.ts';
+import type { Events } from '../events.ts';
+import { shortId } from '../ids.ts';
+import type { ImageStore } from './store.ts';
 
 export interface RemovedImage {
   readonly Untagged?: string;

@@ -16,14 +16,14 @@ import {
   type ApiError,
   type Filters,
   type ImageReference,
-} from '../../../api';
-import { type Image } from '../../content';
-import { compareText, parseRfc3339 } from '../../../lib/go-compat';
-import type { Events } from '../events';
-import { shortId } from '../ids';
-import { blobsGone } from './descriptors';
-import { ManifestRemover, type ImageUser, type RemovedImage } from './remove-manifest';
-import { chainsOf, type ImageStore } from './store';
+} from '../../../api/index.ts';
+import { type Image } from '../../content/index.ts';
+import { compareText, parseRfc3339 } from '../../../lib/go-compat/index.ts';
+import type { Events } from '../events.ts';
+import { shortId } from '../ids.ts';
+import { blobsGone } from './descriptors.ts';
+import { ManifestRemover, type ImageUser, type RemovedImage } from './remove-manifest.ts';
+import { chainsOf, type ImageStore } from './store.ts';
 
 /** A conflict that blocks deleting an image. Force overrides soft conflicts. */
 interface Conflict {

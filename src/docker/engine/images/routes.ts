@@ -1,5 +1,5 @@
 /** The `/images` and `/distribution` API routes (moby `api/server/router/image`, `distribution`). */
-import { english } from '../../../lib/base';
+import { english } from '../../../lib/base/index.ts';
 import {
   familiarString,
   filterValues,
@@ -23,27 +23,31 @@ import {
   type ReferenceReader,
   type Router,
   type RouteParams,
-} from '../../../api';
-import type { Image } from '../../content';
-import { IMAGE_NOT_INSPECTED, MORE_IMAGE_FILTERS, TAGS_STRICTLY } from '../../../api/versions';
-import { giveName, nameOf } from '../containers/commit'; // deferred
-import type { EngineCore } from '../core';
-import { untilFilter } from '../system/time-filter';
-import { importFromRequest } from './import-routes'; // deferred
-import { basicAuth, credentialsOf } from '../registry/credentials';
-import { platformMismatch, refusePlatform, normalised } from '../build/dockerfile/platform';
-import { descriptorOf, manifestsOf } from './descriptors'; // deferred
-import type { PullWatcher } from './pulling';
-import { ImageRemover } from './remove'; // deferred
-import { ManifestRemover, type ImageUser } from './remove-manifest'; // deferred
-import { answerAttestations, contentDetails } from '../containerd/inspect'; // deferred
-import { listContent } from '../containerd/list';
-import { askedPlatforms, findVariant } from '../containerd/platforms'; // deferred
-import { pruneContent, removePlatforms } from '../containerd/prune'; // deferred
-import { ambiguousName } from './store';
-import { withUsage } from './usage';
-import { inspectedFor, listedFor } from './versions';
-import { IMAGE_FILTERS, imageHistory, inspectImage, listImages } from './view';
+} from '../../../api/index.ts';
+import type { Image } from '../../content/index.ts';
+import {
+  IMAGE_NOT_INSPECTED,
+  MORE_IMAGE_FILTERS,
+  TAGS_STRICTLY,
+} from '../../../api/versions/index.ts';
+import { giveName, nameOf } from '../containers/commit.ts'; // deferred
+import type { EngineCore } from '../core.ts';
+import { untilFilter } from '../system/time-filter.ts';
+import { importFromRequest } from './import-routes.ts'; // deferred
+import { basicAuth, credentialsOf } from '../registry/credentials.ts';
+import { platformMismatch, refusePlatform, normalised } from '../build/dockerfile/platform.ts';
+import { descriptorOf, manifestsOf } from './descriptors.ts'; // deferred
+import type { PullWatcher } from './pulling.ts';
+import { ImageRemover } from './remove.ts'; // deferred
+import { ManifestRemover, type ImageUser } from './remove-manifest.ts'; // deferred
+import { answerAttestations, contentDetails } from '../containerd/inspect.ts'; // deferred
+import { listContent } from '../containerd/list.ts';
+import { askedPlatforms, findVariant } from '../containerd/platforms.ts'; // deferred
+import { pruneContent, removePlatforms } from '../containerd/prune.ts'; // deferred
+import { ambiguousName } from './store.ts';
+import { withUsage } from './usage.ts';
+import { inspectedFor, listedFor } from './versions.ts';
+import { IMAGE_FILTERS, imageHistory, inspectImage, listImages } from './view.ts';
 
 /**
  * Streams a pull's progress to one client. An error before the first line is sent as a plain error response.

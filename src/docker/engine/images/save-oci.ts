@@ -3,10 +3,10 @@
  * referenced from manifest.json and repositories, which older engines read. Entries are sorted as in a
  * directory walk.
  */
-import { encodeUtf8 } from '../../../lib/base';
-import { familiarName, familiarString, fullName, withDefaultTag } from '../../../api';
-import { compareText, goJson } from '../../../lib/go-compat';
-import { configIdOf, configTextOf, digestOf, layerTar } from '../../content';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { familiarName, familiarString, fullName, withDefaultTag } from '../../../api/index.ts';
+import { compareText, goJson } from '../../../lib/go-compat/index.ts';
+import { configIdOf, configTextOf, digestOf, layerTar } from '../../content/index.ts';
 import {
   addFile,
   addFolder,
@@ -16,7 +16,7 @@ import {
   sortedTar,
   type SavedFiles,
   type SavedImage,
-} from './save';
+} from './save.ts';
 
 const MEDIA = 'application/vnd.oci.image';
 const blobPath = (digest: string) => `blobs/${digest.replace(':', '/')}`;

@@ -2,9 +2,9 @@
  * `docker save` (moby image/tarexport/save.go). The archive holds each layer in a directory named after its
  * v1 ID, plus the configs, manifest.json and repositories. Entries are sorted as in a directory walk.
  */
-import { encodeUtf8 } from '../../../lib/base';
-import { familiarName, type ImageReference } from '../../../api';
-import { compareText, goJson, parseRfc3339 } from '../../../lib/go-compat';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { familiarName, type ImageReference } from '../../../api/index.ts';
+import { compareText, goJson, parseRfc3339 } from '../../../lib/go-compat/index.ts';
 import {
   digestOf,
   withNames,
@@ -17,8 +17,8 @@ import {
   layerTar,
   writeTar,
   type TarEntry,
-} from '../../content';
-import { chainsOf } from './store';
+} from '../../content/index.ts';
+import { chainsOf } from './store.ts';
 
 /** An image with the names that it is saved under. */
 export interface SavedImage {

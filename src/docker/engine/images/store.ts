@@ -14,8 +14,8 @@ import {
   type ApiError,
   type ImageReference,
   type ReferenceReader,
-} from '../../../api';
-import { encodeUtf8, oncePer } from '../../../lib/base';
+} from '../../../api/index.ts';
+import { encodeUtf8, oncePer } from '../../../lib/base/index.ts';
 import {
   blobOf,
   chainIdOf,
@@ -25,16 +25,16 @@ import {
   type Image,
   type Layer,
   type ImageIndex,
-} from '../../content';
-import { manifestText } from '../../hub';
-import { layerPadding } from '../files/blocks';
+} from '../../content/index.ts';
+import { manifestText } from '../../hub/index.ts';
+import { layerPadding } from '../files/blocks.ts';
 import {
   OLDEST,
   valueIn,
   CONTAINERD_STORE,
   type ByRelease,
   type Release,
-} from '../../../api/versions';
+} from '../../../api/versions/index.ts';
 import {
   HOST_PLATFORM,
   blobsOf,
@@ -47,8 +47,8 @@ import {
   totalSize,
   withOciManifest,
   type ContentBlob,
-} from '../containerd/content'; // deferred
-import { SnapshotNumbers, type Unpacked } from '../containerd/snapshots';
+} from '../containerd/content.ts'; // deferred
+import { SnapshotNumbers, type Unpacked } from '../containerd/snapshots.ts';
 
 /**
  * The error for a name that could be mistaken for the start of a digest (moby `reference/store.go:

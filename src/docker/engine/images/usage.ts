@@ -1,7 +1,7 @@
 /** Image usage: shared size and container counts (moby `daemon/images/image_list.go`). */
-import type { ImageSummary } from '../../../api';
-import type { EngineCore } from '../core';
-import { chainsOf } from './store';
+import type { ImageSummary } from '../../../api/index.ts';
+import type { EngineCore } from '../core.ts';
+import { chainsOf } from './store.ts';
 
 export function withUsage(core: EngineCore, summaries: readonly ImageSummary[]): ImageSummary[] {
   const { images, containers } = core.disk;

@@ -2,14 +2,14 @@
  * Image responses for each API version (moby `api/server/router/image/image_routes.go`,
  * `inspect_response.go`). Deprecated fields are omitted, and newer fields are hidden from older clients.
  */
-import type { ApiCall, ImageSummary } from '../../../api';
-import type { ContainerConfig } from '../../content';
+import type { ApiCall, ImageSummary } from '../../../api/index.ts';
+import type { ContainerConfig } from '../../content/index.ts';
 import {
   IMAGE_CONFIG_IS_OCI,
   INCLUDES_EMPTY_CONTAINER,
   BACKFILLS_LEGACY_FIELDS,
-} from '../../../api/versions';
-import { sortedConfig, ociConfig, sortedDeeply } from '../go-order';
+} from '../../../api/versions/index.ts';
+import { sortedConfig, ociConfig, sortedDeeply } from '../go-order.ts';
 
 /** An item of `GET /images/json` or of `/system/df`. */
 export function summaryFor(call: ApiCall, summary: ImageSummary): Partial<ImageSummary> {

@@ -1,5 +1,5 @@
 /** Response bodies for `GET /images/json`, `/images/NAME/json` and `/images/NAME/history`. */
-import { LinearRegExp, memoized } from '../../../lib/base';
+import { LinearRegExp, memoized } from '../../../lib/base/index.ts';
 import {
   familiarName,
   familiarString,
@@ -13,12 +13,12 @@ import {
   type Filters,
   type ImageReference,
   type ImageSummary,
-} from '../../../api';
-import { sha256Hex, type Image } from '../../content';
-import { formatTime, parseRfc3339 } from '../../../lib/go-compat';
-import { orderedConfig } from '../go-order';
-import { descriptorOf } from './descriptors'; // deferred
-import { chainsOf, packedBytes, type ImageStore } from './store';
+} from '../../../api/index.ts';
+import { sha256Hex, type Image } from '../../content/index.ts';
+import { formatTime, parseRfc3339 } from '../../../lib/go-compat/index.ts';
+import { orderedConfig } from '../go-order.ts';
+import { descriptorOf } from './descriptors.ts'; // deferred
+import { chainsOf, packedBytes, type ImageStore } from './store.ts';
 
 function unixSeconds(time: string): number {
   return Math.floor((parseRfc3339(time) ?? 0) / 1_000_000);

@@ -2,18 +2,18 @@
  * Network setup at daemon startup: restores the saved networks, and creates the default bridge from the daemon's
  * settings (moby `daemon/daemon_unix.go`, configureNetworking).
  */
-import { isApiError, type ApiError } from '../../../api';
-import { assert } from '../../../lib/base';
-import { formatPrefix, parseCidr, prefixHas, type WallClock } from '../../../linux/kernel';
-import type { DaemonSettings } from '../settings';
-import { makeNetwork, type BridgeMaker } from './bridges';
+import { isApiError, type ApiError } from '../../../api/index.ts';
+import { assert } from '../../../lib/base/index.ts';
+import { formatPrefix, parseCidr, prefixHas, type WallClock } from '../../../linux/kernel/index.ts';
+import type { DaemonSettings } from '../settings.ts';
+import { makeNetwork, type BridgeMaker } from './bridges.ts';
 import {
   plainConfiguration,
   type IpamConfig,
   type NetworkConfiguration,
-} from './network-configuration';
-import type { NetworkDisk } from './network-disk';
-import type { NetworkRecord } from './records';
+} from './network-configuration.ts';
+import type { NetworkDisk } from './network-disk.ts';
+import type { NetworkRecord } from './records.ts';
 
 interface BootHost extends BridgeMaker {
   readonly clock: WallClock;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Lab } from './harness';
+import { Lab } from './harness.ts';
 
 const OWNER = { pid: 1, program: 'nginx' };
 

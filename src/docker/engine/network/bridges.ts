@@ -2,20 +2,26 @@
  * Bridge networks (libnetwork `drivers/bridge`): the predefined ones, user-defined ones, and docker_gwbridge,
  * which is created when a sandbox on an overlay network first needs external connectivity.
  */
-import type { ApiError, Labels } from '../../../api';
-import { isApiError } from '../../../api';
-import type { NetworkStack } from '../../../linux/kernel';
-import { hexBytes, ESP_BYTES, VXLAN_BYTES, linkLocalOf, parseCidr } from '../../../linux/kernel';
-import type { Runtime } from '../../../lib/base';
-import { newId } from '../ids';
-import { recordSubnetRefusal } from './evidence'; // deferred
-import { AddressPool, type PoolBook } from './ipam';
-import { isIPv6, subnet6Of } from './ipam6';
-import { bridgeRuleFailure } from './missing-chains';
-import { NameBook } from './name-book';
-import type { NetworkConfiguration } from './network-configuration';
-import type { SavedNetwork } from './network-disk';
-import type { NetworkRecord } from './records';
+import type { ApiError, Labels } from '../../../api/index.ts';
+import { isApiError } from '../../../api/index.ts';
+import type { NetworkStack } from '../../../linux/kernel/index.ts';
+import {
+  hexBytes,
+  ESP_BYTES,
+  VXLAN_BYTES,
+  linkLocalOf,
+  parseCidr,
+} from '../../../linux/kernel/index.ts';
+import type { Runtime } from '../../../lib/base/index.ts';
+import { newId } from '../ids.ts';
+import { recordSubnetRefusal } from './evidence.ts'; // deferred
+import { AddressPool, type PoolBook } from './ipam.ts';
+import { isIPv6, subnet6Of } from './ipam6.ts';
+import { bridgeRuleFailure } from './missing-chains.ts';
+import { NameBook } from './name-book.ts';
+import type { NetworkConfiguration } from './network-configuration.ts';
+import type { SavedNetwork } from './network-disk.ts';
+import type { NetworkRecord } from './records.ts';
 
 /** Dependencies for creating networks. */
 export interface BridgeMaker {

@@ -2,9 +2,9 @@
  * Connecting containers to networks and disconnecting them (moby `daemon/container_operations.go`
  * ConnectToNetwork, DisconnectFromNetwork).
  */
-import { type ApiError, type EndpointSettings } from '../../../api';
-import { STAYS_ON_HOST, valueIn } from '../../../api/versions';
-import type { AttachEnd, ContainerDirectory, ContainerFace, SwarmNetworks } from './contract';
+import { type ApiError, type EndpointSettings } from '../../../api/index.ts';
+import { STAYS_ON_HOST, valueIn } from '../../../api/versions/index.ts';
+import type { AttachEnd, ContainerDirectory, ContainerFace, SwarmNetworks } from './contract.ts';
 import {
   CONFLICT_HOST,
   checkEndpoint,
@@ -12,9 +12,9 @@ import {
   isPredefined,
   newAttachment,
   addOwnNames,
-} from './endpoint-rules';
-import type { ContainerState, NetworkRecord } from './records';
-import { type SandboxHost, joinNetwork, leaveNetwork } from './sandboxes';
+} from './endpoint-rules.ts';
+import type { ContainerState, NetworkRecord } from './records.ts';
+import { type SandboxHost, joinNetwork, leaveNetwork } from './sandboxes.ts';
 
 export interface ConnectHost extends SandboxHost {
   readonly directory: ContainerDirectory;

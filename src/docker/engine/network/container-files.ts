@@ -1,9 +1,14 @@
 /** Containers' /etc/hosts and /etc/resolv.conf (libnetwork `etchosts`, `resolvconf`). */
-import { IPV6_HOSTS, RESOLV_CONF_NOTES, valueIn, type Release } from '../../../api/versions';
-import { memoized } from '../../../lib/base';
-import type { ContainerDirectory } from './contract';
-import type { ContainerState } from './records';
-import type { DaemonSettings } from '../settings';
+import {
+  IPV6_HOSTS,
+  RESOLV_CONF_NOTES,
+  valueIn,
+  type Release,
+} from '../../../api/versions/index.ts';
+import { memoized } from '../../../lib/base/index.ts';
+import type { ContainerDirectory } from './contract.ts';
+import type { ContainerState } from './records.ts';
+import type { DaemonSettings } from '../settings.ts';
 
 const LOCALHOST = ['127.0.0.1\tlocalhost', '::1\tlocalhost ip6-localhost ip6-loopback'];
 const MULTICAST = ['ff02::1\tip6-allnodes', 'ff02::2\tip6-allrouters'];

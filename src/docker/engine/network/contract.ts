@@ -13,7 +13,7 @@ import type {
   NetworkResource,
   PortConfig,
   PortSummary,
-} from '../../../api';
+} from '../../../api/index.ts';
 
 /** The network subsystem's interface to the engine's containers. */
 export interface ContainerDirectory {

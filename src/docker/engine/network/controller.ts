@@ -8,7 +8,7 @@ import {
   OLDEST,
   valueIn,
   type Release,
-} from '../../../api/versions';
+} from '../../../api/versions/index.ts';
 import {
   recordEvidence,
   type ApiCall,
@@ -21,17 +21,17 @@ import {
   type PortSummary,
   dispatch,
   isApiError,
-} from '../../../api';
-import { type Runtime } from '../../../lib/base';
+} from '../../../api/index.ts';
+import { type Runtime } from '../../../lib/base/index.ts';
 import {
   type NamespaceFiles,
   type NetworkStack,
   type WallClock,
   parseCidr,
-} from '../../../linux/kernel';
-import { type BridgeMaker, GWBRIDGE_OPTIONS, makeNetwork, removeBridge } from './bridges';
-import { connectContainer, disconnectContainer } from './connecting'; // deferred
-import { hostsFile, linkLines, resolvConf } from './container-files';
+} from '../../../linux/kernel/index.ts';
+import { type BridgeMaker, GWBRIDGE_OPTIONS, makeNetwork, removeBridge } from './bridges.ts';
+import { connectContainer, disconnectContainer } from './connecting.ts'; // deferred
+import { hostsFile, linkLines, resolvConf } from './container-files.ts';
 import type {
   AttachEnd,
   ContainerDirectory,
@@ -45,27 +45,27 @@ import type {
   StartedSandbox,
   SwarmNetworks,
   TableEvent,
-} from './contract';
+} from './contract.ts';
 import {
   checkEndpoint,
   isPredefined,
   networkOfMode,
   newAttachment,
   addOwnNames,
-} from './endpoint-rules';
-import { refuseEndpoints } from './endpoint-settings';
-import { NETWORK_ROUTES, allViews } from './handlers';
-import { PoolBook } from './ipam';
-import { ServiceRegistry } from './mesh-services';
-import { type NetworkConfiguration, plainConfiguration } from './network-configuration';
-import { NetworkDisk } from './network-disk';
-import type { NetworkHost } from './network-host';
-import { newId } from '../ids';
-import { Overlays } from './overlays';
-import { PortBook } from './ports';
-import { driverFlaw } from './driver-rules';
-import { pruneNetworks } from './prune';
-import type { ContainerState, EndpointState, NetworkRecord } from './records';
+} from './endpoint-rules.ts';
+import { refuseEndpoints } from './endpoint-settings.ts';
+import { NETWORK_ROUTES, allViews } from './handlers.ts';
+import { PoolBook } from './ipam.ts';
+import { ServiceRegistry } from './mesh-services.ts';
+import { type NetworkConfiguration, plainConfiguration } from './network-configuration.ts';
+import { NetworkDisk } from './network-disk.ts';
+import type { NetworkHost } from './network-host.ts';
+import { newId } from '../ids.ts';
+import { Overlays } from './overlays.ts';
+import { PortBook } from './ports.ts';
+import { driverFlaw } from './driver-rules.ts';
+import { pruneNetworks } from './prune.ts';
+import type { ContainerState, EndpointState, NetworkRecord } from './records.ts';
 import {
   type SandboxHost,
   bindNamespace,
@@ -75,10 +75,10 @@ import {
   joinNetwork,
   openSandbox,
   renameEndpoints,
-} from './sandboxes';
-import { networkView, portSummaries, settingsView } from './views';
-import type { DaemonSettings } from '../settings';
-import { bootNetworks } from './boot';
+} from './sandboxes.ts';
+import { networkView, portSummaries, settingsView } from './views.ts';
+import type { DaemonSettings } from '../settings.ts';
+import { bootNetworks } from './boot.ts';
 
 export interface NetworkOptions {
   readonly runtime: Runtime;

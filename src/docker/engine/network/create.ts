@@ -10,20 +10,20 @@ import {
   decodeBody,
   isApiError,
   NOTICES,
-} from '../../../api';
-import type { Shape } from '../../../lib/go-compat';
-import { SECOND_US, type Runtime, type Wakeable } from '../../../lib/base';
-import { sha256Hex } from '../../content';
-import { formatAddress6, parseCidr } from '../../../linux/kernel';
-import { NEW_NETWORK, valueIn } from '../../../api/versions';
-import { isPredefined } from './endpoint-rules';
-import { checkSubnets } from './ipam';
-import { ipamFlaw } from './ipam-flaws';
-import { isIPv6 } from './ipam6';
-import type { IpamConfig, NetworkConfiguration } from './network-configuration';
-import type { NetworkHost } from './network-host';
-import { noticeNetwork } from './notices';
-import type { NetworkRecord } from './records';
+} from '../../../api/index.ts';
+import type { Shape } from '../../../lib/go-compat/index.ts';
+import { SECOND_US, type Runtime, type Wakeable } from '../../../lib/base/index.ts';
+import { sha256Hex } from '../../content/index.ts';
+import { formatAddress6, parseCidr } from '../../../linux/kernel/index.ts';
+import { NEW_NETWORK, valueIn } from '../../../api/versions/index.ts';
+import { isPredefined } from './endpoint-rules.ts';
+import { checkSubnets } from './ipam.ts';
+import { ipamFlaw } from './ipam-flaws.ts';
+import { isIPv6 } from './ipam6.ts';
+import type { IpamConfig, NetworkConfiguration } from './network-configuration.ts';
+import type { NetworkHost } from './network-host.ts';
+import { noticeNetwork } from './notices.ts';
+import type { NetworkRecord } from './records.ts';
 
 const CREATE: Shape = {
   struct: 'types.NetworkCreateRequest',

@@ -2,11 +2,11 @@
  * Driver validation of new networks (libnetwork `drivers/bridge/bridge.go`: validate and conflicts,
  * `drivers/macvlan/macvlan_network.go`).
  */
-import type { ApiError, Labels } from '../../../api';
-import { parseCidr } from '../../../linux/kernel';
-import { isIPv6, overlap6, subnet6Of } from './ipam6';
-import type { NetworkConfiguration } from './network-configuration';
-import type { NetworkHost } from './network-host';
+import type { ApiError, Labels } from '../../../api/index.ts';
+import { parseCidr } from '../../../linux/kernel/index.ts';
+import { isIPv6, overlap6, subnet6Of } from './ipam6.ts';
+import type { NetworkConfiguration } from './network-configuration.ts';
+import type { NetworkHost } from './network-host.ts';
 
 const BRIDGE_NAME = 'com.docker.network.bridge.name';
 /** IFNAMSIZ without the terminating NUL. */

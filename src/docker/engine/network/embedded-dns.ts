@@ -3,11 +3,11 @@
  * `sandbox.go` ResolveName). Resolves names on the container's own networks and forwards everything else to
  * the servers of `--dns`, daemon.json or the host.
  */
-import type { Runtime } from '../../../lib/base';
-import type { NameAnswer, NameServer, RecordType } from '../../../linux/kernel';
-import type { DaemonSettings } from '../settings';
-import { hostServers } from './container-files';
-import type { ContainerState, NetworkRecord } from './records';
+import type { Runtime } from '../../../lib/base/index.ts';
+import type { NameAnswer, NameServer, RecordType } from '../../../linux/kernel/index.ts';
+import type { DaemonSettings } from '../settings.ts';
+import { hostServers } from './container-files.ts';
+import type { ContainerState, NetworkRecord } from './records.ts';
 
 /** The part of the network controller that the DNS server needs. */
 export interface NameSource {

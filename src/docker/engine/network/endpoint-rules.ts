@@ -2,13 +2,13 @@
  * Rules for connecting containers to networks, with the error messages of moby
  * `daemon/container_operations.go` and `runconfig/errors.go`.
  */
-import type { ApiError, EndpointSettings } from '../../../api';
-import { REPORTS_ALL_NETWORK_ERRORS, valueIn, type Release } from '../../../api/versions';
-import type { ContainerNetworking } from './contract';
-import { isIPv6 } from './ipam6';
-import { inUserSubnet } from './bridges';
-import { isPredefined, settingsFlaw } from './endpoint-settings';
-import type { Attachment, ContainerState, NetworkRecord } from './records';
+import type { ApiError, EndpointSettings } from '../../../api/index.ts';
+import { REPORTS_ALL_NETWORK_ERRORS, valueIn, type Release } from '../../../api/versions/index.ts';
+import type { ContainerNetworking } from './contract.ts';
+import { isIPv6 } from './ipam6.ts';
+import { inUserSubnet } from './bridges.ts';
+import { isPredefined, settingsFlaw } from './endpoint-settings.ts';
+import type { Attachment, ContainerState, NetworkRecord } from './records.ts';
 
 export const CONFLICT_HOST: ApiError = Object.freeze({
   status: 400,

@@ -2,18 +2,18 @@
  * Endpoint settings validation that reports all errors at once (moby `daemon/container_operations.go:
  * validateEndpointSettings`, `api/types/network/endpoint.go`).
  */
-import type { ApiError, EndpointSettings } from '../../../api';
+import type { ApiError, EndpointSettings } from '../../../api/index.ts';
 import {
   REPORTS_ALL_NETWORK_ERRORS,
   valueIn,
   STATIC_ADDRESS_IN_ANY_SUBNET,
   type Release,
-} from '../../../api/versions';
-import { parseAddress, parseAddress6, parseCidr } from '../../../linux/kernel';
-import { inUserSubnet } from './bridges';
-import type { ContainerNetworking } from './contract';
-import { isIPv6 } from './ipam6';
-import type { NetworkRecord } from './records';
+} from '../../../api/versions/index.ts';
+import { parseAddress, parseAddress6, parseCidr } from '../../../linux/kernel/index.ts';
+import { inUserSubnet } from './bridges.ts';
+import type { ContainerNetworking } from './contract.ts';
+import { isIPv6 } from './ipam6.ts';
+import type { NetworkRecord } from './records.ts';
 
 const ONLY_OWN = 'user specified IP address is supported on user defined networks only';
 const NO_ALIAS = 'network-scoped alias is supported only for containers in user defined networks';

@@ -1,7 +1,7 @@
 /** The engine's evidence about ports and subnets that it couldn't allocate. */
-import { recordEvidence } from '../../../api';
-import { parseCidr, prefixesOverlap, type NetworkStack } from '../../../linux/kernel';
-import type { NetworkRecord, PortRequest } from './records';
+import { recordEvidence } from '../../../api/index.ts';
+import { parseCidr, prefixesOverlap, type NetworkStack } from '../../../linux/kernel/index.ts';
+import type { NetworkRecord, PortRequest } from './records.ts';
 
 export function recordPortRefusal(
   stack: NetworkStack,

@@ -1,6 +1,6 @@
 /** Requests and responses recorded from a real engine. */
 import { expect, test } from 'vitest';
-import { Lab } from './harness';
+import { Lab } from './harness.ts';
 
 function one() {
   const lab = new Lab(1);

@@ -7,7 +7,7 @@ import {
   BACKFILLS_LEGACY_FIELDS,
   FILTERS_NETWORKS_BY_USE,
   valueIn,
-} from '../../../api/versions';
+} from '../../../api/versions/index.ts';
 import {
   recordEvidence,
   type ApiCall,
@@ -31,19 +31,19 @@ import {
   queryBool,
   route,
   unknownFilter,
-} from '../../../api';
-import { compareText, goQuote, type Shape } from '../../../lib/go-compat';
-import { untilFilter } from '../system/time-filter';
-import { attachContainer, connectContainer, disconnectContainer } from './connecting'; // deferred
-import type { AttachEnd, RemovalEnd } from './contract';
-import { createNetwork } from './create'; // deferred
-import { noticeEndpoint } from './notices'; // deferred
-import { isPredefined } from './endpoint-rules';
-import { isChosen, pruneNetworks, removeNetwork } from './prune';
-import type { NetworkHost } from './network-host';
-import type { NetworkRecord } from './records';
-import { inspectedNetwork } from './status'; // deferred
-import { networkView, swarmNetworkView } from './views';
+} from '../../../api/index.ts';
+import { compareText, goQuote, type Shape } from '../../../lib/go-compat/index.ts';
+import { untilFilter } from '../system/time-filter.ts';
+import { attachContainer, connectContainer, disconnectContainer } from './connecting.ts'; // deferred
+import type { AttachEnd, RemovalEnd } from './contract.ts';
+import { createNetwork } from './create.ts'; // deferred
+import { noticeEndpoint } from './notices.ts'; // deferred
+import { isPredefined } from './endpoint-rules.ts';
+import { isChosen, pruneNetworks, removeNetwork } from './prune.ts';
+import type { NetworkHost } from './network-host.ts';
+import type { NetworkRecord } from './records.ts';
+import { inspectedNetwork } from './status.ts'; // deferred
+import { networkView, swarmNetworkView } from './views.ts';
 
 const BAD_DANGLING =
   "invalid value for filter 'dangling', must be " + '"true" (or "1"), or "false" (or "0")';

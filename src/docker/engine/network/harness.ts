@@ -2,14 +2,14 @@
  * Test harness: the network subsystems of a few engines on one LAN, with tables shared instantly between all
  * nodes. Not part of the product.
  */
-import { type Runtime, type Wakeable, deepClone } from '../../../lib/base';
+import { type Runtime, type Wakeable, deepClone } from '../../../lib/base/index.ts';
 import {
   ApiCall,
   type Envelope,
   type HopRecord,
   type Network,
   type PortConfig,
-} from '../../../api';
+} from '../../../api/index.ts';
 import {
   attempt,
   type LanPort,
@@ -18,8 +18,8 @@ import {
   type OpenFile,
   SysError,
   WallClock,
-} from '../../../linux/kernel';
-import { decodeUtf8, encodeUtf8, Runtime as Clock } from '../../../lib/base';
+} from '../../../linux/kernel/index.ts';
+import { decodeUtf8, encodeUtf8, Runtime as Clock } from '../../../lib/base/index.ts';
 import type {
   ContainerDirectory,
   ContainerFace,
@@ -28,9 +28,9 @@ import type {
   NetworkEventSink,
   TableEvent,
   TableName,
-} from './contract';
-import { NetworkController } from './controller';
-import { NetworkDisk } from './network-disk';
+} from './contract.ts';
+import { NetworkController } from './controller.ts';
+import { NetworkDisk } from './network-disk.ts';
 
 const OWNER = { pid: 1, program: 'test' };
 const NOBODY = undefined as never;

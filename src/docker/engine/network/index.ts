@@ -1,3 +1,3 @@
-export type * from './contract';
-export { NetworkController } from './controller';
-export { NetworkDisk } from './network-disk';
+export type * from './contract.ts';
+export { NetworkController } from './controller.ts';
+export { NetworkDisk } from './network-disk.ts';

@@ -1,7 +1,12 @@
 /** IPAM validation for new networks that reports all errors at once (moby `api/types/network/ipam.go`). */
-import { formatAddress, formatAddress6, parseAddress, parseAddress6 } from '../../../linux/kernel';
-import { joined } from './endpoint-settings';
-import type { IpamConfig } from './network-configuration';
+import {
+  formatAddress,
+  formatAddress6,
+  parseAddress,
+  parseAddress6,
+} from '../../../linux/kernel/index.ts';
+import { joined } from './endpoint-settings.ts';
+import type { IpamConfig } from './network-configuration.ts';
 
 interface Address {
   readonly six: boolean;

@@ -3,7 +3,7 @@
  * and the lowest free address of each. Swarm networks get their subnets and addresses from the managers;
  * their pools are registered here only to keep local networks from overlapping them.
  */
-import type { ApiError } from '../../../api';
+import type { ApiError } from '../../../api/index.ts';
 import {
   formatAddress,
   formatPrefix,
@@ -13,7 +13,7 @@ import {
   prefixSize,
   prefixesOverlap,
   type Prefix,
-} from '../../../linux/kernel';
+} from '../../../linux/kernel/index.ts';
 
 type PoolSettings = readonly { readonly base: string; readonly size: number }[];
 

@@ -1,13 +1,13 @@
 /** IPv6 subnets and addresses of networks, allocated the same way as IPv4 ones (libnetwork `ipam`). */
-import type { ApiError } from '../../../api';
+import type { ApiError } from '../../../api/index.ts';
 import {
   formatAddress6,
   parseAddress6,
   parseCidr6,
   prefixHas6,
   type Prefix6,
-} from '../../../linux/kernel';
-import type { IpamConfig } from './network-configuration';
+} from '../../../linux/kernel/index.ts';
+import type { IpamConfig } from './network-configuration.ts';
 
 const IN_USE: ApiError = Object.freeze({ status: 403, message: 'Address already in use' });
 const EXHAUSTED: ApiError = Object.freeze({

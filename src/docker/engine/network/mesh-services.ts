@@ -3,17 +3,17 @@
  * `service_linux.go`, `agent.go`). Each node publishes its own tasks in the gossiped endpoint table, and
  * learns about other nodes' tasks from it. `linux/kernel/net/path.ts` routes requests by the resulting rules.
  */
-import type { PortConfig } from '../../../api';
+import type { PortConfig } from '../../../api/index.ts';
 import {
   attempt,
   IpvsService,
   type ListenSocket,
   type NetNamespace,
   SysError,
-} from '../../../linux/kernel';
-import type { EndpointRecord, TableEvent } from './contract';
-import type { OverlayHost, Overlays } from './overlays';
-import type { ContainerState, EndpointState, NetworkRecord } from './records';
+} from '../../../linux/kernel/index.ts';
+import type { EndpointRecord, TableEvent } from './contract.ts';
+import type { OverlayHost, Overlays } from './overlays.ts';
+import type { ContainerState, EndpointState, NetworkRecord } from './records.ts';
 
 export interface ServiceHost extends OverlayHost {
   readonly overlays: Overlays;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { deepClone } from '../../../lib/base';
-import { Lab, swarmNetwork, taskConfig } from './harness';
+import { deepClone } from '../../../lib/base/index.ts';
+import { Lab, swarmNetwork, taskConfig } from './harness.ts';
 
 const OWNER = { pid: 1, program: 'nginx' };
 const PORTS = [

@@ -2,9 +2,9 @@
  * The errors of a daemon whose iptables chains were deleted (libnetwork `iptabler/network.go` and `port.go`).
  * Each function reports the first rule that Docker would fail to add.
  */
-import type { ApiError } from '../../../api';
-import type { NetNamespace } from '../../../linux/kernel';
-import type { PortRequest, PortTarget } from './records';
+import type { ApiError } from '../../../api/index.ts';
+import type { NetNamespace } from '../../../linux/kernel/index.ts';
+import type { PortRequest, PortTarget } from './records.ts';
 
 const SETUP = 'Failed to Setup IP tables: ';
 const STAGE_1 = 'DOCKER-ISOLATION-STAGE-1';

@@ -1,5 +1,5 @@
 /** Configuration of a local network (libnetwork `drivers/bridge` networkConfiguration). */
-import type { Labels } from '../../../api';
+import type { Labels } from '../../../api/index.ts';
 
 /** An entry of `IPAM.Config`; unspecified fields are absent. */
 export interface IpamConfig {

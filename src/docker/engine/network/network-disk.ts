@@ -2,8 +2,8 @@
  * Network state that survives a power loss (/var/lib/docker/network): local networks, and the networks each
  * container should be connected to.
  */
-import type { NetworkConfiguration } from './network-configuration';
-import type { ContainerState } from './records';
+import type { NetworkConfiguration } from './network-configuration.ts';
+import type { ContainerState } from './records.ts';
 
 export interface SavedNetwork {
   readonly id: string;

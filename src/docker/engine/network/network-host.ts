@@ -1,11 +1,11 @@
 /** The controller interface used by the `/networks` routes and by driver validation. */
-import { type Release } from '../../../api/versions';
-import type { ApiError, NetworkResource } from '../../../api';
-import type { ConnectHost } from './connecting';
-import type { NetworkConfiguration } from './network-configuration';
-import type { PruneHost } from './prune';
-import type { NetworkRecord } from './records';
-import type { DaemonSettings } from '../settings';
+import { type Release } from '../../../api/versions/index.ts';
+import type { ApiError, NetworkResource } from '../../../api/index.ts';
+import type { ConnectHost } from './connecting.ts';
+import type { NetworkConfiguration } from './network-configuration.ts';
+import type { PruneHost } from './prune.ts';
+import type { NetworkRecord } from './records.ts';
+import type { DaemonSettings } from '../settings.ts';
 
 export interface NetworkHost extends ConnectHost, PruneHost {
   /** The engine release. */

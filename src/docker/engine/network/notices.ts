@@ -1,6 +1,6 @@
 /** Notices for network and endpoint settings whose effect isn't simulated. */
-import { NOTICES, type Labels } from '../../../api';
-import type { Runtime } from '../../../lib/base';
+import { NOTICES, type Labels } from '../../../api/index.ts';
+import type { Runtime } from '../../../lib/base/index.ts';
 
 /** The simulated driver options, as KEY=VALUE without the `com.docker.network.` prefix. */
 const SIMULATED = [

@@ -4,17 +4,17 @@
  * address. Ingress exists as long as the node is in the swarm; other overlays exist only while a local
  * container uses them.
  */
-import { type ApiError, type Network, isApiError } from '../../../api';
-import { withWording } from '../../../api/versions';
-import { SECOND_US, SharedBase, SharedMap, oncePer, type Mask } from '../../../lib/base';
-import { parseCidr } from '../../../linux/kernel';
-import { recordSubnetRefusal } from './evidence'; // deferred
-import { overlayMtu } from './bridges';
-import type { EndpointTables, NodeAttachment, PeerRecord, TableEvent } from './contract';
-import type { AddressPool, PoolBook } from './ipam';
-import { NameBook } from './name-book';
-import type { ContainerState, EndpointState, NetworkRecord } from './records';
-import { type SandboxHost, bindNamespace, deleteNamespace, plug, unplug } from './sandboxes';
+import { type ApiError, type Network, isApiError } from '../../../api/index.ts';
+import { withWording } from '../../../api/versions/index.ts';
+import { SECOND_US, SharedBase, SharedMap, oncePer, type Mask } from '../../../lib/base/index.ts';
+import { parseCidr } from '../../../linux/kernel/index.ts';
+import { recordSubnetRefusal } from './evidence.ts'; // deferred
+import { overlayMtu } from './bridges.ts';
+import type { EndpointTables, NodeAttachment, PeerRecord, TableEvent } from './contract.ts';
+import type { AddressPool, PoolBook } from './ipam.ts';
+import { NameBook } from './name-book.ts';
+import type { ContainerState, EndpointState, NetworkRecord } from './records.ts';
+import { type SandboxHost, bindNamespace, deleteNamespace, plug, unplug } from './sandboxes.ts';
 
 /** Services on the overlays and the routing mesh; see `mesh-services.ts`. */
 export interface OverlayServices {

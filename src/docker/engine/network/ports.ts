@@ -2,17 +2,17 @@
  * Published container ports (libnetwork `portallocator`, `portmapper`, `bridge/port_mapping.go`). Each gets a
  * DNAT rule, plus a docker-proxy for traffic that the rule misses (localhost, other bridges).
  */
-import { PORT_NOT_BOUND, valueIn, type Release } from '../../../api/versions';
-import type { ApiError } from '../../../api';
+import { PORT_NOT_BOUND, valueIn, type Release } from '../../../api/versions/index.ts';
+import type { ApiError } from '../../../api/index.ts';
 import {
   attempt,
   SysError,
   type NetworkStack,
   type TransportProtocol,
-} from '../../../linux/kernel';
-import type { ProxyProcesses } from './contract';
-import { portRuleFailure } from './missing-chains';
-import type { PortMapping, PortRequest, PortTarget } from './records';
+} from '../../../linux/kernel/index.ts';
+import type { ProxyProcesses } from './contract.ts';
+import { portRuleFailure } from './missing-chains.ts';
+import type { PortMapping, PortRequest, PortTarget } from './records.ts';
 
 /** The ephemeral port range: Linux's default `net.ipv4.ip_local_port_range`. */
 const EPHEMERAL_FIRST = 32768;

@@ -1,11 +1,11 @@
 /** `POST /networks/prune` (moby `daemon/prune.go` localNetworksPrune). */
-import { type Filters, filterLabels, hasFilter, type Labels } from '../../../api';
-import { untilFilter } from '../system/time-filter';
-import { parseRfc3339 } from '../../../lib/go-compat';
-import { type BridgeMaker, unmakeNetwork } from './bridges';
-import { isPredefined } from './endpoint-rules';
-import type { NetworkDisk } from './network-disk';
-import type { NetworkRecord } from './records';
+import { type Filters, filterLabels, hasFilter, type Labels } from '../../../api/index.ts';
+import { untilFilter } from '../system/time-filter.ts';
+import { parseRfc3339 } from '../../../lib/go-compat/index.ts';
+import { type BridgeMaker, unmakeNetwork } from './bridges.ts';
+import { isPredefined } from './endpoint-rules.ts';
+import type { NetworkDisk } from './network-disk.ts';
+import type { NetworkRecord } from './records.ts';
 
 export interface PruneHost extends BridgeMaker {
   readonly networks: Map<string, NetworkRecord>;

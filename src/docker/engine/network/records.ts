@@ -2,14 +2,14 @@
  * State of the network subsystem: networks, endpoints, and containers' network state. Plain data, owned by
  * `NetworkController` and mutated by its components.
  */
-import type { SharedMap } from '../../../lib/base';
-import type { Labels } from '../../../api';
-import type { ListenSocket, TransportProtocol } from '../../../linux/kernel';
-import type { ContainerNetworking, PeerRecord } from './contract';
-import type { AddressPool } from './ipam';
-import type { Subnet6 } from './ipam6';
-import type { NameBook } from './name-book';
-import type { IpamConfig } from './network-configuration';
+import type { SharedMap } from '../../../lib/base/index.ts';
+import type { Labels } from '../../../api/index.ts';
+import type { ListenSocket, TransportProtocol } from '../../../linux/kernel/index.ts';
+import type { ContainerNetworking, PeerRecord } from './contract.ts';
+import type { AddressPool } from './ipam.ts';
+import type { Subnet6 } from './ipam6.ts';
+import type { NameBook } from './name-book.ts';
+import type { IpamConfig } from './network-configuration.ts';
 
 export interface NetworkRecord {
   readonly id: string;

@@ -11,9 +11,9 @@ import {
   NUMBERS_INTERFACES_LOCALLY,
   valueIn,
   type Release,
-} from '../../../api/versions';
-import { type ApiError, isApiError } from '../../../api';
-import type { Runtime } from '../../../lib/base';
+} from '../../../api/versions/index.ts';
+import { type ApiError, isApiError } from '../../../api/index.ts';
+import type { Runtime } from '../../../lib/base/index.ts';
 import {
   dockerMac,
   linkLocalOf,
@@ -22,20 +22,20 @@ import {
   type NetNamespace,
   type NetworkStack,
   hexBytes,
-} from '../../../linux/kernel';
-import { newId } from '../ids';
-import { recordPortRefusal } from './evidence'; // deferred
-import { mtuOf, overlayMtu } from './bridges';
-import { EmbeddedDns, type NameSource } from './embedded-dns';
-import { networkOfMode } from './endpoint-rules';
-import { type PortBook, portRequests } from './ports';
+} from '../../../linux/kernel/index.ts';
+import { newId } from '../ids.ts';
+import { recordPortRefusal } from './evidence.ts'; // deferred
+import { mtuOf, overlayMtu } from './bridges.ts';
+import { EmbeddedDns, type NameSource } from './embedded-dns.ts';
+import { networkOfMode } from './endpoint-rules.ts';
+import { type PortBook, portRequests } from './ports.ts';
 import type {
   Attachment,
   ContainerState,
   EndpointState,
   NetworkRecord,
   SandboxState,
-} from './records';
+} from './records.ts';
 
 /** The part of the network controller that container network sandboxes need. */
 export interface SandboxHost extends NameSource {

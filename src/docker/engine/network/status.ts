@@ -1,9 +1,9 @@
 /** Docker 29's `GET /networks/{id}`, with the address counts of API 1.52. */
-import type { ApiCall, NetworkResource } from '../../../api';
-import { BACKFILLS_LEGACY_FIELDS } from '../../../api/versions';
-import { parseCidr } from '../../../linux/kernel';
-import { AddressPool } from './ipam';
-import type { NetworkHost } from './network-host';
+import type { ApiCall, NetworkResource } from '../../../api/index.ts';
+import { BACKFILLS_LEGACY_FIELDS } from '../../../api/versions/index.ts';
+import { parseCidr } from '../../../linux/kernel/index.ts';
+import { AddressPool } from './ipam.ts';
+import type { NetworkHost } from './network-host.ts';
 
 function subnetsOf(on: NetworkHost, { Id, IPAM, Scope, ConfigOnly }: NetworkResource) {
   const local = Scope === 'local' ? on.networks.get(Id) : undefined;

@@ -6,15 +6,20 @@ import {
   HAS_DNS_NAMES,
   SHOWS_ALLOCATED_GATEWAY,
   type Release,
-} from '../../../api/versions';
-import type { EndpointSettings, Network, NetworkResource, PortSummary } from '../../../api';
-import { formatTime } from '../../../lib/go-compat';
-import type { NetworkSettings } from './contract';
-import { sorted, withMovedFields } from '../go-order';
-import { withOwnNames } from './endpoint-rules';
-import { parsePort, sortPorts } from './ports';
-import type { Attachment, ContainerState, NetworkRecord } from './records';
-import { isIPv6 } from './ipam6';
+} from '../../../api/versions/index.ts';
+import type {
+  EndpointSettings,
+  Network,
+  NetworkResource,
+  PortSummary,
+} from '../../../api/index.ts';
+import { formatTime } from '../../../lib/go-compat/index.ts';
+import type { NetworkSettings } from './contract.ts';
+import { sorted, withMovedFields } from '../go-order.ts';
+import { withOwnNames } from './endpoint-rules.ts';
+import { parsePort, sortPorts } from './ports.ts';
+import type { Attachment, ContainerState, NetworkRecord } from './records.ts';
+import { isIPv6 } from './ipam6.ts';
 
 /** An item of a network's `Containers`. */
 interface EndpointResource {

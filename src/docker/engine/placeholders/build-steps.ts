@@ -1,8 +1,8 @@
 /** The notes that a RUN step leaves in its image: what it didn't compile, run or download. */
-import { SKIPPED, incomplete, isIncomplete, noticeOfNotes, withNotes } from '../../../api';
-import { decodeUtf8, english } from '../../../lib/base';
-import type { EngineCore } from '../core';
-import { offerPlaceholder } from '../../../linux/kernel';
+import { SKIPPED, incomplete, isIncomplete, noticeOfNotes, withNotes } from '../../../api/index.ts';
+import { decodeUtf8, english } from '../../../lib/base/index.ts';
+import type { EngineCore } from '../core.ts';
+import { offerPlaceholder } from '../../../linux/kernel/index.ts';
 
 const HOST = String.raw`((?:[a-z\d-]{1,63}\.){1,6}(?!local|internal|test|invalid|example|lan\b)[a-z]{2,24})(?![\w.-])`;
 const PUBLIC_URL = new RegExp(`^https?://${HOST}`);

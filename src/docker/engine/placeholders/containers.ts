@@ -14,13 +14,13 @@ import {
   type PlaceholderContainer,
   type PlaceholderFault,
   type ReplacedApp,
-} from '../../../api';
-import { NO_BYTES, decodeUtf8, english, isShell, oncePer } from '../../../lib/base';
-import { offerPlaceholder, type Process } from '../../../linux/kernel';
-import { environmentOf } from '../containers/command';
-import type { Container } from '../containers/container';
-import type { EngineCore } from '../core';
-import { PIP_NOTE, noteFailedDownload } from './build-steps';
+} from '../../../api/index.ts';
+import { NO_BYTES, decodeUtf8, english, isShell, oncePer } from '../../../lib/base/index.ts';
+import { offerPlaceholder, type Process } from '../../../linux/kernel/index.ts';
+import { environmentOf } from '../containers/command.ts';
+import type { Container } from '../containers/container.ts';
+import type { EngineCore } from '../core.ts';
+import { PIP_NOTE, noteFailedDownload } from './build-steps.ts';
 
 const NOT_SIMULATED = 125;
 const NOT_FOUND = 127;

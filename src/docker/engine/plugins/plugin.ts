@@ -2,8 +2,13 @@
  * Installed engine plugins (moby `plugin/store.go`, `api/types/plugin.go`). The simulated Hub has one plugin,
  * the volume driver used in tutorials; its behavior is in sshfs-mounts.ts.
  */
-import { familiarString, isReferenceError, parseReference, withDefaultTag } from '../../../api';
-import { sha256Hex } from '../../content';
+import {
+  familiarString,
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+} from '../../../api/index.ts';
+import { sha256Hex } from '../../content/index.ts';
 
 export interface Plugin {
   readonly id: string;

@@ -1,5 +1,5 @@
 /** The `/plugins` API routes (moby `api/server/router/plugin`, `plugin/backend_linux.go`). */
-import { MILLISECOND_US, type Wakeable } from '../../../lib/base';
+import { MILLISECOND_US, type Wakeable } from '../../../lib/base/index.ts';
 import {
   decodeBody,
   fullName,
@@ -18,10 +18,10 @@ import {
   type ApiError,
   type Router,
   type RouteParams,
-} from '../../../api';
-import { parseAtoi } from '../../../lib/go-compat';
-import { AnswerEmpty, type EngineCore } from '../core';
-import { newId } from '../ids';
+} from '../../../api/index.ts';
+import { parseAtoi } from '../../../lib/go-compat/index.ts';
+import { AnswerEmpty, type EngineCore } from '../core.ts';
+import { newId } from '../ids.ts';
 import {
   PLUGIN_DIGEST,
   PRIVILEGES,
@@ -31,7 +31,7 @@ import {
   pluginName,
   pluginView,
   type Plugin,
-} from './plugin';
+} from './plugin.ts';
 
 /** Time to download the 5 MB plugin. */
 const PULL_US = 900 * MILLISECOND_US;

@@ -6,8 +6,8 @@
  * writes from other nodes; permissions are also checked locally (`default_permissions`); there are no hard
  * links.
  */
-import type { SftpRequest } from '../../../api';
-import { fromBase64, NO_BYTES, toBase64 } from '../../../lib/base';
+import type { SftpRequest } from '../../../api/index.ts';
+import { fromBase64, NO_BYTES, toBase64 } from '../../../lib/base/index.ts';
 import {
   askRemote,
   FileContent,
@@ -21,8 +21,8 @@ import {
   type Inode,
   type Kernel,
   type NewInode,
-} from '../../../linux/kernel';
-import type { Answer, Asker, SshfsLink } from './sshfs-link';
+} from '../../../linux/kernel/index.ts';
+import type { Answer, Asker, SshfsLink } from './sshfs-link.ts';
 
 export const SSHFS = 'fuse.sshfs';
 

@@ -2,8 +2,8 @@
  * The connection from an sshfs mount to its server: a dedicated `ssh -s HOST sftp` process, as sshfs(1)
  * starts.
  */
-import type { Labels, SftpAnswer, SftpRequest } from '../../../api';
-import { decodeUtf8, encodeUtf8, concatBytes } from '../../../lib/base';
+import type { Labels, SftpAnswer, SftpRequest } from '../../../api/index.ts';
+import { decodeUtf8, encodeUtf8, concatBytes } from '../../../lib/base/index.ts';
 import type {
   DirEntry,
   Errno,
@@ -11,7 +11,7 @@ import type {
   InputPipe,
   Kernel,
   OutputListener,
-} from '../../../linux/kernel';
+} from '../../../linux/kernel/index.ts';
 
 export type Answer = SftpAnswer<FileStat, DirEntry, Errno>;
 

@@ -2,11 +2,11 @@
  * Volume mounts of the vieux/sshfs plugin: the first container that uses a volume mounts the remote
  * directory, and the last one unmounts it.
  */
-import type { ApiError, Labels } from '../../../api';
-import { errnoText, type Kernel, type Mount } from '../../../linux/kernel';
-import { pluginMountpoint } from './plugin';
-import { SshFileSystem } from './sshfs-files'; // deferred
-import { SshfsLink, type Answer, type Asker } from './sshfs-link';
+import type { ApiError, Labels } from '../../../api/index.ts';
+import { errnoText, type Kernel, type Mount } from '../../../linux/kernel/index.ts';
+import { pluginMountpoint } from './plugin.ts';
+import { SshFileSystem } from './sshfs-files.ts'; // deferred
+import { SshfsLink, type Answer, type Asker } from './sshfs-link.ts';
 
 export interface MountWaiter {
   done(error: undefined): void;

@@ -8,9 +8,9 @@ import {
   toBase64,
   decodeGoJson,
   recordOf,
-} from '../../../lib/base';
-import type { ApiCall } from '../../../api';
-import type { BasicAuth } from './session';
+} from '../../../lib/base/index.ts';
+import type { ApiCall } from '../../../api/index.ts';
+import type { BasicAuth } from './session.ts';
 
 export interface Credentials {
   readonly username: string;

@@ -2,10 +2,10 @@
  * File download from a URL over the node's own network, as the daemon does for `docker import URL` and `ADD
  * URL` (moby `builder/remotecontext/remote.go: GetWithStatusError`).
  */
-import { decodeUtf8, type Wakeable } from '../../../lib/base';
-import type { ApiError } from '../../../api';
-import { REASONS, type RegistryHost } from './session';
-import { HttpExchange, type HttpAnswer, type HttpListener } from './http-exchange';
+import { decodeUtf8, type Wakeable } from '../../../lib/base/index.ts';
+import type { ApiError } from '../../../api/index.ts';
+import { REASONS, type RegistryHost } from './session.ts';
+import { HttpExchange, type HttpAnswer, type HttpListener } from './http-exchange.ts';
 
 /** The redirect limit of Go's HTTP client. */
 const REDIRECTS_MAX = 10;

@@ -3,10 +3,10 @@
  * fails and the registry is insecure. A registry counts as insecure if it is on a loopback address, or if
  * `insecure-registries` lists it. Differs: without that setting, the nodes' subnet is insecure too.
  */
-import { NODE_SUBNET } from '../../../api';
-import type { Kernel } from '../../../linux/kernel';
-import { readHostFile } from './host-file';
-import { splitHost, type HttpTarget } from './http-exchange'; // deferred
+import { NODE_SUBNET } from '../../../api/index.ts';
+import type { Kernel } from '../../../linux/kernel/index.ts';
+import { readHostFile } from './host-file.ts';
+import { splitHost, type HttpTarget } from './http-exchange.ts'; // deferred
 
 const LOOPBACK = '127.0.0.0/8';
 

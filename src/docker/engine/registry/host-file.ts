@@ -1,6 +1,6 @@
 /** Host files that the daemon reads: hosts, resolv.conf, daemon.json and certificates. */
-import { decodeUtf8 } from '../../../lib/base';
-import { attempt, SysError, type Kernel } from '../../../linux/kernel';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { attempt, SysError, type Kernel } from '../../../linux/kernel/index.ts';
 
 const BYTES_MAX = 65536;
 

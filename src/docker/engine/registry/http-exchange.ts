@@ -3,7 +3,7 @@
  * lookup, connection, request and response (Go's net/http, one connection per request). As in Go, a server
  * that answers a TLS handshake with plain HTTP is detected. Client certificates are not sent.
  */
-import { concatBytes, decodeUtf8, encodeUtf8, type Wakeable } from '../../../lib/base';
+import { concatBytes, decodeUtf8, encodeUtf8, type Wakeable } from '../../../lib/base/index.ts';
 import {
   attempt,
   SysError,
@@ -14,9 +14,9 @@ import {
   type StreamSocket,
   type Waiter,
   isUnresolved,
-} from '../../../linux/kernel';
-import { goFaultText, readCertificates, TlsClient } from '../../../lib/pki'; // deferred
-import { listHostFolder, readHostFile } from './host-file';
+} from '../../../linux/kernel/index.ts';
+import { goFaultText, readCertificates, TlsClient } from '../../../lib/pki/index.ts'; // deferred
+import { listHostFolder, readHostFile } from './host-file.ts';
 
 export interface HttpTarget {
   /** The server as written in the URL: a hostname or address, with an optional port. */

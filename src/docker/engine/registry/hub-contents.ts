@@ -4,12 +4,17 @@
  *
  * Known differences: the first login with an unused name creates an account; all repositories are public.
  */
-import { deepFreeze } from '../../../lib/base';
-import { familiarName, familiarString, withDefaultTag, type ImageReference } from '../../../api';
-import { sha256Hex, type Image, type Manifest, type LayerNode } from '../../content';
-import type { HubRefusal } from '../../hub';
-import type { Credentials } from './credentials';
-import { textIn } from '../containerd/content'; // deferred
+import { deepFreeze } from '../../../lib/base/index.ts';
+import {
+  familiarName,
+  familiarString,
+  withDefaultTag,
+  type ImageReference,
+} from '../../../api/index.ts';
+import { sha256Hex, type Image, type Manifest, type LayerNode } from '../../content/index.ts';
+import type { HubRefusal } from '../../hub/index.ts';
+import type { Credentials } from './credentials.ts';
+import { textIn } from '../containerd/content.ts'; // deferred
 
 export type HubRecord =
   | { readonly kind: 'account'; readonly name: string; readonly secret: string }

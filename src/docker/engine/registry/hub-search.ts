@@ -4,10 +4,10 @@
  *
  * Known difference: only repositories that can also be pulled are found.
  */
-import { familiarImage, filterValues, type ApiError, type Filters } from '../../../api';
-import { parseAtoi } from '../../../lib/go-compat';
-import { describedRepositories } from '../../hub'; // deferred
-import type { EngineCore } from '../core';
+import { familiarImage, filterValues, type ApiError, type Filters } from '../../../api/index.ts';
+import { parseAtoi } from '../../../lib/go-compat/index.ts';
+import { describedRepositories } from '../../hub/index.ts'; // deferred
+import type { EngineCore } from '../core.ts';
 
 interface SearchResult {
   readonly star_count: number;

@@ -1,14 +1,14 @@
 /** The simulated Hub as a push target, with realistic latency. */
-import { MILLISECOND_US, type Wakeable } from '../../../lib/base';
-import { familiarString, recordEvidence, type ImageReference } from '../../../api';
-import { blobOf, configIdOf, type Image, type ImageIndex } from '../../content';
-import { isHubRepository } from '../../hub';
-import type { EngineCore } from '../core';
-import { HUB_UNREACHABLE } from '../images/pull';
-import { NO_PUSH } from '../images/remote-words';
-import type { Credentials } from './credentials';
-import type { Offered, PushSink, PushTarget } from './pusher';
-import { describe } from '../containerd/content';
+import { MILLISECOND_US, type Wakeable } from '../../../lib/base/index.ts';
+import { familiarString, recordEvidence, type ImageReference } from '../../../api/index.ts';
+import { blobOf, configIdOf, type Image, type ImageIndex } from '../../content/index.ts';
+import { isHubRepository } from '../../hub/index.ts';
+import type { EngineCore } from '../core.ts';
+import { HUB_UNREACHABLE } from '../images/pull.ts';
+import { NO_PUSH } from '../images/remote-words.ts';
+import type { Credentials } from './credentials.ts';
+import type { Offered, PushSink, PushTarget } from './pusher.ts';
+import { describe } from '../containerd/content.ts';
 
 /** Latency of one request to the Hub. */
 const ANSWER_US = 140 * MILLISECOND_US;

@@ -5,7 +5,7 @@
  * Known difference: the real client talks to registries directly. Here the daemon does so on its behalf,
  * through two routes that the real daemon doesn't have.
  */
-import { decodeUtf8, encodeUtf8, decodeGoJson, recordOf } from '../../../lib/base';
+import { decodeUtf8, encodeUtf8, decodeGoJson, recordOf } from '../../../lib/base/index.ts';
 import {
   fullName,
   isApiError,
@@ -17,17 +17,17 @@ import {
   type ImageReference,
   type Router,
   type RouteParams,
-} from '../../../api';
-import { shapeValue, type Shape } from '../../../lib/go-compat';
-import { manifestText } from '../../hub';
-import { digestOf, LIST_TYPE, type Manifest } from '../../content';
-import type { EngineCore } from '../core';
-import { isHubName } from '../images/store';
-import { RegistrySession, errorText } from './session';
-import { basicAuth, credentialsOf } from './credentials';
-import { refusalOf } from './hub-target';
-import type { HttpAnswer } from './http-exchange';
-import { OCI_INDEX, OCI_MANIFEST, textIn } from '../containerd/content';
+} from '../../../api/index.ts';
+import { shapeValue, type Shape } from '../../../lib/go-compat/index.ts';
+import { manifestText } from '../../hub/index.ts';
+import { digestOf, LIST_TYPE, type Manifest } from '../../content/index.ts';
+import type { EngineCore } from '../core.ts';
+import { isHubName } from '../images/store.ts';
+import { RegistrySession, errorText } from './session.ts';
+import { basicAuth, credentialsOf } from './credentials.ts';
+import { refusalOf } from './hub-target.ts';
+import type { HttpAnswer } from './http-exchange.ts';
+import { OCI_INDEX, OCI_MANIFEST, textIn } from '../containerd/content.ts';
 
 /** A single-image manifest, or a manifest list entry with the platform that the list gives it. */
 interface Found {

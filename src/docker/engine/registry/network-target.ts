@@ -1,12 +1,12 @@
 /**
  * A registry on the network as a push target, using the HEAD, mount, POST, PATCH and PUT requests of its API.
  */
-import { encodeUtf8 } from '../../../lib/base';
-import type { ApiError } from '../../../api';
-import { describe } from '../containerd/content';
-import { RegistrySession, errorText, type BasicAuth, type RegistryHost } from './session';
-import type { HttpAnswer } from './http-exchange';
-import type { Offered, PushSink, PushTarget } from './pusher';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import type { ApiError } from '../../../api/index.ts';
+import { describe } from '../containerd/content.ts';
+import { RegistrySession, errorText, type BasicAuth, type RegistryHost } from './session.ts';
+import type { HttpAnswer } from './http-exchange.ts';
+import type { Offered, PushSink, PushTarget } from './pusher.ts';
 
 interface Offer {
   readonly bytes: Uint8Array;

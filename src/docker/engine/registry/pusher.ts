@@ -3,14 +3,14 @@
  * repository, mounted from another one, or uploaded. The config and the manifest follow. The containerd image
  * store pushes a whole index in the same way (moby `daemon/containerd/image_push.go`).
  */
-import { MILLISECOND_US, decodeUtf8, type Wakeable } from '../../../lib/base';
-import type { ApiError, CommandReport, ImageReference } from '../../../api';
-import type { Image, ImageIndex } from '../../content';
-import { blobsOf, imageBlobs, imageIn, type ContentBlob } from '../containerd/content';
-import { shortId } from '../ids';
-import { transferWords } from '../images/remote-words';
-import { duration, progressLine } from '../images/pulling';
-import type { ImageStore } from '../images/store';
+import { MILLISECOND_US, decodeUtf8, type Wakeable } from '../../../lib/base/index.ts';
+import type { ApiError, CommandReport, ImageReference } from '../../../api/index.ts';
+import type { Image, ImageIndex } from '../../content/index.ts';
+import { blobsOf, imageBlobs, imageIn, type ContentBlob } from '../containerd/content.ts';
+import { shortId } from '../ids.ts';
+import { transferWords } from '../images/remote-words.ts';
+import { duration, progressLine } from '../images/pulling.ts';
+import type { ImageStore } from '../images/store.ts';
 
 /** The maximum number of layers that upload at once (moby's `maxConcurrentUploads`). */
 const UPLOADS_MAX = 5;

@@ -2,9 +2,9 @@
  * Registry reader for an image's manifest, config and blobs (moby distribution/pull_v2.go). Content that
  * doesn't match the requested digest is rejected.
  */
-import { decodeUtf8, recordOf } from '../../../lib/base';
-import { familiarString, type ApiError, type ImageReference } from '../../../api';
-import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat';
+import { decodeUtf8, recordOf } from '../../../lib/base/index.ts';
+import { familiarString, type ApiError, type ImageReference } from '../../../api/index.ts';
+import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat/index.ts';
 import {
   digestOf,
   LIST_TYPE,
@@ -13,11 +13,11 @@ import {
   ArchiveError,
   type ReadConfig,
   type ImageIndex,
-} from '../../content';
-import { RegistrySession, errorText, type BasicAuth, type RegistryHost } from './session';
-import type { HttpAnswer } from './http-exchange';
-import { ATTESTS, HOST_PLATFORM, childrenOf, isFor } from '../containerd/content';
-import { noPlatform } from '../images/remote-words';
+} from '../../content/index.ts';
+import { RegistrySession, errorText, type BasicAuth, type RegistryHost } from './session.ts';
+import type { HttpAnswer } from './http-exchange.ts';
+import { ATTESTS, HOST_PLATFORM, childrenOf, isFor } from '../containerd/content.ts';
+import { noPlatform } from '../images/remote-words.ts';
 
 export interface Descriptor {
   readonly digest: string;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import type { ImageReference } from '../../../api';
-import { blobOf, layerFromBlob } from '../../content/blob';
-import { digestOf } from '../../content/digest';
-import { findManifest, hubNamed } from '../../hub/hub';
-import { TestMachine } from '../testdata/test-machine';
-import { chunkedBody, parseAnswer } from './http-exchange';
-import { registryEndpoints } from './endpoints';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import type { ImageReference } from '../../../api/index.ts';
+import { blobOf, layerFromBlob } from '../../content/blob.ts';
+import { digestOf } from '../../content/digest.ts';
+import { findManifest, hubNamed } from '../../hub/hub.ts';
+import { TestMachine } from '../testdata/test-machine.ts';
+import { chunkedBody, parseAnswer } from './http-exchange.ts';
+import { registryEndpoints } from './endpoints.ts';
 
 const ALPINE: ImageReference = {
   domain: 'docker.io',

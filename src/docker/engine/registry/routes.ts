@@ -2,8 +2,8 @@
  * Registry-related API routes: search, push, distribution and credential checks (moby
  * api/server/router/image, distribution, system).
  */
-import { MILLISECOND_US, type Wakeable } from '../../../lib/base';
-import type { Image } from '../../content';
+import { MILLISECOND_US, type Wakeable } from '../../../lib/base/index.ts';
+import type { Image } from '../../content/index.ts';
 import {
   recordEvidence,
   decodeBody,
@@ -24,25 +24,25 @@ import {
   type ImageReference,
   type Router,
   type RouteParams,
-} from '../../../api';
-import { type Shape, parseAtoi } from '../../../lib/go-compat';
+} from '../../../api/index.ts';
+import { type Shape, parseAtoi } from '../../../lib/go-compat/index.ts';
 import {
   PUSH_NEEDS_AUTH,
   SEARCH_LIMIT,
   BACKFILLS_LEGACY_FIELDS,
   DECODES_TYPED_FIELDS,
-} from '../../../api/versions';
-import type { EngineCore } from '../core';
-import { HUB_UNREACHABLE, type ImageWaiter } from '../images/pull';
-import { isHubName } from '../images/store';
-import { RegistrySession } from './session';
-import { basicAuth, credentialsOf, type Credentials } from './credentials';
-import { secretOf } from './hub-contents';
-import { searchHub } from './hub-search';
-import { HubTarget } from './hub-target';
-import { NetworkTarget } from './network-target';
-import { Push, type PushTarget, type PushWatcher } from './pusher';
-import { RegistryReader, type ManifestReader, type ReadManifest } from './reader';
+} from '../../../api/versions/index.ts';
+import type { EngineCore } from '../core.ts';
+import { HUB_UNREACHABLE, type ImageWaiter } from '../images/pull.ts';
+import { isHubName } from '../images/store.ts';
+import { RegistrySession } from './session.ts';
+import { basicAuth, credentialsOf, type Credentials } from './credentials.ts';
+import { secretOf } from './hub-contents.ts';
+import { searchHub } from './hub-search.ts';
+import { HubTarget } from './hub-target.ts';
+import { NetworkTarget } from './network-target.ts';
+import { Push, type PushTarget, type PushWatcher } from './pusher.ts';
+import { RegistryReader, type ManifestReader, type ReadManifest } from './reader.ts';
 import {
   OCI_INDEX,
   childrenOf,
@@ -50,9 +50,9 @@ import {
   entryBlobs,
   platformOf,
   type Platform,
-} from '../containerd/content';
-import { findVariant } from '../containerd/platforms';
-import { platformDescriptor } from '../images/descriptors';
+} from '../containerd/content.ts';
+import { findVariant } from '../containerd/platforms.ts';
+import { platformDescriptor } from '../images/descriptors.ts';
 
 function search(core: EngineCore, call: ApiCall): void {
   const filters = queryFilters(call);

@@ -2,18 +2,18 @@
  * One session between the daemon and a registry: finds a working endpoint (by pinging /v2/), then sends
  * requests one at a time (moby distribution/registry.go, docker/distribution registry/client).
  */
-import { NOT_HTTPS } from './http-exchange';
-import { decodeUtf8, decodeGoJson, english, recordOf } from '../../../lib/base';
-import { INSECURE_NOTICE, recordEvidence, type ApiError } from '../../../api';
-import type { Kernel } from '../../../linux/kernel';
-import { registryEndpoints, type Endpoint } from './endpoints';
+import { NOT_HTTPS } from './http-exchange.ts';
+import { decodeUtf8, decodeGoJson, english, recordOf } from '../../../lib/base/index.ts';
+import { INSECURE_NOTICE, recordEvidence, type ApiError } from '../../../api/index.ts';
+import type { Kernel } from '../../../linux/kernel/index.ts';
+import { registryEndpoints, type Endpoint } from './endpoints.ts';
 import {
   HttpExchange,
   type Dialler,
   type HttpAnswer,
   type HttpAsk,
   type HttpListener,
-} from './http-exchange'; // deferred
+} from './http-exchange.ts'; // deferred
 
 /** The parts of the node that a registry session needs: its kernel, network stack and registry settings. */
 export interface RegistryHost {

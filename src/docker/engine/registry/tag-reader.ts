@@ -1,8 +1,8 @@
 /** Reader for a repository's tag list, used when pulling all tags. */
-import { decodeUtf8, decodeGoJson, recordOf } from '../../../lib/base';
-import { familiarName, type ApiError, type ImageReference } from '../../../api';
-import { RegistrySession, errorText, type BasicAuth, type RegistryHost } from './session';
-import type { HttpAnswer } from './http-exchange';
+import { decodeUtf8, decodeGoJson, recordOf } from '../../../lib/base/index.ts';
+import { familiarName, type ApiError, type ImageReference } from '../../../api/index.ts';
+import { RegistrySession, errorText, type BasicAuth, type RegistryHost } from './session.ts';
+import type { HttpAnswer } from './http-exchange.ts';
 
 export interface TagListener {
   tagsRead(tags: readonly string[] | ApiError): void;

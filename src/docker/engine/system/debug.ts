@@ -2,9 +2,9 @@
  * `GET /debug/vars`: the command line and memory statistics that Go's `expvar` reports. Memory is that of a
  * small engine, plus an amount for each object this one holds. Profiles are not simulated.
  */
-import { SECOND_US } from '../../../lib/base';
-import { notSimulated, route, type ApiCall, type Router } from '../../../api';
-import type { EngineCore } from '../core';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { notSimulated, route, type ApiCall, type Router } from '../../../api/index.ts';
+import type { EngineCore } from '../core.ts';
 
 /** Memory used by a freshly started engine, and by each object that it holds, in bytes. */
 const IDLE_BYTES = 9_400_000;

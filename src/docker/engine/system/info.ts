@@ -5,7 +5,7 @@ import {
   type ImageSummary,
   type SwarmStatus,
   type SystemInfo,
-} from '../../../api';
+} from '../../../api/index.ts';
 import {
   API,
   BUILDS,
@@ -14,19 +14,19 @@ import {
   RUNTIMES,
   REPORTS_RUNTIME_FEATURES,
   MODULE_DETAILS,
-} from '../../../api/versions';
-import { cacheUsage, type CacheUsage } from '../build/buildkit'; // deferred
-import { withUsage } from '../images/usage';
-import { imageSummary } from '../images/view';
-import type { Container } from '../containers/container';
-import type { EngineCore } from '../core';
-import { UNAME } from '../../../linux/kernel';
-import { formatTime } from '../../../lib/go-compat';
-import { describeVolume } from '../volumes/volumes';
-import { runtimeFeatures } from './runtime-features';
-import { summarise, writtenBytes } from '../containers/view';
-import { volumeUsers } from '../containers/lifecycle';
-import { listContent } from '../containerd/list';
+} from '../../../api/versions/index.ts';
+import { cacheUsage, type CacheUsage } from '../build/buildkit/index.ts'; // deferred
+import { withUsage } from '../images/usage.ts';
+import { imageSummary } from '../images/view.ts';
+import type { Container } from '../containers/container.ts';
+import type { EngineCore } from '../core.ts';
+import { UNAME } from '../../../linux/kernel/index.ts';
+import { formatTime } from '../../../lib/go-compat/index.ts';
+import { describeVolume } from '../volumes/volumes.ts';
+import { runtimeFeatures } from './runtime-features.ts';
+import { summarise, writtenBytes } from '../containers/view.ts';
+import { volumeUsers } from '../containers/lifecycle.ts';
+import { listContent } from '../containerd/list.ts';
 
 const OPERATING_SYSTEM = 'Debian GNU/Linux 12 (bookworm)';
 

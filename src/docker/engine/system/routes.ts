@@ -1,14 +1,14 @@
 /** The system API routes (moby `api/server/router/system`, `session`). */
-import { PING_REPORTS_SWARM, BACKFILLS_LEGACY_FIELDS } from '../../../api/versions';
-import { route, type ApiCall, type Router } from '../../../api';
-import type { EngineCore } from '../core';
-import { diskUsage, systemInfo, systemVersion } from './info';
-import { answerPing } from '../../../api';
-import { queryList } from '../containers/query-list';
-import { DEBUG_ROUTES } from './debug';
-import { withTotals } from './usage-totals'; // deferred
-import { answerListings } from '../containerd/listings'; // deferred
-import { infoFor, usageFor } from './versions';
+import { PING_REPORTS_SWARM, BACKFILLS_LEGACY_FIELDS } from '../../../api/versions/index.ts';
+import { route, type ApiCall, type Router } from '../../../api/index.ts';
+import type { EngineCore } from '../core.ts';
+import { diskUsage, systemInfo, systemVersion } from './info.ts';
+import { answerPing } from '../../../api/index.ts';
+import { queryList } from '../containers/query-list.ts';
+import { DEBUG_ROUTES } from './debug.ts';
+import { withTotals } from './usage-totals.ts'; // deferred
+import { answerListings } from '../containerd/listings.ts'; // deferred
+import { infoFor, usageFor } from './versions.ts';
 
 function ping(core: EngineCore, call: ApiCall): void {
   const { builderVersion } = core;

@@ -1,8 +1,8 @@
 /** The features that runc reports (`runc features`), as the engine passes them on. */
-import { oncePer } from '../../../lib/base';
-import { CAPABILITIES } from '../../../linux/kernel';
-import type { EngineCore } from '../core';
-import { BUILDS } from '../../../api/versions';
+import { oncePer } from '../../../lib/base/index.ts';
+import { CAPABILITIES } from '../../../linux/kernel/index.ts';
+import type { EngineCore } from '../core.ts';
+import { BUILDS } from '../../../api/versions/index.ts';
 
 const MOUNT_OPTIONS =
   'async atime bind defaults dev diratime dirsync exec iversion lazytime loud mand noatime nodev ' +

@@ -2,8 +2,8 @@
  * The `until` filter of the prune routes (moby `getUntilFromPruneFilters`): a timestamp, or a duration before
  * now.
  */
-import { filterValues, type Filters } from '../../../api';
-import { parseInstant } from '../../../lib/go-compat';
+import { filterValues, type Filters } from '../../../api/index.ts';
+import { parseInstant } from '../../../lib/go-compat/index.ts';
 
 /** Returns the filter's cutoff time in Unix microseconds, or undefined if the filter is not set. */
 export function untilFilter(

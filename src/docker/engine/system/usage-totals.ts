@@ -1,8 +1,8 @@
 /** `GET /system/df` since Docker 29, which adds up the totals in the daemon (moby `daemon/disk_usage.go`). */
-import { queryBool, type ApiCall } from '../../../api';
-import { withHealth } from '../containers/versions';
-import type { EngineDisk } from '../core';
-import type { DiskUsage } from './info';
+import { queryBool, type ApiCall } from '../../../api/index.ts';
+import { withHealth } from '../containers/versions.ts';
+import type { EngineDisk } from '../core.ts';
+import type { DiskUsage } from './info.ts';
 
 type Fields = Record<string, unknown>;
 

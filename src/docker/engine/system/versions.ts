@@ -3,12 +3,12 @@
  * `api/server/router/system/system_routes.go`). The engine reports everything it knows; this file omits
  * fields added later and restores fields that were removed.
  */
-import type { ApiCall } from '../../../api';
-import { FOLLOWS_CLIENT, BACKFILLS_LEGACY_FIELDS } from '../../../api/versions';
-import type { CacheUsage } from '../build/buildkit';
-import { sortedDeeply } from '../go-order';
-import { summaryFor } from '../images/versions';
-import type { DiskUsage } from './info';
+import type { ApiCall } from '../../../api/index.ts';
+import { FOLLOWS_CLIENT, BACKFILLS_LEGACY_FIELDS } from '../../../api/versions/index.ts';
+import type { CacheUsage } from '../build/buildkit/index.ts';
+import { sortedDeeply } from '../go-order.ts';
+import { summaryFor } from '../images/versions.ts';
+import type { DiskUsage } from './info.ts';
 
 type Fields = Record<string, unknown>;
 

@@ -3,11 +3,11 @@
  * parameters and body types by watching what the handlers read, so a new route is covered without being
  * listed here.
  */
-import { NO_BYTES, decodeUtf8, encodeUtf8, takeFaults } from '../../../lib/base';
-import type { ApiRequest, Route } from '../../../api';
-import type { Shape } from '../../../lib/go-compat';
-import { writeTar, type TarEntry } from '../../content';
-import { InlineCluster } from '../../../host/inline';
+import { NO_BYTES, decodeUtf8, encodeUtf8, takeFaults } from '../../../lib/base/index.ts';
+import type { ApiRequest, Route } from '../../../api/index.ts';
+import type { Shape } from '../../../lib/go-compat/index.ts';
+import { writeTar, type TarEntry } from '../../content/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
 
 /** The routes, query parameters and body type that the handlers used, as recorded by `requests.test.ts`. */
 export interface Asked {

@@ -1,17 +1,22 @@
 /** A test host with a Docker engine, and helpers that call its API and wait for the response. */
-import { BACKGROUND_PROGRAM, background } from '../background-program';
-import { guestPrograms } from '../../../guests';
-import { provideAll } from '../../../guests/whole';
-import { Runtime, decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { BACKGROUND_PROGRAM, background } from '../background-program.ts';
+import { guestPrograms } from '../../../guests/index.ts';
+import { provideAll } from '../../../guests/whole.ts';
+import { Runtime, decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
 import {
   ApiCall,
   answerBeforeRoutes,
   answerNotFound,
   type ApiHead,
   type ApiRequest,
-} from '../../../api';
-import { Kernel, NetworkStack, type Program, type ProgramTable } from '../../../linux/kernel';
-import { Engine, EngineDisk, NetworkController, hashHere, type HubName } from '..';
+} from '../../../api/index.ts';
+import {
+  Kernel,
+  NetworkStack,
+  type Program,
+  type ProgramTable,
+} from '../../../linux/kernel/index.ts';
+import { Engine, EngineDisk, NetworkController, hashHere, type HubName } from '../index.ts';
 
 provideAll();
 

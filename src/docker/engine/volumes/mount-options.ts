@@ -2,7 +2,7 @@
  * Conversion of mount(8) options for mount(2), as the daemon does it: known words become flags, and the rest
  * is passed to the filesystem as data (moby/sys `mount/flags_linux.go`).
  */
-import { wordTable } from '../../../lib/base';
+import { wordTable } from '../../../lib/base/index.ts';
 
 /**
  * The flag bits of mount(2), keyed by a pair of mount options. In 'rw ro', `rw` clears the bit and `ro`

@@ -1,6 +1,6 @@
 /** The `/volumes` API routes (moby `api/server/router/volume`). */
-import { PRUNE_KEEPS_NAMED_VOLUMES, BACKFILLS_LEGACY_FIELDS } from '../../../api/versions';
-import { SECOND_US, type Wakeable } from '../../../lib/base';
+import { PRUNE_KEEPS_NAMED_VOLUMES, BACKFILLS_LEGACY_FIELDS } from '../../../api/versions/index.ts';
+import { SECOND_US, type Wakeable } from '../../../lib/base/index.ts';
 import {
   decodeBody,
   isApiError,
@@ -17,11 +17,11 @@ import {
   type RouteParams,
   compareVersions,
   filterValues,
-} from '../../../api';
-import type { Shape } from '../../../lib/go-compat';
-import { volumeUsers } from '../containers/lifecycle';
-import type { EngineCore } from '../core';
-import { describeVolume } from './volumes';
+} from '../../../api/index.ts';
+import type { Shape } from '../../../lib/go-compat/index.ts';
+import { volumeUsers } from '../containers/lifecycle.ts';
+import type { EngineCore } from '../core.ts';
+import { describeVolume } from './volumes.ts';
 
 const CREATE: Shape = {
   struct: 'volume.VolumeCreateBody',

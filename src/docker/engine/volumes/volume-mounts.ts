@@ -2,10 +2,16 @@
  * Volumes with `type`, `device` and `o` options. The local driver mounts them while a container uses them, as
  * mount(2) would (moby `volume/local/local_unix.go`). Network filesystems are not simulated.
  */
-import { NOTICES, type ApiError, type Labels } from '../../../api';
-import { attempt, SysError, type Errno, type Kernel, type Mount } from '../../../linux/kernel';
-import { newTmpfs } from '../containers/tmpfs'; // deferred
-import { readHostFile } from '../registry/host-file';
+import { NOTICES, type ApiError, type Labels } from '../../../api/index.ts';
+import {
+  attempt,
+  SysError,
+  type Errno,
+  type Kernel,
+  type Mount,
+} from '../../../linux/kernel/index.ts';
+import { newTmpfs } from '../containers/tmpfs.ts'; // deferred
+import { readHostFile } from '../registry/host-file.ts';
 import {
   BIND,
   READ_ONLY,
@@ -13,7 +19,7 @@ import {
   parseMountOptions,
   restrictions,
   type MountOptions,
-} from './mount-options';
+} from './mount-options.ts';
 
 interface Mounted {
   readonly mount: Mount;

@@ -13,9 +13,9 @@ import {
   type ApiError,
   type Filters,
   type Labels,
-} from '../../../api';
-import { compareText, formatTime, parseRamSize } from '../../../lib/go-compat';
-import { shownSize, type RandomStream } from '../../../lib/base';
+} from '../../../api/index.ts';
+import { compareText, formatTime, parseRamSize } from '../../../lib/go-compat/index.ts';
+import { shownSize, type RandomStream } from '../../../lib/base/index.ts';
 import {
   attempt,
   errnoText,
@@ -23,12 +23,12 @@ import {
   SysError,
   type Inode,
   type Kernel,
-} from '../../../linux/kernel';
-import type { Events } from '../events';
-import { newId } from '../ids';
-import { pluginMountpoint, pluginName, type Plugin } from '../plugins/plugin';
-import { SshfsMounts } from '../plugins/sshfs-mounts';
-import { VolumeMounts } from './volume-mounts';
+} from '../../../linux/kernel/index.ts';
+import type { Events } from '../events.ts';
+import { newId } from '../ids.ts';
+import { pluginMountpoint, pluginName, type Plugin } from '../plugins/plugin.ts';
+import { SshfsMounts } from '../plugins/sshfs-mounts.ts';
+import { VolumeMounts } from './volume-mounts.ts';
 
 export interface Volume {
   readonly name: string;

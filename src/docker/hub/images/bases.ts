@@ -1,7 +1,7 @@
 /** The Hub's base images, which other images build on. Each has one layer and a shell as its command. */
-import { alpineRoot, busyboxRoot, debianRoot, redhatRoot } from '../../content';
-import type { Values } from './layer-files';
-import type { Family, Flavour } from './recipe';
+import { alpineRoot, busyboxRoot, debianRoot, redhatRoot } from '../../content/index.ts';
+import type { Values } from './layer-files.ts';
+import type { Family, Flavour } from './recipe.ts';
 
 /**
  * The builder version that the base images report. The real ones were built with the classic builder of Docker

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { parseReference, withDefaultTag, type ImageReference } from '../../../api';
-import { imageSize } from '../../content/image';
-import { findManifest, hubNamed } from '../hub';
-import { offersByRule } from '.';
+import { parseReference, withDefaultTag, type ImageReference } from '../../../api/index.ts';
+import { imageSize } from '../../content/image.ts';
+import { findManifest, hubNamed } from '../hub.ts';
+import { offersByRule } from './index.ts';
 
 const found = (name: string) =>
   findManifest(hubNamed('real'), withDefaultTag(parseReference(name) as ImageReference));

@@ -6,10 +6,10 @@
  * Known differences: a generated image has the size and tools of its template, and also the template's base
  * image if the tag names none. A release dated after the start of simulated time is backdated to `lastDay`.
  */
-import type { CatalogImage } from '../catalog';
-import type { OfficialImage } from '../official';
-import { imageOf, type BaseFinder, type Family, type Offered } from './recipe';
-import { linesOf, releasesOf, valuesFor, type Build, type Release } from './releases';
+import type { CatalogImage } from '../catalog.ts';
+import type { OfficialImage } from '../official/index.ts';
+import { imageOf, type BaseFinder, type Family, type Offered } from './recipe.ts';
+import { linesOf, releasesOf, valuesFor, type Build, type Release } from './releases.ts';
 
 /** One variant of one image version, used as the template for generating other versions. */
 interface Model {

@@ -1,10 +1,10 @@
 /** Images from well-known courses: DockerCoins, docker-curriculum.com, Docker Mastery, and Drydock's own labs. */
-import { SHOP_PROGRAM } from '../../../api';
-import type { Family } from './recipe';
-import { FLASK_APPS } from './flask-apps';
-import { STATIC_SITE, WELCOME } from './lesson-pages';
-import { unprivilegedFiles } from './nginx';
-import { plain } from './tutorials';
+import { SHOP_PROGRAM } from '../../../api/index.ts';
+import type { Family } from './recipe.ts';
+import { FLASK_APPS } from './flask-apps.ts';
+import { STATIC_SITE, WELCOME } from './lesson-pages.ts';
+import { unprivilegedFiles } from './nginx.ts';
+import { plain } from './tutorials.ts';
 
 /** Defines a `dockercoins` image, whose program is run by an interpreter. */
 const coins = (name: string, base: string, path: string, words: string, size: string): Family =>

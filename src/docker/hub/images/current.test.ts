@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseReference, type ImageReference } from '../../../api';
-import type { Manifest } from '../../content';
-import { findManifest, hubNamed, hubTags, mayLack, type HubName } from '../hub';
+import { parseReference, type ImageReference } from '../../../api/index.ts';
+import type { Manifest } from '../../content/index.ts';
+import { findManifest, hubNamed, hubTags, mayLack, type HubName } from '../hub.ts';
 
 const referenceTo = (name: string) => parseReference(name) as ImageReference;
 const found = (name: string, hub: HubName = 'current') =>

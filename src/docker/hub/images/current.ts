@@ -4,13 +4,13 @@
  *
  * Known difference: an image without a table keeps its older tags.
  */
-import { memoized, wordTable } from '../../../lib/base';
-import { isAfterClusterDate, originalOf, removalOf } from '../../../api';
-import { officialImagesOf, type OfficialImage } from '../official';
-import { officialOffers, type Edition } from './by-rule';
-import { baseNamed, familiesOf, offerNamed, offersByRule, offersIn } from './index';
-import { withLaterChanges, withUbuntuUser } from './later-changes';
-import { offersOf, type Offered } from './recipe';
+import { memoized, wordTable } from '../../../lib/base/index.ts';
+import { isAfterClusterDate, originalOf, removalOf } from '../../../api/index.ts';
+import { officialImagesOf, type OfficialImage } from '../official/index.ts';
+import { officialOffers, type Edition } from './by-rule.ts';
+import { baseNamed, familiesOf, offerNamed, offersByRule, offersIn } from './index.ts';
+import { withLaterChanges, withUbuntuUser } from './later-changes.ts';
+import { offersOf, type Offered } from './recipe.ts';
 
 /** Releases of the images whose tables don't say which version a name such as `stable` refers to. */
 const DISTRIBUTIONS: Readonly<Record<string, string>> = wordTable({

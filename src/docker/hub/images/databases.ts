@@ -2,9 +2,9 @@
  * The official postgres, mysql, mariadb, mongo and rabbitmq images. Their entrypoint scripts are simulated as
  * programs.
  */
-import type { LayerBuilder } from '../../content';
-import type { Values } from './layer-files';
-import { onAlpine, onDebian, type Family, type Flavour } from './recipe';
+import type { LayerBuilder } from '../../content/index.ts';
+import type { Values } from './layer-files.ts';
+import { onAlpine, onDebian, type Family, type Flavour } from './recipe.ts';
 
 const POSTGRES_END = `
 RUN set -eux; \tcp -v %SHARE%/postgresql.conf.sample %SHARE%/postgresql.conf.sample.orig; \tsed \

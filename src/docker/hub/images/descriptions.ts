@@ -1,6 +1,6 @@
 /** `docker search` data for the Hub's repositories: stars and a description, as of late 2023. */
-import { repositories } from '.';
-import { linesOf } from './releases';
+import { repositories } from './index.ts';
+import { linesOf } from './releases.ts';
 
 const TABLE = `
 nginx 19287 Official build of Nginx.

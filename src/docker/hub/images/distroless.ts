@@ -1,7 +1,7 @@
 /** Google's distroless images: runtime libraries and users, plus a shell in the `debug` variants. */
-import { wordTable } from '../../../lib/base';
-import { plain } from './tutorials';
-import type { Family } from './recipe';
+import { wordTable } from '../../../lib/base/index.ts';
+import { plain } from './tutorials.ts';
+import type { Family } from './recipe.ts';
 
 /**
  * For each distroless variant: its name, the software that it adds, its size, and the Debian releases that

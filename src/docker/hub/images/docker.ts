@@ -2,7 +2,7 @@
  * The `docker` image: the CLI, for containers that mount the host's socket. Docker in Docker is not
  * simulated, so the image's own daemon only prints a message that says so.
  */
-import type { Family } from './recipe';
+import type { Family } from './recipe.ts';
 
 const DAEMON_ENTRYPOINT = `#!/bin/sh
 set -eu

@@ -4,9 +4,9 @@
  *
  * Known differences: only a few files exist, and sizes are declared rather than measured.
  */
-import { parseDate } from '../../../lib/base';
-import type { CatalogImage, CatalogStep } from '../catalog';
-import { sha256Hex, type ContainerConfig, LayerBuilder } from '../../content';
+import { parseDate } from '../../../lib/base/index.ts';
+import type { CatalogImage, CatalogStep } from '../catalog.ts';
+import { sha256Hex, type ContainerConfig, LayerBuilder } from '../../content/index.ts';
 
 /** A layer's unpacked size, its compressed size, and a function that adds its files. */
 export type LayerFacts = readonly [

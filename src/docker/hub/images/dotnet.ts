@@ -2,7 +2,7 @@
  * .NET images from Microsoft's registry and from their former home on the Hub. `dotnet` itself is not
  * simulated.
  */
-import type { Family, Flavour } from './recipe';
+import type { Family, Flavour } from './recipe.ts';
 
 const SETTINGS = `
 since 8.0: RUN groupadd --gid=1654 app && useradd -l --uid=1654 --gid=1654 --create-home app

@@ -2,10 +2,10 @@
  * Popular third-party images on the Hub and other registries, in the line format of others.ts. In a tag list,
  * `X@A..B` expands to X followed by each integer from A to B.
  */
-import { familyOf } from './others';
-import type { Family } from './recipe';
-import { linesOf } from './releases';
-import { plain } from './tutorials';
+import { familyOf } from './others.ts';
+import type { Family } from './recipe.ts';
+import { linesOf } from './releases.ts';
+import { plain } from './tutorials.ts';
 
 const TABLE = `
 bitnami/apache; 2.4 latest; 2024-11-15; 115/41; debian:bookworm-slim; /opt/bitnami/scripts/apache/run.sh; 8080 8443

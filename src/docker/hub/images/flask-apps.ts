@@ -1,5 +1,5 @@
 /** Reimplementations of the apps from two Flask tutorials, which run on the simulated Python. */
-import type { Fills } from './layer-files';
+import type { Fills } from './layer-files.ts';
 
 const GREETING = `import os
 

@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest';
-import { notesOf, parseReference, withDefaultTag, type ImageReference } from '../../../api';
-import { findManifest, hubNamed } from '../hub';
-import { imageSize } from '../../content/image';
-import type { LayerNode } from '../../content';
-import { describedRepositories } from './descriptions';
-import { offersIn, repositories } from '.';
-import { COURSE_SOURCES } from './sources';
+import {
+  notesOf,
+  parseReference,
+  withDefaultTag,
+  type ImageReference,
+} from '../../../api/index.ts';
+import { findManifest, hubNamed } from '../hub.ts';
+import { imageSize } from '../../content/image.ts';
+import type { LayerNode } from '../../content/index.ts';
+import { describedRepositories } from './descriptions.ts';
+import { offersIn, repositories } from './index.ts';
+import { COURSE_SOURCES } from './sources.ts';
 
 const EVERYTHING = repositories().flatMap((name) =>
   offersIn(name.includes('/') ? name : `library/${name}`).map((offer) => ({

@@ -3,29 +3,29 @@
  * (amd64, as of fall 2023, when Docker 20.10 was still in use, plus some newer ones that tutorials mention).
  * An image is built when its repository is first requested. current.ts moves the tags to a later date.
  */
-import { assert, wordTable } from '../../../lib/base';
-import type { CatalogImage } from '../catalog';
-import { BASES } from './bases';
-import { familiarImage, originalOf } from '../../../api';
-import { copiedTags } from './copies';
-import { COURSES } from './courses';
-import { DATABASES } from './databases';
-import { DISTROLESS } from './distroless';
-import { docker } from './docker';
-import { DOTNET } from './dotnet';
-import { ELSEWHERE } from './elsewhere';
-import { JAVA_TOOLS } from './java';
-import { LANGUAGES } from './languages';
-import { LINUXKIT } from './linuxkit';
-import { officialImagesOf } from '../official';
-import { officialOffers } from './by-rule';
-import { nginx } from './nginx';
-import { OTHERS } from './others';
-import { buildpackDeps, node, python } from './python-node';
-import { imageOf, offersOf, type Family, type Offered } from './recipe';
-import { linesOf, releasesOf } from './releases';
-import { SERVERS } from './servers';
-import { TUTORIALS } from './tutorials';
+import { assert, wordTable } from '../../../lib/base/index.ts';
+import type { CatalogImage } from '../catalog.ts';
+import { BASES } from './bases.ts';
+import { familiarImage, originalOf } from '../../../api/index.ts';
+import { copiedTags } from './copies.ts';
+import { COURSES } from './courses.ts';
+import { DATABASES } from './databases.ts';
+import { DISTROLESS } from './distroless.ts';
+import { docker } from './docker.ts';
+import { DOTNET } from './dotnet.ts';
+import { ELSEWHERE } from './elsewhere.ts';
+import { JAVA_TOOLS } from './java.ts';
+import { LANGUAGES } from './languages.ts';
+import { LINUXKIT } from './linuxkit.ts';
+import { officialImagesOf } from '../official/index.ts';
+import { officialOffers } from './by-rule.ts';
+import { nginx } from './nginx.ts';
+import { OTHERS } from './others.ts';
+import { buildpackDeps, node, python } from './python-node.ts';
+import { imageOf, offersOf, type Family, type Offered } from './recipe.ts';
+import { linesOf, releasesOf } from './releases.ts';
+import { SERVERS } from './servers.ts';
+import { TUTORIALS } from './tutorials.ts';
 
 const FAMILIES: readonly Family[] = [
   ...BASES,

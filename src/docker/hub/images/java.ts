@@ -1,6 +1,6 @@
 /** Build tools and servers for Java projects. Their programs report that they are not simulated. */
-import { jdk } from './languages';
-import type { Family, Flavour } from './recipe';
+import { jdk } from './languages.ts';
+import type { Family, Flavour } from './recipe.ts';
 
 const on = (base: string, endings: readonly string[], recipe: string): Flavour => ({
   base,

@@ -1,6 +1,6 @@
 /** Images for languages other than Python and Node.js: Go, Java, Ruby, PHP and Rust. */
-import { wordTable } from '../../../lib/base';
-import { onAlpine, type Family, type Flavour } from './recipe';
+import { wordTable } from '../../../lib/base/index.ts';
+import { onAlpine, type Family, type Flavour } from './recipe.ts';
 
 const GO_PATH =
   'ENV PATH=/go/bin:/usr/local/go/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';

@@ -1,7 +1,7 @@
 /** Changes that official images made after their last hand-written release. Only current.ts applies them. */
-import { addUbuntuUser, type LayerBuilder } from '../../content';
-import type { Values } from './layer-files';
-import { compareVersions, type Family, type Flavour } from './recipe';
+import { addUbuntuUser, type LayerBuilder } from '../../content/index.ts';
+import type { Values } from './layer-files.ts';
+import { compareVersions, type Family, type Flavour } from './recipe.ts';
 
 type Change = readonly [image: string, since: string, before: string | RegExp, after: string];
 

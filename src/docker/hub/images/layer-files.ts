@@ -1,7 +1,7 @@
 /**
  * Generator for the files in a simulated image's layer, from a list of their paths. recipe.ts defines the syntax.
  */
-import { type LayerBuilder, groupOf, passwdOf, type Distribution } from '../../content';
+import { type LayerBuilder, groupOf, passwdOf, type Distribution } from '../../content/index.ts';
 
 /**
  * The values that one release of an image substitutes for the placeholders in its recipe (the text that

@@ -5,11 +5,11 @@
  * Known differences: sizes are estimates, the labels list no devices, and the kernel and programs are
  * placeholders.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { writeTar } from '../../../lib/go-compat';
-import type { Fills } from './layer-files';
-import type { Family } from './recipe';
-import { plain } from './tutorials';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { writeTar } from '../../../lib/go-compat/index.ts';
+import type { Fills } from './layer-files.ts';
+import type { Family } from './recipe.ts';
+import { plain } from './tutorials.ts';
 
 const KERNEL = '6.12.59';
 

@@ -1,9 +1,9 @@
 /** Substitutes for public images that the simulated Hub lacks, for users who have allowed placeholders. */
-import { english } from '../../../lib/base';
-import { familiarImage, incomplete, NOTES_LABEL, PLACEHOLDER_PATH } from '../../../api';
-import type { CatalogImage } from '../catalog';
-import { dockerfileImage } from './dockerfile-image';
-import { baseNamed, offersByRule, offersIn } from './index';
+import { english } from '../../../lib/base/index.ts';
+import { familiarImage, incomplete, NOTES_LABEL, PLACEHOLDER_PATH } from '../../../api/index.ts';
+import type { CatalogImage } from '../catalog.ts';
+import { dockerfileImage } from './dockerfile-image.ts';
+import { baseNamed, offersByRule, offersIn } from './index.ts';
 
 /** Official images that Drydock may lack. Any other name without a namespace is a typo or a local image. */
 const OFFICIAL = `aerospike almalinux amazoncorretto arangodb archlinux backdrop bonita chronograf

@@ -1,8 +1,8 @@
 /** The official nginx images, from 1.7 (2014) to current releases. */
-import { wordTable } from '../../../lib/base';
-import { initScript, type LayerBuilder } from '../../content';
-import type { Values } from './layer-files';
-import { onAlpine, onDebian, type Family } from './recipe';
+import { wordTable } from '../../../lib/base/index.ts';
+import { initScript, type LayerBuilder } from '../../content/index.ts';
+import type { Values } from './layer-files.ts';
+import { onAlpine, onDebian, type Family } from './recipe.ts';
 
 const MAINTAINER = 'LABEL maintainer=NGINX Docker Maintainers <docker-maint@nginx.com>';
 

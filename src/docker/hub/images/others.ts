@@ -6,10 +6,10 @@
  * Line format: name; tags; date; size in MB (unpacked/compressed); base; the command with its arguments;
  * ports; volumes.
  */
-import { NOTES_LABEL, incomplete } from '../../../api';
-import { parseDate, wordTable } from '../../../lib/base';
-import type { Family } from './recipe';
-import { linesOf } from './releases';
+import { NOTES_LABEL, incomplete } from '../../../api/index.ts';
+import { parseDate, wordTable } from '../../../lib/base/index.ts';
+import type { Family } from './recipe.ts';
+import { linesOf } from './releases.ts';
 
 const TABLE = `
 adminer; 4.8.1 4 standalone latest; 2023-10-20; 250/98; alpine:3.18; /usr/local/bin/php -S [::]:8080 -t /var/www/html; 8080

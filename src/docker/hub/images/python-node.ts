@@ -1,7 +1,7 @@
 /** The official python and node images, and buildpack-deps, the base of their largest flavors. */
-import { zoneFiles, type LayerBuilder } from '../../content';
-import type { Values } from './layer-files';
-import { onAlpine, type Family, type Flavour } from './recipe';
+import { zoneFiles, type LayerBuilder } from '../../content/index.ts';
+import type { Values } from './layer-files.ts';
+import { onAlpine, type Family, type Flavour } from './recipe.ts';
 
 const layerOf = (base: string, ending: string, steps: string): Flavour => ({
   base,

@@ -17,10 +17,10 @@
  *
  * Known differences: the distribution of an image's size across its layers; long commands are shortened.
  */
-import type { CatalogImage } from '../catalog';
-import { linesOf, releasesOf, splitByTag, type Build, type Release } from './releases';
-import { distributionOf, filesOf, type Fills, type Values } from './layer-files';
-import { dockerfileImage, makesLayer, type LayerFacts } from './dockerfile-image';
+import type { CatalogImage } from '../catalog.ts';
+import { linesOf, releasesOf, splitByTag, type Build, type Release } from './releases.ts';
+import { distributionOf, filesOf, type Fills, type Values } from './layer-files.ts';
+import { dockerfileImage, makesLayer, type LayerFacts } from './dockerfile-image.ts';
 
 /**
  * A variant of an image, such as Debian or Alpine. In its fields, `%` is a placeholder for the base image's

@@ -6,7 +6,7 @@
  * Known differences: a release's time of day and the dates of earlier patch releases are not the real ones.
  * Earlier patch releases reuse the placeholder values of the latest one, without its checksums.
  */
-import { parseDate } from '../../../lib/base';
+import { parseDate } from '../../../lib/base/index.ts';
 export interface Release {
   readonly version: string;
   readonly tags: readonly string[];

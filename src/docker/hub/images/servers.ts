@@ -1,6 +1,6 @@
 /** Web servers, proxies and caches: httpd, redis, memcached, rabbitmq, haproxy, registry, traefik. */
-import { EXTRA_CONFS, HTTPD_CONF, MODULE_FILES } from './httpd-conf';
-import { onAlpine, onDebian, type Family } from './recipe';
+import { EXTRA_CONFS, HTTPD_CONF, MODULE_FILES } from './httpd-conf.ts';
+import { onAlpine, onDebian, type Family } from './recipe.ts';
 
 const HTTPD = `
 ENV HTTPD_PREFIX=/usr/local/apache2

@@ -1,7 +1,7 @@
 /** The images that a pull may build from source code, and where well-known courses publish theirs. */
-import { originalOf } from '../../../api';
-import { wordTable } from '../../../lib/base';
-import { familiesOf, offersIn } from './index';
+import { originalOf } from '../../../api/index.ts';
+import { wordTable } from '../../../lib/base/index.ts';
+import { familiesOf, offersIn } from './index.ts';
 
 const HELSINKI = 'github.com/docker-hy/material-applications';
 const DEEP_DIVE = 'github.com/nigelpoulton/ddd-book';

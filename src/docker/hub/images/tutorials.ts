@@ -1,8 +1,8 @@
 /** Images popularized by tutorials: demos, Docker's own sample applications, and tools for learners. */
-import { FLASK_APPS } from './flask-apps';
-import type { Fills } from './layer-files';
-import type { Family } from './recipe';
-import { GETTING_STARTED, HELLO_SITE, STATIC_SITE } from './lesson-pages';
+import { FLASK_APPS } from './flask-apps.ts';
+import type { Fills } from './layer-files.ts';
+import type { Family } from './recipe.ts';
+import { GETTING_STARTED, HELLO_SITE, STATIC_SITE } from './lesson-pages.ts';
 
 /** Defines an image that has no variants (such as `-alpine`), so its tags get no suffix. */
 export function plain(

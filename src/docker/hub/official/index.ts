@@ -1,19 +1,19 @@
 /** Release tables of official images, by family name. */
-import { wordTable } from '../../../lib/base';
-import { BASES } from './bases';
-import { BUILDERS } from './builders';
-import { DATABASES } from './databases';
-import { JAVA } from './java';
-import { JAVA_SERVERS } from './java-servers';
-import { LANGUAGES } from './languages';
-import { MONITORING } from './monitoring';
-import { NODE } from './node';
-import { REDHAT } from './redhat';
-import { RUNTIMES } from './runtimes';
-import { SERVERS } from './servers';
-import { SITES } from './sites';
-import { TOOLS } from './tools';
-import { officialImages, type OfficialImage } from './table';
+import { wordTable } from '../../../lib/base/index.ts';
+import { BASES } from './bases.ts';
+import { BUILDERS } from './builders.ts';
+import { DATABASES } from './databases.ts';
+import { JAVA } from './java.ts';
+import { JAVA_SERVERS } from './java-servers.ts';
+import { LANGUAGES } from './languages.ts';
+import { MONITORING } from './monitoring.ts';
+import { NODE } from './node.ts';
+import { REDHAT } from './redhat.ts';
+import { RUNTIMES } from './runtimes.ts';
+import { SERVERS } from './servers.ts';
+import { SITES } from './sites.ts';
+import { TOOLS } from './tools.ts';
+import { officialImages, type OfficialImage } from './table.ts';
 
 export type { OfficialImage };
 

@@ -17,7 +17,7 @@
  * Known differences: prereleases (rc, beta) and Windows images are missing; a suffix that moved to another
  * base between two releases belongs to the later base.
  */
-import { parseDate } from '../../../lib/base';
+import { parseDate } from '../../../lib/base/index.ts';
 export interface OfficialImage {
   /** The version as it appears in tags, such as `18.20.1` or `bookworm-20230626`. */
   readonly version: string;

@@ -2,10 +2,10 @@
  * `air`, which many projects in Go use while they are worked on: builds the program anew when a file changes, as
  * `.air.toml` says, and starts it.
  */
-import type { ProcessStart, Sys } from '../../../linux/kernel';
-import { isRerun, rerun } from '../../builders/rerun';
-import { optionsOf, out, readIfThere } from '../../builders/stand-in';
-import { releaseOf } from './release';
+import type { ProcessStart, Sys } from '../../../linux/kernel/index.ts';
+import { isRerun, rerun } from '../../builders/rerun.ts';
+import { optionsOf, out, readIfThere } from '../../builders/stand-in.ts';
+import { releaseOf } from './release.ts';
 
 const VERSION = 'v1.61.7';
 const banner = (release: string) =>

@@ -1,12 +1,18 @@
 /** `go build`, `go run`, `go install`, `go vet` (`cmd/go/internal/work`). */
-import { compareText } from '../../../lib/go-compat';
-import { SysError, sys, type Linkage, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, refuse } from '../../builders/stand-in';
-import { binaryOf, isProcessor } from '../binary';
-import { checkPackage, makeProgram, type Build } from '../compile';
-import { ignoredOptions } from '../ignored-options';
-import type { PackageText } from '../program';
-import { NotSimulated } from '../not-simulated';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import {
+  SysError,
+  sys,
+  type Linkage,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { err, refuse } from '../../builders/stand-in.ts';
+import { binaryOf, isProcessor } from '../binary.ts';
+import { checkPackage, makeProgram, type Build } from '../compile.ts';
+import { ignoredOptions } from '../ignored-options.ts';
+import type { PackageText } from '../program.ts';
+import { NotSimulated } from '../not-simulated.ts';
 import {
   absolute,
   isRequired,
@@ -18,11 +24,11 @@ import {
   versionNumber,
   type Module,
   packageName,
-} from './project';
-import { isTooNew, releaseOf, noModule, sourcesOf } from './release';
-import { standIn } from './stand-in';
-import { flagsOf, VALUED } from './flags';
-import { lacksCompiler, linkageFor } from './linkage';
+} from './project.ts';
+import { isTooNew, releaseOf, noModule, sourcesOf } from './release.ts';
+import { standIn } from './stand-in.ts';
+import { flagsOf, VALUED } from './flags.ts';
+import { lacksCompiler, linkageFor } from './linkage.ts';
 
 export interface Target {
   /** What it is called: a module's path, or `command-line-arguments`. */

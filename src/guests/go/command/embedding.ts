@@ -2,8 +2,8 @@
  * `//go:embed`: files of a project as variables of its program. They are written into the line of the variable as
  * texts, so all places behind it stay.
  */
-import { textOfBytes } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { textOfBytes } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
 
 const DIRECTIVE =
   /^([ \t]*)\/\/go:embed[ \t]+(.+)\n((?:[ \t]*\/\/.*\n)*)([ \t]*(?:var[ \t]+)?\w+[ \t]+(string|\[\]byte|(\w+)\.FS))[ \t]*$/gm;

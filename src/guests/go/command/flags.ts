@@ -1,8 +1,8 @@
 /** Flags of `go build` and the commands that share them, from the command line and from GOFLAGS. */
-import { english } from '../../../lib/base';
-import type { ProcessStart, Sys } from '../../../linux/kernel';
-import { optionsOf } from '../../builders/stand-in';
-import { reportIgnored } from '../../interpreter/ignored';
+import { english } from '../../../lib/base/index.ts';
+import type { ProcessStart, Sys } from '../../../linux/kernel/index.ts';
+import { optionsOf } from '../../builders/stand-in.ts';
+import { reportIgnored } from '../../interpreter/ignored.ts';
 
 /** Flags that take a word. */
 export const VALUED =

@@ -1,12 +1,12 @@
 /**
  * `go get` outside of a module, as it was until 1.15: it clones into GOPATH and installs (`cmd/go/internal/get`).
  */
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, optionsOf } from '../../builders/stand-in';
-import { which } from '../../servers/which';
-import { build } from './build';
-import { VALUED } from './flags';
-import { sourcesOf } from './release';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { err, optionsOf } from '../../builders/stand-in.ts';
+import { which } from '../../servers/which.ts';
+import { build } from './build.ts';
+import { VALUED } from './flags.ts';
+import { sourcesOf } from './release.ts';
 
 export function* getIntoGopath(args: readonly string[], start: ProcessStart): Sys<number> {
   const { words, flags } = optionsOf(args, VALUED);

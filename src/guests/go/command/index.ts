@@ -1,20 +1,20 @@
 /** The go command (`cmd/go`). */
-import type { ProcessStart, Sys } from '../../../linux/kernel';
-import { err, errNotSimulated, out, refuse } from '../../builders/stand-in';
-import { build, run } from './build';
-import { EmbedError } from './embedding';
-import { getIntoGopath } from './gopath';
-import { environment, modules } from './modules';
-import { test } from './test';
-import { moduleFlaw, moduleOf } from './project';
-import { needsModule, releaseOf } from './release';
-import { get } from './requirements';
+import type { ProcessStart, Sys } from '../../../linux/kernel/index.ts';
+import { err, errNotSimulated, out, refuse } from '../../builders/stand-in.ts';
+import { build, run } from './build.ts';
+import { EmbedError } from './embedding.ts';
+import { getIntoGopath } from './gopath.ts';
+import { environment, modules } from './modules.ts';
+import { test } from './test.ts';
+import { moduleFlaw, moduleOf } from './project.ts';
+import { needsModule, releaseOf } from './release.ts';
+import { get } from './requirements.ts';
 
 const USAGE = 'Go is a tool for managing Go source code.\n\nUsage:\n\n\tgo <command> [arguments]\n';
 
 const READS_MODULE = new Set(['build', 'install', 'vet', 'test', 'run', 'get']);
 
-export { air } from './air';
+export { air } from './air.ts';
 
 export function* goCommand(start: ProcessStart): Sys<number> {
   try {

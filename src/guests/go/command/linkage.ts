@@ -1,9 +1,9 @@
 /** Whether a Go program links to the C library. With cgo enabled, the net and os/user packages do. */
-import { sys, type Linkage, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, readIfThere } from '../../builders/stand-in';
-import { which } from '../../servers/which';
-import { versionNumber } from './project';
-import { releaseOf } from './release';
+import { sys, type Linkage, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { err, readIfThere } from '../../builders/stand-in.ts';
+import { which } from '../../servers/which.ts';
+import { versionNumber } from './project.ts';
+import { releaseOf } from './release.ts';
 
 type Env = ProcessStart['env'];
 

@@ -1,10 +1,10 @@
 /** `go mod`, `go env` and `go get`. */
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, out, refuse, writeText } from '../../builders/stand-in';
-import { moduleOf, readIfThere } from './project';
-import { isTooNew, noModule, releaseOf } from './release';
-import { tidy } from './requirements';
-import { isCgoEnabled, settingsFile } from './linkage';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { err, out, refuse, writeText } from '../../builders/stand-in.ts';
+import { moduleOf, readIfThere } from './project.ts';
+import { isTooNew, noModule, releaseOf } from './release.ts';
+import { tidy } from './requirements.ts';
+import { isCgoEnabled, settingsFile } from './linkage.ts';
 
 export function* environment({ env }: ProcessStart, names: readonly string[]): Sys<number> {
   const gopath = env['GOPATH'] ?? `${env['HOME'] ?? '/root'}/go`;

@@ -1,9 +1,9 @@
 /** Finds modules, packages and their files as Go's own command does (`cmd/go/internal/modload`). */
-import { compareText } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { isOfModule, libraryPackage } from '../library-texts';
-import type { PackageText } from '../program';
-import { embedded } from './embedding';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { isOfModule, libraryPackage } from '../library-texts.ts';
+import type { PackageText } from '../program.ts';
+import { embedded } from './embedding.ts';
 
 export interface Module {
   readonly root: string;

@@ -1,7 +1,7 @@
 /** What the verbs of `go` share. */
-import type { ProcessStart, Sys } from '../../../linux/kernel';
-import { err } from '../../builders/stand-in';
-import type { Module } from './project';
+import type { ProcessStart, Sys } from '../../../linux/kernel/index.ts';
+import { err } from '../../builders/stand-in.ts';
+import type { Module } from './project.ts';
 
 export const releaseOf = (env: ProcessStart['env']): string => env['GOLANG_VERSION'] ?? '1.21.4';
 

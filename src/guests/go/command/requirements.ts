@@ -1,10 +1,10 @@
 /** `go get` and `go mod tidy`: which modules `go.mod` asks for (`cmd/go/internal/modget`, `modload`). */
-import { encodeUtf8, toBase64 } from '../../../lib/base';
-import { sha256Hex } from '../../../docker/content';
-import { compareText } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { err, errNotSimulated } from '../../builders/stand-in';
-import { isOfModule } from '../library-texts';
+import { encodeUtf8, toBase64 } from '../../../lib/base/index.ts';
+import { sha256Hex } from '../../../docker/content/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { err, errNotSimulated } from '../../builders/stand-in.ts';
+import { isOfModule } from '../library-texts.ts';
 import {
   importsOf,
   isRequired,
@@ -13,8 +13,8 @@ import {
   readFolder,
   readIfThere,
   type Module,
-} from './project';
-import { noModule } from './release';
+} from './project.ts';
+import { noModule } from './release.ts';
 
 /** The modules that have packages here, in the versions that these are like. */
 const VERSIONS: ReadonlyMap<string, string> = new Map([

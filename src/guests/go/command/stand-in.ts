@@ -2,7 +2,7 @@
  * Programs whose packages are not there: modules of others, and parts of the library that are not modelled. What
  * stands for them is put where the real result would lie; of the code only its ports are read.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
 import {
   builtPorts,
   err,
@@ -14,9 +14,9 @@ import {
   wordsIn,
   writeProgram,
   type Built,
-} from '../../builders/stand-in';
-import { needsModule, noModule } from './release';
-import { lacksCompiler, linkageFor } from './linkage';
+} from '../../builders/stand-in.ts';
+import { needsModule, noModule } from './release.ts';
+import { lacksCompiler, linkageFor } from './linkage.ts';
 
 /** Flags of `go build` that take a word. */
 const VALUED =

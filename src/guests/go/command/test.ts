@@ -1,10 +1,10 @@
 /** `go test`: a program of its own for each package that has tests (`cmd/go/internal/test`). */
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { errNotSimulated, out } from '../../builders/stand-in';
-import type { PackageText } from '../program';
-import { attempt, binaryFor, compiled, targetsOf, type Target } from './build';
-import { flagsOf } from './flags';
-import { packageName, readFolder } from './project';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { errNotSimulated, out } from '../../builders/stand-in.ts';
+import type { PackageText } from '../program.ts';
+import { attempt, binaryFor, compiled, targetsOf, type Target } from './build.ts';
+import { flagsOf } from './flags.ts';
+import { packageName, readFolder } from './project.ts';
 
 /** The functions of test files that are run, by their first word. */
 function named(files: PackageText['files'], word: string): string[] {

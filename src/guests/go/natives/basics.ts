@@ -1,13 +1,13 @@
 /** Of `runtime`, `errors` and `fmt`: what cannot be written in Go. */
-import { print, printf, Printer } from './format';
-import type { Native } from '../native';
-import { isComparable } from '../type-sets';
-import { isOf } from '../operations-values';
-import { Pointer, STRING, under } from '../type';
-import { copyInto } from '../layout';
-import { isAggregate } from '../type';
-import { GoPanic, Iface, itemsOf, NIL_SLICE, Ref, sliceOf, type GoSlice } from '../values';
-import type { Vm } from '../vm';
+import { print, printf, Printer } from './format.ts';
+import type { Native } from '../native.ts';
+import { isComparable } from '../type-sets.ts';
+import { isOf } from '../operations-values.ts';
+import { Pointer, STRING, under } from '../type.ts';
+import { copyInto } from '../layout.ts';
+import { isAggregate } from '../type.ts';
+import { GoPanic, Iface, itemsOf, NIL_SLICE, Ref, sliceOf, type GoSlice } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 const faces = (slice: GoSlice) => itemsOf(slice) as (Iface | null)[];
 

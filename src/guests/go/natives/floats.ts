@@ -1,5 +1,5 @@
 /** Floating point numbers as text (`strconv/ftoa.go`): exact digits, halves to the even one. */
-import { ratioOf } from '../constants';
+import { ratioOf } from '../constants.ts';
 
 interface Digits {
   /** Without zeros at either end. */

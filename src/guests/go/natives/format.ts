@@ -2,15 +2,15 @@
  * `fmt`: verbs and values. Methods of the program's own (`Error`, `String`) cannot be called from here: a first
  * pass answers which values have one, the library calls them, and a second pass puts their answers in.
  */
-import { checkText, toRadix } from '../../../lib/base';
-import { goQuote, goQuoteRune } from '../../../lib/go-compat';
-import { keyOrder } from './order';
-import { formatFloat } from './floats';
-import { isExported } from '../type-table';
-import { hasMethod } from './values';
-import { encodeRune, runesOf } from '../runes';
-import { fromBytes, toBytes } from '../sources';
-import { typeText } from '../type-text';
+import { checkText, toRadix } from '../../../lib/base/index.ts';
+import { goQuote, goQuoteRune } from '../../../lib/go-compat/index.ts';
+import { keyOrder } from './order.ts';
+import { formatFloat } from './floats.ts';
+import { isExported } from '../type-table.ts';
+import { hasMethod } from './values.ts';
+import { encodeRune, runesOf } from '../runes.ts';
+import { fromBytes, toBytes } from '../sources.ts';
+import { typeText } from '../type-text.ts';
 import {
   ArrayType,
   Basic,
@@ -26,9 +26,9 @@ import {
   Struct,
   under,
   type Type,
-} from '../type';
-import { bytesOf, Iface, itemsOf, Ref, type GoMap, type GoSlice } from '../values';
-import type { Vm } from '../vm';
+} from '../type.ts';
+import { bytesOf, Iface, itemsOf, Ref, type GoMap, type GoSlice } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 interface Flags {
   readonly verb: string;

@@ -1,12 +1,12 @@
 /**
  * `encoding/json`: from text into values. Every place is one in a list, so that methods can be given its address.
  */
-import { fromBase64, textOfBytes } from '../../../lib/base';
-import { jsonFields, type JsonField } from './json-fields';
-import { hasMethod } from './values';
-import { zeroOf } from '../layout';
-import { fromBytes, toBytes } from '../sources';
-import { typeText } from '../type-text';
+import { fromBase64, textOfBytes } from '../../../lib/base/index.ts';
+import { jsonFields, type JsonField } from './json-fields.ts';
+import { hasMethod } from './values.ts';
+import { zeroOf } from '../layout.ts';
+import { fromBytes, toBytes } from '../sources.ts';
+import { typeText } from '../type-text.ts';
 import {
   ANY,
   ArrayType,
@@ -24,9 +24,9 @@ import {
   Struct,
   under,
   type Type,
-} from '../type';
-import { GoMap, Iface, Ref, sliceOf, sliceOfBytes } from '../values';
-import type { Vm } from '../vm';
+} from '../type.ts';
+import { GoMap, Iface, Ref, sliceOf, sliceOfBytes } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** A value in a text that is known to be right. */
 export interface JsonNode {

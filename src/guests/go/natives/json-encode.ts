@@ -2,13 +2,13 @@
  * `encoding/json`: from values to text. As in `fmt`, methods of the program's own are asked for in a first pass,
  * and their answers put in by a second.
  */
-import { bytesOfText, toBase64 } from '../../../lib/base';
-import { escapeHtml, goJsonString } from '../../../lib/go-compat';
-import { formatFloat } from './floats';
-import { jsonFields } from './json-fields';
-import { hasMethod } from './values';
-import { fromBytes, toBytes } from '../sources';
-import { typeText } from '../type-text';
+import { bytesOfText, toBase64 } from '../../../lib/base/index.ts';
+import { escapeHtml, goJsonString } from '../../../lib/go-compat/index.ts';
+import { formatFloat } from './floats.ts';
+import { jsonFields } from './json-fields.ts';
+import { hasMethod } from './values.ts';
+import { fromBytes, toBytes } from '../sources.ts';
+import { typeText } from '../type-text.ts';
 import {
   ArrayType,
   Basic,
@@ -21,9 +21,17 @@ import {
   Struct,
   under,
   type Type,
-} from '../type';
-import { bytesOf, Iface, itemsOf, NIL_SLICE, type GoMap, type GoSlice, type Ref } from '../values';
-import type { Vm } from '../vm';
+} from '../type.ts';
+import {
+  bytesOf,
+  Iface,
+  itemsOf,
+  NIL_SLICE,
+  type GoMap,
+  type GoSlice,
+  type Ref,
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** What cannot be written, in Go's words. */
 export class JsonFlaw extends Error {}

@@ -1,6 +1,6 @@
 /** What a struct's fields are called in JSON, those of embedded structs among them. */
-import { isExported } from '../type-table';
-import { Pointer, Struct, under, type Type } from '../type';
+import { isExported } from '../type-table.ts';
+import { Pointer, Struct, under, type Type } from '../type.ts';
 
 export interface JsonField {
   readonly name: string;

@@ -1,12 +1,12 @@
 /** Of `encoding/json`: what its Go calls. */
-import { decodeFirstJson, decodeWholeJson, isJsonFailure } from '../../../lib/go-compat';
-import type { Native } from '../native';
-import { Decoder, readNodes } from './json-decode';
-import { Encoder, indented, JsonFlaw } from './json-encode';
-import { typeText } from '../type-text';
-import { isAggregate, Pointer, under } from '../type';
-import { itemsOf, NIL_SLICE, sliceOf, type GoSlice, type Iface, type Ref } from '../values';
-import type { Vm } from '../vm';
+import { decodeFirstJson, decodeWholeJson, isJsonFailure } from '../../../lib/go-compat/index.ts';
+import type { Native } from '../native.ts';
+import { Decoder, readNodes } from './json-decode.ts';
+import { Encoder, indented, JsonFlaw } from './json-encode.ts';
+import { typeText } from '../type-text.ts';
+import { isAggregate, Pointer, under } from '../type.ts';
+import { itemsOf, NIL_SLICE, sliceOf, type GoSlice, type Iface, type Ref } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 function marshal(
   vm: Vm,

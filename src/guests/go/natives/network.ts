@@ -7,15 +7,15 @@ import {
   sys,
   type Signal,
   type Sys,
-} from '../../../linux/kernel';
-import { toBytes } from '../sources';
-import { typeText } from '../type-text';
-import type { Native } from '../native';
-import { WIDTH } from '../code';
-import { makeTrace } from '../trace';
-import { Closure, sliceOf, type Iface } from '../values';
-import type { Vm } from '../vm';
-import { patient, sentence } from './system';
+} from '../../../linux/kernel/index.ts';
+import { toBytes } from '../sources.ts';
+import { typeText } from '../type-text.ts';
+import type { Native } from '../native.ts';
+import { WIDTH } from '../code.ts';
+import { makeTrace } from '../trace.ts';
+import { Closure, sliceOf, type Iface } from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { patient, sentence } from './system.ts';
 
 function* serverOf(): Sys<string> {
   const text = yield* sys.attempt(sys.readText('/etc/resolv.conf'));

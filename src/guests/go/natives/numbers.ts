@@ -6,16 +6,16 @@ import {
   textOfBytes,
   writeFloat32,
   writeFloat64,
-} from '../../../lib/base';
+} from '../../../lib/base/index.ts';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
-import { angle, cos, exp, log, log10, log2, pow, sin, tan } from '../../interpreter/precise';
-import { addToDigest, finishDigest } from '../../interpreter/running-digest';
-import type { Native } from '../native';
-import { compareKeys } from './order';
-import { under, type Slice } from '../type';
-import type { GoSlice, Iface } from '../values';
-import type { Vm } from '../vm';
+import { angle, cos, exp, log, log10, log2, pow, sin, tan } from '../../interpreter/precise.ts';
+import { addToDigest, finishDigest } from '../../interpreter/running-digest.ts';
+import type { Native } from '../native.ts';
+import { compareKeys } from './order.ts';
+import { under, type Slice } from '../type.ts';
+import type { GoSlice, Iface } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 type Real = (x: number) => number;
 const real = (fn: Real): Native => ({ plain: (_vm: Vm, x: number) => fn(x) });

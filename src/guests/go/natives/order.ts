@@ -1,6 +1,6 @@
 /** The order in which a map's entries are printed (`internal/fmtsort`). */
-import { ArrayType, Basic, Interface, Struct, under, type Type } from '../type';
-import type { Entry, Iface } from '../values';
+import { ArrayType, Basic, Interface, Struct, under, type Type } from '../type.ts';
+import type { Entry, Iface } from '../values.ts';
 
 export function compareKeys(type: Type, a: unknown, b: unknown): number {
   const t = under(type);

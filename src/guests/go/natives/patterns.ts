@@ -2,11 +2,11 @@
  * Of `regexp`: Go's patterns on an engine that answers in time. Places are those of bytes. Differs: of what is
  * wrong with a pattern only the most common mistakes have Go's own words.
  */
-import { LinearRegExp } from '../../../lib/base';
-import { fromBytes, toBytes } from '../sources';
-import { sliceOf } from '../values';
-import type { Native } from '../native';
-import type { Vm } from '../vm';
+import { LinearRegExp } from '../../../lib/base/index.ts';
+import { fromBytes, toBytes } from '../sources.ts';
+import { sliceOf } from '../values.ts';
+import type { Native } from '../native.ts';
+import type { Vm } from '../vm.ts';
 
 const CLASSES: Readonly<Record<string, string>> = {
   alpha: 'A-Za-z',

@@ -2,11 +2,11 @@
  * Natives of `internal/poll`. They make the nonblocking calls of the kernel's `polling.ts`, but its retry loop is
  * written in Go: a waiting goroutine must stay plain data, or it would stop the journal from being trimmed.
  */
-import { bytesOfText, textOfBytes } from '../../../lib/base';
-import { NO_STRAND, onStrand, SysError, sys } from '../../../linux/kernel';
-import type { Native } from '../native';
-import type { Vm } from '../vm';
-import { patient, sentence } from './system';
+import { bytesOfText, textOfBytes } from '../../../lib/base/index.ts';
+import { NO_STRAND, onStrand, SysError, sys } from '../../../linux/kernel/index.ts';
+import type { Native } from '../native.ts';
+import type { Vm } from '../vm.ts';
+import { patient, sentence } from './system.ts';
 
 export const POLL: Readonly<Record<string, Native>> = {
   'internal/poll.nowUs': {

@@ -1,10 +1,10 @@
 /** Of `os/exec` and of what is left of processes in `os`. */
-import { signalOfNumber, SysError, sys, type Signal } from '../../../linux/kernel';
-import { fromBytes } from '../sources';
-import { itemsOf, type GoSlice } from '../values';
-import type { Native } from '../native';
-import type { Vm } from '../vm';
-import { patient, sentence } from './system';
+import { signalOfNumber, SysError, sys, type Signal } from '../../../linux/kernel/index.ts';
+import { fromBytes } from '../sources.ts';
+import { itemsOf, type GoSlice } from '../values.ts';
+import type { Native } from '../native.ts';
+import type { Vm } from '../vm.ts';
+import { patient, sentence } from './system.ts';
 
 const NAMES: Readonly<Record<string, string>> = {
   KILL: 'killed',

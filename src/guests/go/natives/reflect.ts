@@ -2,11 +2,11 @@
  * Of `reflect`: types and places. A type goes through Go's code as an interface of that type which holds nothing;
  * a place is a pointer into the list that has the value, whatever that is.
  */
-import { checkLength } from '../sizes';
-import { findMethod } from '../dispatch';
-import { copyInto, copyOf, equals, keyOf, zeroOf } from '../layout';
-import { isExported } from '../type-table';
-import { typeText } from '../type-text';
+import { checkLength } from '../sizes.ts';
+import { findMethod } from '../dispatch.ts';
+import { copyInto, copyOf, equals, keyOf, zeroOf } from '../layout.ts';
+import { isExported } from '../type-table.ts';
+import { typeText } from '../type-text.ts';
 import {
   ArrayType,
   Basic,
@@ -21,10 +21,10 @@ import {
   Struct,
   under,
   type Type,
-} from '../type';
-import { GoMap, GoSlice, Iface, itemsOf, NIL_SLICE, Ref, sliceOf } from '../values';
-import type { Native } from '../native';
-import type { Vm } from '../vm';
+} from '../type.ts';
+import { GoMap, GoSlice, Iface, itemsOf, NIL_SLICE, Ref, sliceOf } from '../values.ts';
+import type { Native } from '../native.ts';
+import type { Vm } from '../vm.ts';
 
 const KINDS =
   'invalid bool int int8 int16 int32 int64 uint uint8 uint16 uint32 uint64 uintptr float32 float64 complex64 complex128 array chan func interface map ptr slice string struct pointer'.split(

@@ -6,13 +6,13 @@ import {
   openFlagsOf,
   sys,
   type Sys,
-} from '../../../linux/kernel';
-import { reportIgnored } from '../../interpreter/ignored';
-import type { Native } from '../native';
-import { Exit } from '../exit';
-import { fromBytes, toBytes } from '../sources';
-import { sliceOf } from '../values';
-import type { Vm } from '../vm';
+} from '../../../linux/kernel/index.ts';
+import { reportIgnored } from '../../interpreter/ignored.ts';
+import type { Native } from '../native.ts';
+import { Exit } from '../exit.ts';
+import { fromBytes, toBytes } from '../sources.ts';
+import { sliceOf } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** The C library's sentence, as Go writes it. */
 export const sentence = (error: SysError): string => {

@@ -3,15 +3,15 @@
  * library calls them and starts again with their results. Unlike in Go, `html/template` escapes every value as
  * HTML text, regardless of its context.
  */
-import { NO_FIELD, Template, TemplateError, type GoObject } from '../../../lib/go-compat';
-import type { Native } from '../native';
-import { callerOf } from '../call-any';
-import { findMethod, methodOf } from '../dispatch';
-import { keyOrder } from './order';
-import { print, Printer } from './format';
-import { fromBytes, toBytes } from '../sources';
-import { typeText } from '../type-text';
-import { isExported } from '../type-table';
+import { NO_FIELD, Template, TemplateError, type GoObject } from '../../../lib/go-compat/index.ts';
+import type { Native } from '../native.ts';
+import { callerOf } from '../call-any.ts';
+import { findMethod, methodOf } from '../dispatch.ts';
+import { keyOrder } from './order.ts';
+import { print, Printer } from './format.ts';
+import { fromBytes, toBytes } from '../sources.ts';
+import { typeText } from '../type-text.ts';
+import { isExported } from '../type-table.ts';
 import {
   Basic,
   Interface,
@@ -24,7 +24,7 @@ import {
   Struct,
   under,
   type Type,
-} from '../type';
+} from '../type.ts';
 import {
   Closure,
   GoMap,
@@ -34,8 +34,8 @@ import {
   sliceOf,
   type GoSlice,
   type Ref,
-} from '../values';
-import type { Vm } from '../vm';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** What has to be called before the template can go on. */
 class Ask extends Error {

@@ -1,12 +1,18 @@
 /** Of `strings`, `strconv` and `unicode`. */
-import { checkReplace, checkText, fromRadix, joinChecked, toRadix } from '../../../lib/base';
-import { goQuote, goQuoteRune, goUnquote, parseFloat64 } from '../../../lib/go-compat';
-import type { Native } from '../native';
-import { formatFloat } from './floats';
-import { fromBytes, toBytes } from '../sources';
-import { runesOf, encodeRune, runeAt, RUNE_ERROR, width } from '../runes';
-import { itemsOf, sliceOf, type GoSlice } from '../values';
-import type { Vm } from '../vm';
+import {
+  checkReplace,
+  checkText,
+  fromRadix,
+  joinChecked,
+  toRadix,
+} from '../../../lib/base/index.ts';
+import { goQuote, goQuoteRune, goUnquote, parseFloat64 } from '../../../lib/go-compat/index.ts';
+import type { Native } from '../native.ts';
+import { formatFloat } from './floats.ts';
+import { fromBytes, toBytes } from '../sources.ts';
+import { runesOf, encodeRune, runeAt, RUNE_ERROR, width } from '../runes.ts';
+import { itemsOf, sliceOf, type GoSlice } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 const SPACES = /[\t\n\v\f\r ]+/;
 const isAscii = (text: string) => !/[\x80-\xff]/.test(text);

@@ -1,12 +1,12 @@
 /** Of `time`: clocks, sleeping, layouts. */
-import { DAYS, MONTHS } from '../../../lib/base';
-import { formatDuration, goQuote, parseDuration } from '../../../lib/go-compat';
-import { sys } from '../../../linux/kernel';
-import type { Native } from '../native';
-import { formatFloat } from './floats';
-import { fromBytes, toBytes } from '../sources';
-import type { Closure } from '../values';
-import { PARKED, type Vm } from '../vm';
+import { DAYS, MONTHS } from '../../../lib/base/index.ts';
+import { formatDuration, goQuote, parseDuration } from '../../../lib/go-compat/index.ts';
+import { sys } from '../../../linux/kernel/index.ts';
+import type { Native } from '../native.ts';
+import { formatFloat } from './floats.ts';
+import { fromBytes, toBytes } from '../sources.ts';
+import type { Closure } from '../values.ts';
+import { PARKED, type Vm } from '../vm.ts';
 
 const DAY = 86_400;
 const date = (seconds: number) => new Date(seconds * 1000);

@@ -1,7 +1,7 @@
 /** Looks into values by their types, as reflection does. */
-import { findMethod } from '../dispatch';
-import type { Program } from '../program';
-import { Interface, same, under, type Type } from '../type';
+import { findMethod } from '../dispatch.ts';
+import type { Program } from '../program.ts';
+import { Interface, same, under, type Type } from '../type.ts';
 
 /** Whether a type has a method of that name, with those parameters and results. */
 export function hasMethod(

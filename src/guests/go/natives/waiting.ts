@@ -1,9 +1,9 @@
 /** Of `sync`: goroutines that wait for each other. */
-import type { Goroutine } from '../goroutine';
-import type { Native } from '../native';
-import { FatalError } from '../values';
-import { makeTrace } from '../trace';
-import type { Vm } from '../vm';
+import type { Goroutine } from '../goroutine.ts';
+import type { Native } from '../native.ts';
+import { FatalError } from '../values.ts';
+import { makeTrace } from '../trace.ts';
+import type { Vm } from '../vm.ts';
 
 interface Waiting {
   readonly goroutine: Goroutine;

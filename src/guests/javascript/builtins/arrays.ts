@@ -1,15 +1,15 @@
 /** Array (ECMA-262, 23.1). Methods that take functions are in library/prelude.js. */
-import { checkItems } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { relative, textOf, toObject } from '../conversions';
-import { fail, tooDeep } from '../fault';
-import { Frame } from '../frame';
-import { arrayOf, collect } from '../iteration';
-import { checkStringLength, sameValue } from '../operators';
-import { defineHidden, get, setItem } from '../properties';
-import { install, native, natives, protoFor, type } from '../realm';
-import { SORT_CODE } from '../root-code';
-import { Sorting } from '../sorting';
+import { checkItems } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { relative, textOf, toObject } from '../conversions.ts';
+import { fail, tooDeep } from '../fault.ts';
+import { Frame } from '../frame.ts';
+import { arrayOf, collect } from '../iteration.ts';
+import { checkStringLength, sameValue } from '../operators.ts';
+import { defineHidden, get, setItem } from '../properties.ts';
+import { install, native, natives, protoFor, type } from '../realm.ts';
+import { SORT_CODE } from '../root-code.ts';
+import { Sorting } from '../sorting.ts';
 import {
   EMPTY,
   JsArguments,
@@ -19,8 +19,8 @@ import {
   Scope,
   TAIL,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** The items of an array, or of what looks like one. */
 export function itemsOf(vm: Vm, v: Value): Value[] {

@@ -1,12 +1,12 @@
 /** ArrayBuffer, typed arrays (ECMA-262, 23.2 and 25.1) and TextEncoder. */
-import { checkBuffer, checkItems, encodeUtf8, repeatStart } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { ELEMENTS, bytesItem, bytesOf, setBytesItem } from '../byte-items';
-import { relative, textOf } from '../conversions';
-import { fail } from '../fault';
-import { collect } from '../iteration';
-import { defineHidden, get } from '../properties';
-import { functionOf, install, native, natives, needNew, protoFor, tag, type } from '../realm';
+import { checkBuffer, checkItems, encodeUtf8, repeatStart } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { ELEMENTS, bytesItem, bytesOf, setBytesItem } from '../byte-items.ts';
+import { relative, textOf } from '../conversions.ts';
+import { fail } from '../fault.ts';
+import { collect } from '../iteration.ts';
+import { defineHidden, get } from '../properties.ts';
+import { functionOf, install, native, natives, needNew, protoFor, tag, type } from '../realm.ts';
 import {
   JsArray,
   JsBuffer,
@@ -17,9 +17,9 @@ import {
   Slot,
   type Native,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
-import { itemsOf } from './arrays';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { itemsOf } from './arrays.ts';
 
 const LENGTH_MAX = 2 ** 32;
 

@@ -1,12 +1,12 @@
 /** Date (ECMA-262, 21.4) in a machine whose language is English. */
-import { DAYS, MONTHS, parseDate } from '../../../lib/base';
-import { sys, zoneOfLocal, type Sys } from '../../../linux/kernel';
-import { numberOf, toPrimitive } from '../conversions';
-import { fail } from '../fault';
-import { localZone, offsetAt, zoneText } from '../local-zone';
-import { install, native, natives, protoFor, type } from '../realm';
-import { JsDate, JsObject, type Run, type Value } from '../values';
-import type { Vm } from '../vm';
+import { DAYS, MONTHS, parseDate } from '../../../lib/base/index.ts';
+import { sys, zoneOfLocal, type Sys } from '../../../linux/kernel/index.ts';
+import { numberOf, toPrimitive } from '../conversions.ts';
+import { fail } from '../fault.ts';
+import { localZone, offsetAt, zoneText } from '../local-zone.ts';
+import { install, native, natives, protoFor, type } from '../realm.ts';
+import { JsDate, JsObject, type Run, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** The last instant that a Date can tell. */
 const TIME_MAX = 8.64e15;

@@ -1,10 +1,10 @@
 /** Error and the errors of the language (ECMA-262, 20.5), with V8's `captureStackTrace`. */
-import type { Sys } from '../../../linux/kernel';
-import { textOf } from '../conversions';
-import { callSites, captureStack, headline } from '../errors';
-import { arrayOf, collect } from '../iteration';
-import { defineHidden, get } from '../properties';
-import { install, native, natives, protoFor, type } from '../realm';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { textOf } from '../conversions.ts';
+import { callSites, captureStack, headline } from '../errors.ts';
+import { arrayOf, collect } from '../iteration.ts';
+import { defineHidden, get } from '../properties.ts';
+import { install, native, natives, protoFor, type } from '../realm.ts';
 import {
   JsError,
   JsFunction,
@@ -13,8 +13,8 @@ import {
   type Native,
   type Run,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** Says that a program's `prepareStackTrace` is at work: errors that it makes itself are not shown to it. */
 const PREPARING = 'preparing';

@@ -1,15 +1,15 @@
 /** `eval`, which sees the names around it where it is called by its own; `new Function`; URI functions. */
-import { wordTable } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { textOf } from '../conversions';
-import { compileText } from '../compiler';
-import { fail } from '../fault';
-import type { Frame } from '../frame';
-import { defineHidden } from '../properties';
-import { functionOf, install, native, natives } from '../realm';
-import { namesOf } from '../scopes';
-import { JsFunction, type Value } from '../values';
-import type { Vm } from '../vm';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { textOf } from '../conversions.ts';
+import { compileText } from '../compiler.ts';
+import { fail } from '../fault.ts';
+import type { Frame } from '../frame.ts';
+import { defineHidden } from '../properties.ts';
+import { functionOf, install, native, natives } from '../realm.ts';
+import { namesOf } from '../scopes.ts';
+import { JsFunction, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** The value of a text's last statement. */
 function* evaluate(vm: Vm, text: string, around?: Frame): Sys<Value> {

@@ -1,13 +1,13 @@
 /** What functions have, and Reflect (ECMA-262, 20.2 and 28.1). */
-import { checkItems } from '../../../lib/base';
-import { construct, invoke, tail } from '../calls';
-import { toKey, typeOf } from '../conversions';
-import { fail } from '../fault';
-import { sourceText } from '../function-text';
-import { arrayOf } from '../iteration';
-import { ordinaryInstance } from '../operators';
-import { defineHidden, get, ownKeys, remove, setPrototype } from '../properties';
-import { functionOf, install, native, natives, tag } from '../realm';
+import { checkItems } from '../../../lib/base/index.ts';
+import { construct, invoke, tail } from '../calls.ts';
+import { toKey, typeOf } from '../conversions.ts';
+import { fail } from '../fault.ts';
+import { sourceText } from '../function-text.ts';
+import { arrayOf } from '../iteration.ts';
+import { ordinaryInstance } from '../operators.ts';
+import { defineHidden, get, ownKeys, remove, setPrototype } from '../properties.ts';
+import { functionOf, install, native, natives, tag } from '../realm.ts';
 import {
   JsArray,
   JsBound,
@@ -17,9 +17,9 @@ import {
   type Answer,
   type Value,
   EMPTY,
-} from '../values';
-import type { Vm } from '../vm';
-import { defineBy, descriptor, object } from './objects';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { defineBy, descriptor, object } from './objects.ts';
 
 /** A value as V8 names it in such complaints. */
 export function shownValue(v: Value): string {

@@ -1,22 +1,22 @@
 /** The language's built-ins, installed into a new VM. */
-import { describe } from '../iteration';
-import { defineHidden } from '../properties';
-import { Realm, functionOf, native } from '../realm';
-import type { Vm } from '../vm';
-import { installArrays } from './arrays';
-import { installBytes } from './bytes';
-import { installDates } from './dates';
-import { installErrors } from './errors';
-import { installEvaluation } from './evaluation';
-import { installFunctions } from './functions';
-import { installJson } from './json';
-import { installMaps } from './maps';
-import { installNumbers } from './numbers';
-import { installObjects } from './objects';
-import { installPromises } from './promises';
-import { installRegExps } from './regexps';
-import { installStrings } from './strings';
-import { installSymbols } from './symbols';
+import { describe } from '../iteration.ts';
+import { defineHidden } from '../properties.ts';
+import { Realm, functionOf, native } from '../realm.ts';
+import type { Vm } from '../vm.ts';
+import { installArrays } from './arrays.ts';
+import { installBytes } from './bytes.ts';
+import { installDates } from './dates.ts';
+import { installErrors } from './errors.ts';
+import { installEvaluation } from './evaluation.ts';
+import { installFunctions } from './functions.ts';
+import { installJson } from './json.ts';
+import { installMaps } from './maps.ts';
+import { installNumbers } from './numbers.ts';
+import { installObjects } from './objects.ts';
+import { installPromises } from './promises.ts';
+import { installRegExps } from './regexps.ts';
+import { installStrings } from './strings.ts';
+import { installSymbols } from './symbols.ts';
 
 const DESCRIBE = native('$describe', 1, (vm, _self, [v]) => describe(vm, v));
 

@@ -1,12 +1,12 @@
 /** JSON (ECMA-262, 25.5). Complaints about a text are V8's own, so they are worded here. */
-import { HUGE_LENGTH, checkHugeArgument } from '../../interpreter/heap';
-import { TextParts } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { className, numberOf, textOf, toText } from '../conversions';
-import { Fault, fail, tooDeep } from '../fault';
-import { arrayOf } from '../iteration';
-import { define, defineHidden, enumerableKeys } from '../properties';
-import { install, natives } from '../realm';
+import { HUGE_LENGTH, checkHugeArgument } from '../../interpreter/heap.ts';
+import { TextParts } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { className, numberOf, textOf, toText } from '../conversions.ts';
+import { Fault, fail, tooDeep } from '../fault.ts';
+import { arrayOf } from '../iteration.ts';
+import { define, defineHidden, enumerableKeys } from '../properties.ts';
+import { install, natives } from '../realm.ts';
 import {
   EMPTY,
   JsArguments,
@@ -16,8 +16,8 @@ import {
   Slot,
   isCallable,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** Values within values that are read, and those that are written, which takes more of the host's stack. */
 const READ_MAX = 1000;

@@ -1,11 +1,11 @@
 /** Map, Set and their weak ones (ECMA-262, 24), the weak ones holding on to what is in them. */
-import type { Sys } from '../../../linux/kernel';
-import { fail } from '../fault';
-import { collect } from '../iteration';
-import { defineHidden, get } from '../properties';
-import { install, native, natives, needNew, protoFor, tag, type } from '../realm';
-import { JsIterator, JsMap, JsObject, MapEntry, type Native, type Value } from '../values';
-import type { Vm } from '../vm';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { fail } from '../fault.ts';
+import { collect } from '../iteration.ts';
+import { defineHidden, get } from '../properties.ts';
+import { install, native, natives, needNew, protoFor, tag, type } from '../realm.ts';
+import { JsIterator, JsMap, JsObject, MapEntry, type Native, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 type Kind = JsMap['kind'];
 

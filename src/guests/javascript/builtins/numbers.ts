@@ -11,15 +11,15 @@ import {
   squareRoot,
   toRadix,
   wordTable,
-} from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { toBigInt } from '../bigints';
-import { numberOf, toPrimitive } from '../conversions';
-import { fail } from '../fault';
-import { define, defineHidden, get } from '../properties';
-import { functionOf, install, native, natives, protoFor, type } from '../realm';
-import { JsBox, JsObject, Slot, type Run, type Value } from '../values';
-import type { Vm } from '../vm';
+} from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { toBigInt } from '../bigints.ts';
+import { numberOf, toPrimitive } from '../conversions.ts';
+import { fail } from '../fault.ts';
+import { define, defineHidden, get } from '../properties.ts';
+import { functionOf, install, native, natives, protoFor, type } from '../realm.ts';
+import { JsBox, JsObject, Slot, type Run, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 const self = (v: Value): number => {
   const n = v instanceof JsBox ? v.value : v;

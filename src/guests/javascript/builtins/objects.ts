@@ -1,12 +1,12 @@
 /** Object, Boolean and Proxy (ECMA-262, 20.1, 20.3 and 28.2). */
-import type { Sys } from '../../../linux/kernel';
-import { ABSENT } from '../absent';
-import { className, textOf, toKey, toObject, toPrimitive, truthy } from '../conversions';
-import { fail } from '../fault';
-import { indexOf } from '../keys';
-import { arrayOf, collect } from '../iteration';
-import { copy } from '../operations-objects';
-import { sameValue } from '../operators';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { ABSENT } from '../absent.ts';
+import { className, textOf, toKey, toObject, toPrimitive, truthy } from '../conversions.ts';
+import { fail } from '../fault.ts';
+import { indexOf } from '../keys.ts';
+import { arrayOf, collect } from '../iteration.ts';
+import { copy } from '../operations-objects.ts';
+import { sameValue } from '../operators.ts';
 import {
   define,
   defineHidden,
@@ -18,9 +18,9 @@ import {
   ownProperty,
   setItem,
   setPrototype,
-} from '../properties';
-import { proxyKeys } from '../proxies';
-import { functionOf, install, native, natives, protoFor, type } from '../realm';
+} from '../properties.ts';
+import { proxyKeys } from '../proxies.ts';
+import { functionOf, install, native, natives, protoFor, type } from '../realm.ts';
 import {
   Binding,
   JsArguments,
@@ -37,8 +37,8 @@ import {
   type Key,
   type Native,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 export const object = (v: Value, name: string): JsObject =>
   v instanceof JsObject ? v : fail('TypeError', `${name} called on non-object`);

@@ -1,13 +1,13 @@
 /** Promise, generators and iterators as programs see them (ECMA-262, 27). */
-import type { Sys } from '../../../linux/kernel';
-import { fail } from '../fault';
-import { request } from '../generators';
-import { OVER, advance, iterResult } from '../iteration';
-import { addReaction, newPromise, promiseFor, rejectPromise, settlers } from '../promises';
-import { get } from '../properties';
-import { install, native, natives, needNew, protoFor, tag, type } from '../realm';
-import { JsIterator, JsObject, JsPromise, Slot, isCallable, type Value } from '../values';
-import type { Vm } from '../vm';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { fail } from '../fault.ts';
+import { request } from '../generators.ts';
+import { OVER, advance, iterResult } from '../iteration.ts';
+import { addReaction, newPromise, promiseFor, rejectPromise, settlers } from '../promises.ts';
+import { get } from '../properties.ts';
+import { install, native, natives, needNew, protoFor, tag, type } from '../realm.ts';
+import { JsIterator, JsObject, JsPromise, Slot, isCallable, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 const MADE: readonly string[] = Object.freeze(['new Promise (<anonymous>)']);
 

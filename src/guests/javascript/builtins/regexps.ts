@@ -1,13 +1,13 @@
 /** RegExp (ECMA-262, 22.2) over the host's own matcher, and the methods of strings that take patterns. */
-import { checkStringLength } from '../operators';
-import { LinearRegExp, checkEntries } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { nestsTooDeeply } from '../../interpreter/pattern-depth';
-import { textOf } from '../conversions';
-import { fail } from '../fault';
-import { arrayOf } from '../iteration';
-import { install, native, natives, protoFor, type } from '../realm';
-import { regExpError } from '../regexp-errors';
+import { checkStringLength } from '../operators.ts';
+import { LinearRegExp, checkEntries } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { nestsTooDeeply } from '../../interpreter/pattern-depth.ts';
+import { textOf } from '../conversions.ts';
+import { fail } from '../fault.ts';
+import { arrayOf } from '../iteration.ts';
+import { install, native, natives, protoFor, type } from '../realm.ts';
+import { regExpError } from '../regexp-errors.ts';
 import {
   JsIterator,
   JsObject,
@@ -16,8 +16,8 @@ import {
   isCallable,
   type JsArray,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 function hostOf(re: Pick<JsRegExp, 'source' | 'flags'>, flags = re.flags): RegExp {
   if (nestsTooDeeply(re.source))

@@ -1,16 +1,16 @@
 /** String (ECMA-262, 22.1). Text is the host's own; patterns are in regexps.ts. */
-import { checkStringLength, joined } from '../operators';
-import { checkItems, wordTable } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { tail } from '../calls';
-import { numberOf, textOf, toObject, toText } from '../conversions';
-import { fail } from '../fault';
-import { arrayOf } from '../iteration';
-import { defineHidden, get } from '../properties';
-import { functionOf, install, native, natives, protoFor, type } from '../realm';
-import { JsBox, JsIterator, JsObject, JsRegExp, type Run, type Value } from '../values';
-import type { Vm } from '../vm';
-import { matchAllIn, matchIn, replaceIn, searchIn, splitBy } from './regexps';
+import { checkStringLength, joined } from '../operators.ts';
+import { checkItems, wordTable } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { tail } from '../calls.ts';
+import { numberOf, textOf, toObject, toText } from '../conversions.ts';
+import { fail } from '../fault.ts';
+import { arrayOf } from '../iteration.ts';
+import { defineHidden, get } from '../properties.ts';
+import { functionOf, install, native, natives, protoFor, type } from '../realm.ts';
+import { JsBox, JsIterator, JsObject, JsRegExp, type Run, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { matchAllIn, matchIn, replaceIn, searchIn, splitBy } from './regexps.ts';
 
 function selfText(v: Value, name: string): string {
   if (typeof v === 'string') return v;

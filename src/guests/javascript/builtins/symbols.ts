@@ -1,9 +1,9 @@
 /** Symbol (ECMA-262, 20.4). */
-import { fail } from '../fault';
-import { install, native, natives, tag, type } from '../realm';
-import { JsBox, Slot, type Value } from '../values';
-import type { Vm } from '../vm';
-import { shownValue } from './functions';
+import { fail } from '../fault.ts';
+import { install, native, natives, tag, type } from '../realm.ts';
+import { JsBox, Slot, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { shownValue } from './functions.ts';
 
 /** Symbols that `Symbol.for` has given out: the host's own, which are shared by all clones. */
 const SYMBOL = natives({

@@ -1,15 +1,15 @@
 /**
  * The bundler: turns a page's sources into one script, one style sheet and assets. Nothing is minified or split.
  */
-import { sha256Hex } from '../../../docker/content';
-import { encodeUtf8, english } from '../../../lib/base';
-import { baseOf, joinPath } from '../../../lib/go-compat';
-import { sys, type Sys } from '../../../linux/kernel';
-import { readIfThere } from '../../builders/stand-in';
-import { NotSimulated } from '../fault';
-import type { Project } from './project';
-import { resolve } from './resolve';
-import { BuildError, toCommonJs } from './transform';
+import { sha256Hex } from '../../../docker/content/index.ts';
+import { encodeUtf8, english } from '../../../lib/base/index.ts';
+import { baseOf, joinPath } from '../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { readIfThere } from '../../builders/stand-in.ts';
+import { NotSimulated } from '../fault.ts';
+import type { Project } from './project.ts';
+import { resolve } from './resolve.ts';
+import { BuildError, toCommonJs } from './transform.ts';
 
 const LOADER = `const cache = [];
 function load(id) {

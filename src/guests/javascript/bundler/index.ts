@@ -1,12 +1,19 @@
 /** The commands `vite` and `react-scripts`, and static file servers such as `serve`. */
-import { english } from '../../../lib/base';
-import { baseOf, dirOf } from '../../../lib/go-compat';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { copyFolder, err, errNotSimulated, optionsOf, out, refuse } from '../../builders/stand-in';
-import { NotSimulated } from '../fault';
-import { readProject, type Env, type Project } from './project';
-import { compile, listen } from './server';
-import { BuildError } from './transform';
+import { english } from '../../../lib/base/index.ts';
+import { baseOf, dirOf } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import {
+  copyFolder,
+  err,
+  errNotSimulated,
+  optionsOf,
+  out,
+  refuse,
+} from '../../builders/stand-in.ts';
+import { NotSimulated } from '../fault.ts';
+import { readProject, type Env, type Project } from './project.ts';
+import { compile, listen } from './server.ts';
+import { BuildError } from './transform.ts';
 
 export function* frontEnd({ argv, env }: ProcessStart): Sys<number> {
   const tool = baseOf(argv[0]!).replace('.npx-', '');

@@ -1,13 +1,13 @@
 /** The settings of a Vite or Create React App project, from its flags, variables and configuration files. */
-import { decodeUtf8, english } from '../../../lib/base';
-import { joinPath } from '../../../lib/go-compat';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { readIfThere } from '../../builders/stand-in';
-import { which } from '../../servers/which';
-import { NotSimulated } from '../fault';
-import { SOURCES } from '../library';
-import { findSource, readJson } from './resolve';
-import { BuildError, toCommonJs } from './transform';
+import { decodeUtf8, english } from '../../../lib/base/index.ts';
+import { joinPath } from '../../../lib/go-compat/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { readIfThere } from '../../builders/stand-in.ts';
+import { which } from '../../servers/which.ts';
+import { NotSimulated } from '../fault.ts';
+import { SOURCES } from '../library/index.ts';
+import { findSource, readJson } from './resolve.ts';
+import { BuildError, toCommonJs } from './transform.ts';
 
 export type Env = ProcessStart['env'];
 type Settings = Readonly<Record<string, unknown>>;

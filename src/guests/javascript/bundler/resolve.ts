@@ -1,10 +1,10 @@
 /** Module resolution for a browser bundle. */
-import { dirOf, joinPath } from '../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { readIfThere } from '../../builders/stand-in';
-import { NotSimulated } from '../fault';
-import { readSettings } from '../tsc';
-import { BuildError } from './transform';
+import { dirOf, joinPath } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { readIfThere } from '../../builders/stand-in.ts';
+import { NotSimulated } from '../fault.ts';
+import { readSettings } from '../tsc.ts';
+import { BuildError } from './transform.ts';
 
 /** Reads a package.json or tsconfig.json. A missing file counts as empty. */
 export function* readJson(path: string): Sys<Record<string, unknown>> {

@@ -1,16 +1,16 @@
 /** The web server behind `vite`, `vite preview`, `react-scripts start` and `serve`. */
-import { concatBytes, encodeUtf8, NO_BYTES } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { placeholderPage } from '../../builders/pages';
-import { lookOf } from '../../builders/rerun';
-import { err, out } from '../../builders/stand-in';
-import * as http from '../../servers/http-server';
-import type { HttpRequest, HttpResponse } from '../../servers/http-server';
-import { ask, UpstreamFault, type Exchange } from '../../servers/upstream';
-import { NotSimulated } from '../fault';
-import { Bundle } from './bundle';
-import { evaluate, settings, type Project } from './project';
-import { BuildError } from './transform';
+import { concatBytes, encodeUtf8, NO_BYTES } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { placeholderPage } from '../../builders/pages.ts';
+import { lookOf } from '../../builders/rerun.ts';
+import { err, out } from '../../builders/stand-in.ts';
+import * as http from '../../servers/http-server.ts';
+import type { HttpRequest, HttpResponse } from '../../servers/http-server.ts';
+import { ask, UpstreamFault, type Exchange } from '../../servers/upstream.ts';
+import { NotSimulated } from '../fault.ts';
+import { Bundle } from './bundle.ts';
+import { evaluate, settings, type Project } from './project.ts';
+import { BuildError } from './transform.ts';
 
 interface Site {
   readonly folder: string;

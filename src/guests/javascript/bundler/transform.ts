@@ -1,9 +1,9 @@
 /** Translation of one source file (JavaScript, TypeScript or JSX) to the body of a CommonJS module. */
 import type { AnyNode, Program } from 'acorn';
 import { transform } from 'sucrase';
-import { BoundedParser } from '../bounded-parser';
-import { NotSimulated } from '../fault';
-import { TypeScriptError, withoutTypes } from '../typescript';
+import { BoundedParser } from '../bounded-parser.ts';
+import { NotSimulated } from '../fault.ts';
+import { TypeScriptError, withoutTypes } from '../typescript.ts';
 
 /** A mistake in the project, which the real bundler would also reject. */
 export class BuildError extends Error {}

@@ -1,11 +1,11 @@
 /** Errors as `util.inspect` shows them: their trace, with the class in its first line. */
-import type { Sys } from '../../../linux/kernel';
-import { commonLines, headline, stackOf } from '../errors';
-import { get, ownProperty } from '../properties';
-import { ABSENT } from '../absent';
-import { JsArray, JsError, type Key } from '../values';
-import type { Vm } from '../vm';
-import type { Context } from './style';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { commonLines, headline, stackOf } from '../errors.ts';
+import { get, ownProperty } from '../properties.ts';
+import { ABSENT } from '../absent.ts';
+import { JsArray, JsError, type Key } from '../values.ts';
+import type { Vm } from '../vm.ts';
+import type { Context } from './style.ts';
 
 export function* errorText(
   vm: Vm,

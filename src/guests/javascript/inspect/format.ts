@@ -1,12 +1,12 @@
 /** `util.format`: the text that `console.log` writes. */
-import type { Sys } from '../../../linux/kernel';
-import { textOf } from '../conversions';
-import { findProperty, get, ownProperty } from '../properties';
-import { ABSENT } from '../absent';
-import { JsError, JsFunction, JsObject, Slot, isCallable, type Value } from '../values';
-import type { Vm } from '../vm';
-import { inspect, newContext, primitiveText } from './inspect';
-import { DEFAULTS, type InspectOptions } from './style';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { textOf } from '../conversions.ts';
+import { findProperty, get, ownProperty } from '../properties.ts';
+import { ABSENT } from '../absent.ts';
+import { JsError, JsFunction, JsObject, Slot, isCallable, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { inspect, newContext, primitiveText } from './inspect.ts';
+import { DEFAULTS, type InspectOptions } from './style.ts';
 
 export function* format(
   vm: Vm,

@@ -1,11 +1,18 @@
 /** `util.inspect`: any value as text, as Node 20 shows it. */
-import type { Sys } from '../../../linux/kernel';
-import { tooDeep } from '../fault';
-import { ABSENT } from '../absent';
-import { bytesItem } from '../byte-items';
-import { className } from '../conversions';
-import { isHidden } from '../keys';
-import { findProperty, functionName, get, isEnumerable, ownKeys, ownProperty } from '../properties';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { tooDeep } from '../fault.ts';
+import { ABSENT } from '../absent.ts';
+import { bytesItem } from '../byte-items.ts';
+import { className } from '../conversions.ts';
+import { isHidden } from '../keys.ts';
+import {
+  findProperty,
+  functionName,
+  get,
+  isEnumerable,
+  ownKeys,
+  ownProperty,
+} from '../properties.ts';
 import {
   EMPTY,
   JsArguments,
@@ -26,10 +33,10 @@ import {
   isCallable,
   type Key,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
-import { errorText } from './errors';
-import { colored, layOut, quote, type Context, type InspectOptions } from './style';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { errorText } from './errors.ts';
+import { colored, layOut, quote, type Context, type InspectOptions } from './style.ts';
 
 /** Symbol.for('nodejs.util.inspect.custom') */
 export const CUSTOM = Symbol.for('nodejs.util.inspect.custom');

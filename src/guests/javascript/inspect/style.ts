@@ -1,6 +1,6 @@
 /** How `util.inspect` writes text and where it breaks lines. */
-import { squareRoot, wordTable } from '../../../lib/base';
-import type { JsObject } from '../values';
+import { squareRoot, wordTable } from '../../../lib/base/index.ts';
+import type { JsObject } from '../values.ts';
 
 export interface InspectOptions {
   depth: number;

@@ -1,7 +1,7 @@
 /** Sources of Node's standard library, by module name. Names that start with an underscore are internal. */
-import { wordTable } from '../../../lib/base';
-import TEXTS from '../texts.json';
-import { KNOWN, SMALL } from './small-modules';
+import { wordTable } from '../../../lib/base/index.ts';
+import TEXTS from '../texts.json' with { type: 'json' };
+import { KNOWN, SMALL } from './small-modules.ts';
 
 const FOLDER = 'library/';
 const OWN = Object.entries(TEXTS)

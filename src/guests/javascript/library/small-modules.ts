@@ -1,5 +1,5 @@
 /** Node's small modules: parts of other ones, or a few lines. */
-import { wordTable } from '../../../lib/base';
+import { wordTable } from '../../../lib/base/index.ts';
 
 export const SMALL: Readonly<Record<string, string>> = wordTable({
   'fs/promises': `module.exports = require('fs').promises;`,

@@ -2,12 +2,12 @@
  * The download caches of npm, Yarn 1 and pnpm, as size stubs. They take space, but never speed up an installation.
  * The sizes were measured for Express 4 and its 70 packages, with npm 11, Yarn 1.22 and pnpm 9.
  */
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { writeStub } from '../../sizes/table';
-import { NpmError } from '../npm-errors';
-import type { Order } from './flags';
-import type { Package } from './registry';
-import { configOf } from './remote';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { writeStub } from '../../sizes/table.ts';
+import { NpmError } from '../npm-errors.ts';
+import type { Order } from './flags.ts';
+import type { Package } from './registry.ts';
+import { configOf } from './remote.ts';
 
 export interface Cache {
   /** The folder that a cleanup deletes. */

@@ -1,17 +1,17 @@
 /** Puts the files of packages into `node_modules`. */
-import type { Missing, PacksAnswer, PacksJob } from '../../../api';
-import { decodeUtf8, toBase64 } from '../../../lib/base';
-import { plainArchive, readTar, type ReadEntry } from '../../../docker/content';
-import { sys, type Sys } from '../../../linux/kernel';
-import { DIGESTS, bytesIn, fetchOutside } from '../../interpreter/registries';
-import { which } from '../../servers/which';
-import { PLACEHOLDER_BYTES } from '../../sizes/javascript';
-import { writeStub } from '../../sizes/table';
-import { NpmError } from '../npm-errors';
-import { likelyProgram, programsOf } from '../packages/programs';
-import { unpack } from './local';
-import { isOtherVersion, type Package } from './registry';
-import { httpError } from './remote';
+import type { Missing, PacksAnswer, PacksJob } from '../../../api/index.ts';
+import { decodeUtf8, toBase64 } from '../../../lib/base/index.ts';
+import { plainArchive, readTar, type ReadEntry } from '../../../docker/content/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { DIGESTS, bytesIn, fetchOutside } from '../../interpreter/registries.ts';
+import { which } from '../../servers/which.ts';
+import { PLACEHOLDER_BYTES } from '../../sizes/javascript.ts';
+import { writeStub } from '../../sizes/table.ts';
+import { NpmError } from '../npm-errors.ts';
+import { likelyProgram, programsOf } from '../packages/programs.ts';
+import { unpack } from './local.ts';
+import { isOtherVersion, type Package } from './registry.ts';
+import { httpError } from './remote.ts';
 
 type Files = ReadonlyMap<string, readonly ReadEntry[]>;
 

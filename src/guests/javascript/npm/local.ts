@@ -1,16 +1,16 @@
 /** Packages out of files and folders of the machine: `npm install ./lib.tgz`, `file:../lib`. */
-import { decodeUtf8, recordOf, toBase64 } from '../../../lib/base';
+import { decodeUtf8, recordOf, toBase64 } from '../../../lib/base/index.ts';
 import {
   ArchiveError,
   hashHere,
   plainArchive,
   readTar,
   type ReadEntry,
-} from '../../../docker/content';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { jsonComplaint } from '../builtins/json';
-import { NpmError } from '../npm-errors';
-import type { Package } from './registry';
+} from '../../../docker/content/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { jsonComplaint } from '../builtins/json.ts';
+import { NpmError } from '../npm-errors.ts';
+import type { Package } from './registry.ts';
 
 export const isLocal = (spec: string): boolean =>
   /^(?:file:|\.{1,2}(?:\/|$)|~?\/)|^[^@:]*\.(?:tgz|tar|tar\.gz)$/.test(spec);

@@ -1,11 +1,11 @@
 /** Lock files: npm's own, the hidden one that tells what is installed, and yarn's. */
-import { decodeGoJson, recordOf } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { sys, type Sys } from '../../../linux/kernel';
-import { jsonComplaint } from '../builtins/json';
-import type { Project } from '../npm-project';
-import { packageAt, type Package } from './registry';
-import type { Lock, Tree } from './tree';
+import { decodeGoJson, recordOf } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { jsonComplaint } from '../builtins/json.ts';
+import type { Project } from '../npm-project.ts';
+import { packageAt, type Package } from './registry.ts';
+import type { Lock, Tree } from './tree.ts';
 
 /** Path of the file that npm leaves in node_modules. */
 const HIDDEN = 'node_modules/.package-lock.json';

@@ -1,6 +1,6 @@
 /** Ranges mean what npm's `semver` 7 makes of them: which of these versions each admits was asked of it. */
 import { expect, test } from 'vitest';
-import { compareVersions, leastOf, satisfies } from './ranges';
+import { compareVersions, leastOf, satisfies } from './ranges.ts';
 
 const VERSIONS =
   '0.0.3 0.1.2 0.2.0 1.0.0-alpha 1.0.0-beta.2 1.0.0 1.2.2 1.2.3-rc.1 1.2.3 1.3.0 2.0.0-0 2.0.0 2.1.0'.split(

@@ -5,10 +5,10 @@
  *
  * Knowingly different: of a package that only a project's own files name, it is taken for granted that it exists.
  */
-import type { ReadEntry } from '../../../docker/content';
-import NEWEST from '../packages/newest.json';
-import PACKED from '../packages/packed.json';
-import { compareVersions, isRange, isVersion, leastOf, majorOf, satisfies } from './ranges';
+import type { ReadEntry } from '../../../docker/content/index.ts';
+import NEWEST from '../packages/newest.json' with { type: 'json' };
+import PACKED from '../packages/packed.json' with { type: 'json' };
+import { compareVersions, isRange, isVersion, leastOf, majorOf, satisfies } from './ranges.ts';
 
 type Names = Readonly<Record<string, string>>;
 

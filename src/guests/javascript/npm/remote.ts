@@ -4,21 +4,21 @@
  *
  * Knowingly different: no credentials are sent, and a failed request is not retried.
  */
-import { reasonPhrase, type FetchedFile } from '../../../api';
-import { recordOf, toBase64 } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
+import { reasonPhrase, type FetchedFile } from '../../../api/index.ts';
+import { recordOf, toBase64 } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
 import {
   NO_LOGIN,
   fetchOutside,
   registryUrl,
   textIn,
   withVariables,
-} from '../../interpreter/registries';
-import { jsonComplaint } from '../builtins/json';
-import { NpmError, noVersion, notFound } from '../npm-errors';
-import { aboutOf } from './local';
-import { compareVersions, satisfies } from './ranges';
-import type { Package } from './registry';
+} from '../../interpreter/registries.ts';
+import { jsonComplaint } from '../builtins/json.ts';
+import { NpmError, noVersion, notFound } from '../npm-errors.ts';
+import { aboutOf } from './local.ts';
+import { compareVersions, satisfies } from './ranges.ts';
+import type { Package } from './registry.ts';
 
 /** The short form of what registries know of a package. */
 const ACCEPT = 'application/vnd.npm.install-v1+json; q=1.0, application/json; q=0.8, */*';

@@ -2,9 +2,9 @@
  * Where packages come to lie in `node_modules`, as npm's arborist places them: each as far up as no other
  * version of it stands in the way; what the lock places, there.
  */
-import type { Sys } from '../../../linux/kernel';
-import { satisfies } from './ranges';
-import type { Package } from './registry';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { satisfies } from './ranges.ts';
+import type { Package } from './registry.ts';
 
 /** Packages by the path below the project that they stand at. */
 export type Tree = Map<string, Package>;

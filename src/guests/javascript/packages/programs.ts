@@ -1,5 +1,5 @@
 /** Programs that packages bring. */
-import { wordTable } from '../../../lib/base';
+import { wordTable } from '../../../lib/base/index.ts';
 
 /** Those that are called otherwise than their package. */
 const OTHERWISE: Readonly<Record<string, string>> = wordTable({

@@ -1,9 +1,9 @@
 /** Failed system calls as Node reports them (libuv's words). */
-import { sys, SysError, type Errno, type Sys } from '../../../linux/kernel';
-import { ERRNO_NUMBERS } from '../../interpreter/errno-numbers';
-import { Fault } from '../fault';
-import { placeIn } from '../node-lines';
-import type { Vm } from '../vm';
+import { sys, SysError, type Errno, type Sys } from '../../../linux/kernel/index.ts';
+import { ERRNO_NUMBERS } from '../../interpreter/errno-numbers.ts';
+import { Fault } from '../fault.ts';
+import { placeIn } from '../node-lines.ts';
+import type { Vm } from '../vm.ts';
 
 const WORDS: Readonly<Partial<Record<Errno, string>>> = {
   E2BIG: 'argument list too long',

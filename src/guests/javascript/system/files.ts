@@ -1,14 +1,20 @@
 /** Files for Node's library: one function a system call, as `process.binding('fs')` has them. */
-import { decodeUtf8, encodeUtf8, wordTable } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { SysError, openFlagsOf, sys, type FileStat, type Sys } from '../../../linux/kernel';
-import { newBytes, toBytes } from '../builtins/bytes';
-import { Fault } from '../fault';
-import { arrayOf } from '../iteration';
-import { natives } from '../realm';
-import { JsObject, type Value } from '../values';
-import type { Vm } from '../vm';
-import { attempt } from './failures';
+import { decodeUtf8, encodeUtf8, wordTable } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import {
+  SysError,
+  openFlagsOf,
+  sys,
+  type FileStat,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { newBytes, toBytes } from '../builtins/bytes.ts';
+import { Fault } from '../fault.ts';
+import { arrayOf } from '../iteration.ts';
+import { natives } from '../realm.ts';
+import { JsObject, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { attempt } from './failures.ts';
 
 const text = (v: Value): string => {
   if (typeof v === 'string') return v;

@@ -1,14 +1,14 @@
 /** What Node's library needs of the machine itself: its own texts, its errors, who is called how. */
 import { parseExpressionAt } from 'acorn';
-import { zoneOf } from '../../../linux/kernel';
-import { invoke, tail } from '../calls';
-import { captureStack, commonLines, newError, stackOf } from '../errors';
-import type { Frame } from '../frame';
-import { arrayOf } from '../iteration';
-import { localZone, namedZone } from '../local-zone';
-import { natives } from '../realm';
-import { JsArray, JsError, JsFunction, JsObject, Thrown, type Value } from '../values';
-import type { Vm } from '../vm';
+import { zoneOf } from '../../../linux/kernel/index.ts';
+import { invoke, tail } from '../calls.ts';
+import { captureStack, commonLines, newError, stackOf } from '../errors.ts';
+import type { Frame } from '../frame.ts';
+import { arrayOf } from '../iteration.ts';
+import { localZone, namedZone } from '../local-zone.ts';
+import { natives } from '../realm.ts';
+import { JsArray, JsError, JsFunction, JsObject, Thrown, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** Where an `error` event was emitted that nobody listened for. */
 export const EMITTED = '\0emitted';

@@ -1,19 +1,28 @@
 /** What loads modules needs of the machine: texts compiled to functions, and modules with their names. */
 import type { AnyNode, Program } from 'acorn';
-import type { Sys } from '../../../linux/kernel';
-import type { Code } from '../code';
-import { compileText } from '../compiler';
-import { Fault, NotSimulated } from '../fault';
-import { Frame } from '../frame';
-import { arrayOf } from '../iteration';
-import { oldSyntaxLines } from '../node-lines';
-import { newPromise } from '../promises';
-import { natives, functionOf, native } from '../realm';
-import { boundNames } from '../scopes';
-import { JsSyntaxError } from '../syntax-error';
-import { TypeScriptError, withoutTypes } from '../typescript';
-import { Binding, JsArray, JsFunction, JsObject, Scope, Slot, TAIL, type Value } from '../values';
-import type { Vm } from '../vm';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import type { Code } from '../code.ts';
+import { compileText } from '../compiler.ts';
+import { Fault, NotSimulated } from '../fault.ts';
+import { Frame } from '../frame.ts';
+import { arrayOf } from '../iteration.ts';
+import { oldSyntaxLines } from '../node-lines.ts';
+import { newPromise } from '../promises.ts';
+import { natives, functionOf, native } from '../realm.ts';
+import { boundNames } from '../scopes.ts';
+import { JsSyntaxError } from '../syntax-error.ts';
+import { TypeScriptError, withoutTypes } from '../typescript.ts';
+import {
+  Binding,
+  JsArray,
+  JsFunction,
+  JsObject,
+  Scope,
+  Slot,
+  TAIL,
+  type Value,
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** The program's exception for a text that cannot be read. */
 export function syntaxFault(vm: Vm, error: unknown, how?: Value): unknown {

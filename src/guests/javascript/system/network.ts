@@ -7,13 +7,13 @@ import {
   type Errno,
   type SocketAddress,
   type Sys,
-} from '../../../linux/kernel';
-import { newBytes, toBytes } from '../builtins/bytes';
-import { Fault } from '../fault';
-import { arrayOf } from '../iteration';
-import { natives } from '../realm';
-import type { Value } from '../values';
-import { networkFault, streamFault } from './failures';
+} from '../../../linux/kernel/index.ts';
+import { newBytes, toBytes } from '../builtins/bytes.ts';
+import { Fault } from '../fault.ts';
+import { arrayOf } from '../iteration.ts';
+import { natives } from '../realm.ts';
+import type { Value } from '../values.ts';
+import { networkFault, streamFault } from './failures.ts';
 
 const parts = ({ address, port }: SocketAddress): Value[] => [address, port];
 

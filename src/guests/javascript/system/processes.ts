@@ -1,15 +1,22 @@
 /** The process, its children, its signals and its timers for Node's library. */
-import { onStrand, SysError, sys, type FdMap, type Signal, type Sys } from '../../../linux/kernel';
-import { reportIgnored } from '../../interpreter/ignored';
-import { newBytes } from '../builtins/bytes';
-import { Exit, addTimer, keepContext, removeTimer, watchKey } from '../event-loop';
-import { scopeOf } from '../async-scope';
-import { fail } from '../fault';
-import { arrayOf } from '../iteration';
-import { natives } from '../realm';
-import { JsArray, JsObject, type Value } from '../values';
-import type { Vm } from '../vm';
-import { attempt } from './failures';
+import {
+  onStrand,
+  SysError,
+  sys,
+  type FdMap,
+  type Signal,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { reportIgnored } from '../../interpreter/ignored.ts';
+import { newBytes } from '../builtins/bytes.ts';
+import { Exit, addTimer, keepContext, removeTimer, watchKey } from '../event-loop.ts';
+import { scopeOf } from '../async-scope.ts';
+import { fail } from '../fault.ts';
+import { arrayOf } from '../iteration.ts';
+import { natives } from '../realm.ts';
+import { JsArray, JsObject, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { attempt } from './failures.ts';
 
 function record(vm: Vm, fields: Readonly<Record<string, Value>>): JsObject {
   const made = new JsObject(vm.realm.protos['Object']!);

@@ -14,18 +14,18 @@ import {
   toBase64,
   toHex,
   wordTable,
-} from '../../../lib/base';
-import { addToDigest, finishDigest } from '../../interpreter/running-digest';
-import { sys, type Sys } from '../../../linux/kernel';
-import { newBytes, toBytes } from '../builtins/bytes';
-import { Fault } from '../fault';
-import { format } from '../inspect/format';
-import { inspect, newContext } from '../inspect/inspect';
-import { DEFAULTS, type InspectOptions } from '../inspect/style';
-import { get } from '../properties';
-import { natives } from '../realm';
-import { JsArray, JsObject, type Value } from '../values';
-import type { Vm } from '../vm';
+} from '../../../lib/base/index.ts';
+import { addToDigest, finishDigest } from '../../interpreter/running-digest.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { newBytes, toBytes } from '../builtins/bytes.ts';
+import { Fault } from '../fault.ts';
+import { format } from '../inspect/format.ts';
+import { inspect, newContext } from '../inspect/inspect.ts';
+import { DEFAULTS, type InspectOptions } from '../inspect/style.ts';
+import { get } from '../properties.ts';
+import { natives } from '../realm.ts';
+import { JsArray, JsObject, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 export function inspectOptions(vm: Vm, v: Value): InspectOptions {
   const made: InspectOptions = { ...DEFAULTS };

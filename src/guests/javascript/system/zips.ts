@@ -1,10 +1,10 @@
 /** Compression for Node's `zlib`. Its bytes differ from those of the real one, which packs a little tighter. */
-import { PackingError, type Wrapper } from '../../../lib/base';
-import { Compression, Decompression } from '../../interpreter/packing-streams';
-import { newBytes, toBytes } from '../builtins/bytes';
-import { Fault } from '../fault';
-import { natives } from '../realm';
-import { JsObject, type Value } from '../values';
+import { PackingError, type Wrapper } from '../../../lib/base/index.ts';
+import { Compression, Decompression } from '../../interpreter/packing-streams.ts';
+import { newBytes, toBytes } from '../builtins/bytes.ts';
+import { Fault } from '../fault.ts';
+import { natives } from '../realm.ts';
+import { JsObject, type Value } from '../values.ts';
 
 class Handle<Stream> extends JsObject {
   constructor(readonly stream: Stream) {

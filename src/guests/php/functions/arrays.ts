@@ -1,8 +1,8 @@
 /** Functions for arrays. */
-import { checkEntries } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { ANY_ARGUMENTS } from '../calls';
-import { arithmetic } from '../operators';
+import { checkEntries } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { ANY_ARGUMENTS } from '../calls.ts';
+import { arithmetic } from '../operators.ts';
 import {
   arrayOf,
   compare,
@@ -24,8 +24,8 @@ import {
   wholeOf,
   type Key,
   type Value,
-} from '../values';
-import { define, type Php } from './define';
+} from '../values.ts';
+import { define, type Php } from './define.ts';
 
 function list(php: Php, value: Value | undefined, name: string, at = 1): PhpArray {
   if (value instanceof PhpArray) return value;

@@ -1,9 +1,9 @@
 /** What the classes of databases are made of: connections, and what servers answer. */
-import { bytesOfText, textOfBytes } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { ask, connectTo } from '../../servers/postgres/connection';
-import { open, run, socketFor } from '../../servers/mysql/connection';
-import { fromBytes, toBytes } from '../texts';
+import { bytesOfText, textOfBytes } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { ask, connectTo } from '../../servers/postgres/connection.ts';
+import { open, run, socketFor } from '../../servers/mysql/connection.ts';
+import { fromBytes, toBytes } from '../texts.ts';
 import {
   arrayOf,
   Float,
@@ -15,8 +15,8 @@ import {
   truthOf,
   wholeOf,
   type Value,
-} from '../values';
-import { define, type Php } from './define';
+} from '../values.ts';
+import { define, type Php } from './define.ts';
 
 const PORTS: Readonly<Record<string, number>> = { mysql: 3306, pgsql: 5432, redis: 6379 };
 const failure = (state: string, code: Value, text: string) => arrayOf([state, code, toBytes(text)]);

@@ -2,9 +2,9 @@
  * How functions of PHP are listed: `name`, `name&0` where it writes to its first argument,
  * `name/2` for two at least.
  */
-import { argumentsRead } from '../ignored-options';
-import { Interpreter } from '../interpreter';
-import type { Native, NativeFunction } from '../native';
+import { argumentsRead } from '../ignored-options.ts';
+import { Interpreter } from '../interpreter.ts';
+import type { Native, NativeFunction } from '../native.ts';
 
 export type Table = Readonly<Record<string, Native>>;
 export type Php = Interpreter;

@@ -1,9 +1,9 @@
 /** Files and folders by their paths. */
-import { toRadix } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../../linux/kernel';
-import { fromBytes, toBytes } from '../texts';
-import { arrayOf, record, textOf, truthOf, wholeOf, type Value } from '../values';
-import { define, type Php } from './define';
+import { toRadix } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../../linux/kernel/index.ts';
+import { fromBytes, toBytes } from '../texts.ts';
+import { arrayOf, record, textOf, truthOf, wholeOf, type Value } from '../values.ts';
+import { define, type Php } from './define.ts';
 
 const stat = (path: Value) => sys.attempt(sys.stat(fromBytes(textOf(path))));
 function* isKind(path: Value, kind?: string): Sys<boolean> {

@@ -1,7 +1,7 @@
 /** `json_encode` and `json_decode`, and texts of `serialize`. */
-import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat';
-import type { Sys } from '../../../linux/kernel';
-import { fromBytes, toBytes } from '../texts';
+import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { fromBytes, toBytes } from '../texts.ts';
 import {
   Float,
   floatText,
@@ -15,8 +15,8 @@ import {
   truthOf,
   wholeOf,
   type Value,
-} from '../values';
-import type { Php, Table } from './define';
+} from '../values.ts';
+import type { Php, Table } from './define.ts';
 
 const AS_ARRAY = 1;
 const BIG_AS_TEXT = 2;

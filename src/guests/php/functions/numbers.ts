@@ -1,9 +1,16 @@
 /** Mathematics, chance, types and time. */
-import { arcTangent, checkItems, cosine, fromRadix, sine, squareRoot } from '../../../lib/base';
-import { exp, log, log10, log2 } from '../../interpreter/precise';
-import { dated, timeIn } from '../dates';
-import { fromDigits } from '../digits';
-import { arithmetic } from '../operators';
+import {
+  arcTangent,
+  checkItems,
+  cosine,
+  fromRadix,
+  sine,
+  squareRoot,
+} from '../../../lib/base/index.ts';
+import { exp, log, log10, log2 } from '../../interpreter/precise.ts';
+import { dated, timeIn } from '../dates.ts';
+import { fromDigits } from '../digits.ts';
+import { arithmetic } from '../operators.ts';
 import {
   arrayOf,
   Float,
@@ -24,9 +31,9 @@ import {
   wrapped,
   type Int,
   type Value,
-} from '../values';
-import { define, type Php } from './define';
-import { rounding } from './text';
+} from '../values.ts';
+import { define, type Php } from './define.ts';
+import { rounding } from './text.ts';
 
 const float =
   (fn: (x: number) => number) =>

@@ -2,13 +2,13 @@
  * `preg_...`: Perl's patterns on an engine that answers in time. Differs: what that engine does not know (atomic
  * groups, recursion) is not simulated.
  */
-import { LinearRegExp, wordTable } from '../../../lib/base';
-import type { Sys } from '../../../linux/kernel';
-import { ANY_ARGUMENTS } from '../calls';
-import { NotSimulated } from '../errors';
-import { fromBytes, toBytes } from '../texts';
-import { arrayOf, kept, PhpArray, textOf, wholeOf, type Value } from '../values';
-import { define, type Php } from './define';
+import { LinearRegExp, wordTable } from '../../../lib/base/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { ANY_ARGUMENTS } from '../calls.ts';
+import { NotSimulated } from '../errors.ts';
+import { fromBytes, toBytes } from '../texts.ts';
+import { arrayOf, kept, PhpArray, textOf, wholeOf, type Value } from '../values.ts';
+import { define, type Php } from './define.ts';
 
 interface Known {
   readonly pattern: LinearRegExp;

@@ -1,6 +1,6 @@
 /** What is sent besides a page, and what comes with a request. */
-import { english } from '../../../lib/base';
-import { sys } from '../../../linux/kernel';
+import { english } from '../../../lib/base/index.ts';
+import { sys } from '../../../linux/kernel/index.ts';
 import {
   arrayOf,
   Float,
@@ -13,9 +13,9 @@ import {
   truthOf,
   wholeOf,
   type Value,
-} from '../values';
-import { define } from './define';
-import { decoded, encoded } from './text';
+} from '../values.ts';
+import { define } from './define.ts';
+import { decoded, encoded } from './text.ts';
 
 export const reportWholePage = () =>
   sys.notice('php', english`A page is sent only when its script has ended, even after flush().`);

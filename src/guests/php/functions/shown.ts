@@ -1,5 +1,5 @@
 /** Values as `print_r`, `var_dump`, `var_export` and JSON write them. */
-import { formatJson } from './json';
+import { formatJson } from './json.ts';
 import {
   Float,
   floatText,
@@ -10,8 +10,8 @@ import {
   textOf,
   type Key,
   type Value,
-} from '../values';
-import { define, type Php } from './define';
+} from '../values.ts';
+import { define, type Php } from './define.ts';
 
 const propsOf = (x: PhpObject): [string, string, Value][] =>
   [...x.props.keys()].map((name) => {

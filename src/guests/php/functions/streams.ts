@@ -1,9 +1,9 @@
 /** Streams: open files, pipes, and pages of other servers. */
-import { bytesOfText, checkText, textOfBytes, wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, within, type Sys } from '../../../linux/kernel';
-import { ERRNO_NUMBERS } from '../../interpreter/errno-numbers';
-import { NotSimulated } from '../errors';
-import { fromBytes } from '../texts';
+import { bytesOfText, checkText, textOfBytes, wordTable } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, within, type Sys } from '../../../linux/kernel/index.ts';
+import { ERRNO_NUMBERS } from '../../interpreter/errno-numbers.ts';
+import { NotSimulated } from '../errors.ts';
+import { fromBytes } from '../texts.ts';
 import {
   arrayOf,
   PhpArray,
@@ -13,8 +13,8 @@ import {
   typeName,
   wholeOf,
   type Value,
-} from '../values';
-import { define, type Php } from './define';
+} from '../values.ts';
+import { define, type Php } from './define.ts';
 
 interface Stream {
   fd: number;

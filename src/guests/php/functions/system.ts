@@ -1,14 +1,14 @@
 /** Programs, settings, and the script itself. */
-import { textOfBytes, english } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../../linux/kernel';
-import { ANY_ARGUMENTS } from '../calls';
-import { Exit } from '../errors';
-import { report } from '../ignored-options';
-import { fromBytes, toBytes } from '../texts';
-import { arrayOf, kept, PhpArray, PhpObject, record, textOf, wholeOf } from '../values';
-import { define, type Php } from './define';
-import { reportWholePage } from './requests';
-import { show } from './streams';
+import { textOfBytes, english } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../../linux/kernel/index.ts';
+import { ANY_ARGUMENTS } from '../calls.ts';
+import { Exit } from '../errors.ts';
+import { report } from '../ignored-options.ts';
+import { fromBytes, toBytes } from '../texts.ts';
+import { arrayOf, kept, PhpArray, PhpObject, record, textOf, wholeOf } from '../values.ts';
+import { define, type Php } from './define.ts';
+import { reportWholePage } from './requests.ts';
+import { show } from './streams.ts';
 
 /** With `isShown`, the command's output is printed as it arrives, and only its last line is returned. */
 function* run(

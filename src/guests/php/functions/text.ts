@@ -9,14 +9,14 @@ import {
   textOfBytes,
   toBase64,
   toRadix,
-} from '../../../lib/base';
+} from '../../../lib/base/index.ts';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import type { CHash } from '@noble/hashes/utils.js';
-import type { Sys } from '../../../linux/kernel';
-import { fromDigits, toDigits } from '../digits';
-import { fromBytes, toBytes } from '../texts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { fromDigits, toDigits } from '../digits.ts';
+import { fromBytes, toBytes } from '../texts.ts';
 import {
   arrayOf,
   Float,
@@ -29,8 +29,8 @@ import {
   truthOf,
   wholeOf,
   type Value,
-} from '../values';
-import { define, type Php } from './define';
+} from '../values.ts';
+import { define, type Php } from './define.ts';
 
 const HASHES = new Map<string, CHash>([
   ['md5', md5],

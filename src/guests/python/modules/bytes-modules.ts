@@ -6,13 +6,13 @@ import {
   PackingError,
   writeFloat32,
   writeFloat64,
-} from '../../../lib/base';
-import { Compression, Decompression, type Format } from '../../interpreter/packing-streams';
-import { natives } from '../builtins';
-import { builtInType, bytesOf, raised, typeError, typeOf } from '../classes';
-import { NATIVE_MODULES } from '../importing';
-import { float, PyObject, PyTuple, type PyFloat, type Value } from '../values';
-import type { Vm } from '../vm';
+} from '../../../lib/base/index.ts';
+import { Compression, Decompression, type Format } from '../../interpreter/packing-streams.ts';
+import { natives } from '../builtins.ts';
+import { builtInType, bytesOf, raised, typeError, typeOf } from '../classes.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { float, PyObject, PyTuple, type PyFloat, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** A float of 16 bits: there is no view for them. */
 function halfFrom(bits: number): number {

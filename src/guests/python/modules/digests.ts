@@ -1,17 +1,17 @@
 /** Hashes, base64 and the facts about characters: native parts of hashlib, binascii and unicodedata. */
-import { typeError, valueError } from '../classes';
+import { typeError, valueError } from '../classes.ts';
 import { blake2b, blake2s } from '@noble/hashes/blake2.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { scrypt } from '@noble/hashes/scrypt.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { sha3_224, sha3_256, sha3_384, sha3_512, shake128, shake256 } from '@noble/hashes/sha3.js';
-import { fromBase64, toBase64 } from '../../../lib/base';
-import { addToDigest, finishDigest, type Hasher } from '../../interpreter/running-digest';
-import { natives } from '../builtins';
-import { codeNamed, nameOf } from '../character-names';
-import { NATIVE_MODULES } from '../importing';
-import { tuple, type Native, type Value } from '../values';
+import { fromBase64, toBase64 } from '../../../lib/base/index.ts';
+import { addToDigest, finishDigest, type Hasher } from '../../interpreter/running-digest.ts';
+import { natives } from '../builtins.ts';
+import { codeNamed, nameOf } from '../character-names.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { tuple, type Native, type Value } from '../values.ts';
 
 const HASHES = {
   md5,

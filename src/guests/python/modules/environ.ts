@@ -1,9 +1,9 @@
 /** `os.environ` (`Lib/os.py`, `_Environ`): a dict of strings that child processes get. */
-import { DICT, define, plain, raised, typeError, typeOf } from '../classes';
-import { dictOf, getItem, setItem } from '../keys';
-import { repr } from '../text';
-import { PyClass, PyDict, PyObject, type Value } from '../values';
-import type { Vm } from '../vm';
+import { DICT, define, plain, raised, typeError, typeOf } from '../classes.ts';
+import { dictOf, getItem, setItem } from '../keys.ts';
+import { repr } from '../text.ts';
+import { PyClass, PyDict, PyObject, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 const ENVIRON = new PyClass('_Environ', [DICT]);
 ENVIRON.module = 'os';

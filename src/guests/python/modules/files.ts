@@ -1,14 +1,14 @@
 /** `open()` and the standard streams as file objects (`Modules/_io`). Text is UTF-8. */
-import { checkBuffer, checkText, concatBytes } from '../../../lib/base';
-import { codecName, decodeText, encodeText } from '../encodings';
-import { BEFORE_LOOKING, settle, NATIVE_MODULES } from '../importing';
-import { pathText } from '../paths';
-import { SysError, openBitsOf, sys, type Sys } from '../../../linux/kernel';
-import { natives, readLine } from '../builtins';
-import { collect } from '../iteration';
-import { osError } from '../os-error';
-import { flushOutput, printTo } from '../output';
-import { asIndex, repr } from '../text';
+import { checkBuffer, checkText, concatBytes } from '../../../lib/base/index.ts';
+import { codecName, decodeText, encodeText } from '../encodings.ts';
+import { BEFORE_LOOKING, settle, NATIVE_MODULES } from '../importing.ts';
+import { pathText } from '../paths.ts';
+import { SysError, openBitsOf, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { natives, readLine } from '../builtins.ts';
+import { collect } from '../iteration.ts';
+import { osError } from '../os-error.ts';
+import { flushOutput, printTo } from '../output.ts';
+import { asIndex, repr } from '../text.ts';
 import {
   builtInType,
   bytesOf,
@@ -18,7 +18,7 @@ import {
   typeError,
   typeOf,
   valueError,
-} from '../classes';
+} from '../classes.ts';
 import {
   type PyByteArray,
   type TraceLine,
@@ -28,9 +28,9 @@ import {
   type Keywords,
   type Names,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
-import { receive, sendAll, timeoutOf } from './socket-waits';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { receive, sendAll, timeoutOf } from './socket-waits.ts';
 
 export const STREAM = builtInType('_TextStream');
 const KINDS = Object.fromEntries(

@@ -1,12 +1,12 @@
 /** The module json: CPython's separators, escapes, and words for what cannot be read. */
-import { TextParts, checkText, wordTable } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import type { Sys } from '../../../linux/kernel';
-import { getAttribute, isWork } from '../attributes';
-import { natives } from '../builtins';
-import { NATIVE_MODULES } from '../importing';
-import { setItem } from '../keys';
-import { floatText, str } from '../text';
+import { TextParts, checkText, wordTable } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { getAttribute, isWork } from '../attributes.ts';
+import { natives } from '../builtins.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { setItem } from '../keys.ts';
+import { floatText, str } from '../text.ts';
 import {
   builtInType,
   define,
@@ -17,7 +17,7 @@ import {
   typeError,
   typeOf,
   valueError,
-} from '../classes';
+} from '../classes.ts';
 import {
   PyClass,
   PyDict,
@@ -35,9 +35,9 @@ import {
   type Names,
   type TraceLine,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
-import { decodeUtf8 } from '../bytes-text';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { decodeUtf8 } from '../bytes-text.ts';
 
 const BASE = builtInType('JSONDecodeError', exceptionType('ValueError'));
 BASE.module = 'json.decoder';

@@ -1,15 +1,15 @@
 /** The modules math and random (the Mersenne Twister of CPython, so that seeds give its numbers). */
 import { sha512 } from '@noble/hashes/sha2.js';
-import { encodeUtf8, hexOf } from '../bytes-text';
-import { arcTangent, cosine, power, sine, wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
-import { arithmetic, root, toFloat, wholeOf } from '../arithmetic';
-import { natives } from '../builtins';
-import * as precise from '../../interpreter/precise';
-import { NATIVE_MODULES } from '../importing';
-import { collect } from '../iteration';
-import { asIndex } from '../text';
-import { plain, raised, typeError, typeOf, valueError } from '../classes';
+import { encodeUtf8, hexOf } from '../bytes-text.ts';
+import { arcTangent, cosine, power, sine, wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { arithmetic, root, toFloat, wholeOf } from '../arithmetic.ts';
+import { natives } from '../builtins.ts';
+import * as precise from '../../interpreter/precise.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { collect } from '../iteration.ts';
+import { asIndex } from '../text.ts';
+import { plain, raised, typeError, typeOf, valueError } from '../classes.ts';
 import {
   PyFloat,
   PyList,
@@ -23,8 +23,8 @@ import {
   type Names,
   type Native,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 function real(v: Value | undefined): number {
   const x = toFloat(v ?? null);

@@ -7,17 +7,17 @@ import {
   type Sys,
   type Termios,
   type WaitStatus,
-} from '../../../linux/kernel';
-import { toFloat } from '../arithmetic';
-import { natives } from '../builtins';
-import { bytesOf, typeError } from '../classes';
-import { NATIVE_MODULES } from '../importing';
-import { asIndex } from '../text';
-import { PyList, tuple, type Native, type Value } from '../values';
-import type { Vm } from '../vm';
-import { environmentOf } from './environ';
-import { Deadline } from './socket-waits';
-import { about, text } from './system';
+} from '../../../linux/kernel/index.ts';
+import { toFloat } from '../arithmetic.ts';
+import { natives } from '../builtins.ts';
+import { bytesOf, typeError } from '../classes.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { asIndex } from '../text.ts';
+import { PyList, tuple, type Native, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { environmentOf } from './environ.ts';
+import { Deadline } from './socket-waits.ts';
+import { about, text } from './system.ts';
 
 const number = (v: Value | undefined) => asIndex(v!)!;
 

@@ -3,12 +3,12 @@
  * conditional groups that do not ask for an optional one just before them, which are refused. Possessive
  * matches and atomic groups give back what they took.
  */
-import { LinearRegExp, portable, wordTable } from '../../../lib/base';
-import { nestsTooDeeply } from '../../interpreter/pattern-depth';
-import type { Sys } from '../../../linux/kernel';
-import { natives } from '../builtins';
-import { NATIVE_MODULES } from '../importing';
-import { dictOf } from '../keys';
+import { LinearRegExp, portable, wordTable } from '../../../lib/base/index.ts';
+import { nestsTooDeeply } from '../../interpreter/pattern-depth.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { natives } from '../builtins.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { dictOf } from '../keys.ts';
 import {
   builtInType,
   bytesOf,
@@ -19,7 +19,7 @@ import {
   typeError,
   typeOf,
   valueError,
-} from '../classes';
+} from '../classes.ts';
 import {
   PyIterator,
   PyList,
@@ -30,10 +30,10 @@ import {
   type Keywords,
   type Names,
   type Value,
-} from '../values';
-import { repr } from '../text';
-import { encodeUtf8, latinText } from '../bytes-text';
-import type { Vm } from '../vm';
+} from '../values.ts';
+import { repr } from '../text.ts';
+import { encodeUtf8, latinText } from '../bytes-text.ts';
+import type { Vm } from '../vm.ts';
 
 const PATTERN = builtInType('Pattern');
 const MATCH = builtInType('Match');

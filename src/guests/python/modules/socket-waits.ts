@@ -2,10 +2,10 @@
  * Timeouts of Python's sockets (`sock_call_ex` in `Modules/socketmodule.c`). A socket, and each file that its
  * `makefile` returns, waits here: without limit, not at all, or until a deadline that signals don't move.
  */
-import { SysError, sys, type PollEntry, type Sys } from '../../../linux/kernel';
-import { raised } from '../classes';
-import type { PyObject, Raised } from '../values';
-import type { Vm } from '../vm';
+import { SysError, sys, type PollEntry, type Sys } from '../../../linux/kernel/index.ts';
+import { raised } from '../classes.ts';
+import type { PyObject, Raised } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** A write is charged for all that it offers, so a long one is offered in pieces. */
 const PIECE_BYTES = 2 ** 18;

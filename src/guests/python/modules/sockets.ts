@@ -3,14 +3,14 @@
  *
  * Knowingly different: a TCP socket gets its descriptor, and its port, when it listens or connects.
  */
-import { NO_BYTES, concatBytes, wordTable } from '../../../lib/base';
-import { SysError, sys, type Sys, errnoText } from '../../../linux/kernel';
-import { toFloat } from '../arithmetic';
-import { natives } from '../builtins';
-import { codecName } from '../encodings';
-import { NATIVE_MODULES } from '../importing';
-import { osError } from '../os-error';
-import { asIndex } from '../text';
+import { NO_BYTES, concatBytes, wordTable } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys, errnoText } from '../../../linux/kernel/index.ts';
+import { toFloat } from '../arithmetic.ts';
+import { natives } from '../builtins.ts';
+import { codecName } from '../encodings.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { osError } from '../os-error.ts';
+import { asIndex } from '../text.ts';
 import {
   builtInType,
   bytesOf,
@@ -21,7 +21,7 @@ import {
   typeError,
   typeOf,
   valueError,
-} from '../classes';
+} from '../classes.ts';
 import {
   NotSimulated,
   PyByteArray,
@@ -36,11 +36,11 @@ import {
   type Native,
   type PyClass,
   type Value,
-} from '../values';
-import type { Vm } from '../vm';
-import { MAKERS } from '../calling';
-import { fileOn } from './files';
-import { Deadline, receive, send, sendAll, timedOut, timeoutOf } from './socket-waits';
+} from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { MAKERS } from '../calling.ts';
+import { fileOn } from './files.ts';
+import { Deadline, receive, send, sendAll, timedOut, timeoutOf } from './socket-waits.ts';
 
 const CONSTANTS = {
   AF_UNSPEC: 0,

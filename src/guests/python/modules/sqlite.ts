@@ -1,20 +1,20 @@
 /** The native part of sqlite3: databases of the SQL engine that the servers share, by their numbers. */
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { splitStatements, tokensOf } from '../../servers/sql/lexer';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { splitStatements, tokensOf } from '../../servers/sql/lexer.ts';
 import {
   EMPTY_SQLITE,
   parametersOf,
   runSqlite,
   type Parameter,
   type SqliteState,
-} from '../../servers/sql/sqlite-run';
-import { blobOf, bytesOfBlob, isBlob } from '../../servers/sql/sqlite-values';
-import type { SqlValue } from '../../servers/sql/statements';
-import { timeText } from '../../servers/time-text';
-import { natives } from '../builtins';
-import { NATIVE_MODULES } from '../importing';
-import { int, float, PyFloat, PyList, PyTuple, tuple, type Native, type Value } from '../values';
-import type { Vm } from '../vm';
+} from '../../servers/sql/sqlite-run.ts';
+import { blobOf, bytesOfBlob, isBlob } from '../../servers/sql/sqlite-values.ts';
+import type { SqlValue } from '../../servers/sql/statements.ts';
+import { timeText } from '../../servers/time-text.ts';
+import { natives } from '../builtins.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { int, float, PyFloat, PyList, PyTuple, tuple, type Native, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 /** As every file of SQLite begins; what follows is the engine's own data. */
 const MAGIC = 'SQLite format 3\0';

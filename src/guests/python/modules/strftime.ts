@@ -1,5 +1,5 @@
 /** `strftime(3)` of the C library, in the locale C and the zone UTC. */
-import { DAYS, MONTHS, wordTable } from '../../../lib/base';
+import { DAYS, MONTHS, wordTable } from '../../../lib/base/index.ts';
 const DAY_MS = 86_400_000;
 
 const two = (n: number) => String(n).padStart(2, '0');

@@ -1,15 +1,21 @@
 /** The modules subprocess and, below it, `_process`: children with pipes (`Modules/_posixsubprocess.c`). */
-import { NO_BYTES, concatBytes } from '../../../lib/base';
-import { SysError, signalNumber, sys, type PollEntry, type Sys } from '../../../linux/kernel';
-import { toFloat } from '../arithmetic';
-import { natives } from '../builtins';
-import { plain } from '../classes';
-import { NATIVE_MODULES } from '../importing';
-import { PyDict, PyList, PyTuple, tuple, type Value } from '../values';
-import type { Vm } from '../vm';
-import { environmentOf } from './environ';
-import { fileOn } from './files';
-import { about } from './system';
+import { NO_BYTES, concatBytes } from '../../../lib/base/index.ts';
+import {
+  SysError,
+  signalNumber,
+  sys,
+  type PollEntry,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { toFloat } from '../arithmetic.ts';
+import { natives } from '../builtins.ts';
+import { plain } from '../classes.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { PyDict, PyList, PyTuple, tuple, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
+import { environmentOf } from './environ.ts';
+import { fileOn } from './files.ts';
+import { about } from './system.ts';
 
 const words = (v: Value | undefined) => (v as PyList).items.map((word) => String(word as string));
 

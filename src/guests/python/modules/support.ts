@@ -1,13 +1,13 @@
 /** Small native modules: traceback, templates, and what our packages lean on. */
-import { type Sys } from '../../../linux/kernel';
-import { natives } from '../builtins';
-import { construct } from '../calling';
-import { Frame } from '../frame';
-import { NATIVE_MODULES, compileFile, isLibraryModule, librarySource } from '../importing';
-import { printTo } from '../output';
-import { placeInLibrary } from '../library-names';
-import { frameLines, tracebackText } from '../traceback';
-import { plain } from '../classes';
+import { type Sys } from '../../../linux/kernel/index.ts';
+import { natives } from '../builtins.ts';
+import { construct } from '../calling.ts';
+import { Frame } from '../frame.ts';
+import { NATIVE_MODULES, compileFile, isLibraryModule, librarySource } from '../importing.ts';
+import { printTo } from '../output.ts';
+import { placeInLibrary } from '../library-names.ts';
+import { frameLines, tracebackText } from '../traceback.ts';
+import { plain } from '../classes.ts';
 import {
   PyDict,
   PyFunction,
@@ -19,8 +19,8 @@ import {
   type Names,
   type PyClass,
   type Value,
-} from '../values';
-import { lineOf, type Vm } from '../vm';
+} from '../values.ts';
+import { lineOf, type Vm } from '../vm.ts';
 
 function* current(vm: Vm, args: readonly Value[] = []): Sys<string> {
   // The exception, or its type, itself and its trace.

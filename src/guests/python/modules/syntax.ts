@@ -1,12 +1,12 @@
 /** The native half of the module ast: our syntax tree as CPython's nodes (`Parser/Python.asdl`). */
-import { BINARY, COMPARE, UNARY } from '../node-names';
-import { natives } from '../builtins';
-import { compiled } from '../importing';
-import { NATIVE_MODULES } from '../importing';
-import { parseExpression, parsePython } from '../parser';
-import type { Expr, Parameter, Stmt } from '../tree';
-import { NotSimulated, PyDict, PyList, PyTuple, type Value } from '../values';
-import { setItem } from '../keys';
+import { BINARY, COMPARE, UNARY } from '../node-names.ts';
+import { natives } from '../builtins.ts';
+import { compiled } from '../importing.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { parseExpression, parsePython } from '../parser.ts';
+import type { Expr, Parameter, Stmt } from '../tree.ts';
+import { NotSimulated, PyDict, PyList, PyTuple, type Value } from '../values.ts';
+import { setItem } from '../keys.ts';
 
 /** ('$', kind, fields): ast.py makes its objects of these. */
 function node(

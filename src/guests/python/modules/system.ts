@@ -1,8 +1,8 @@
 /** The modules sys, os and os.path, time, signal, and the files of `open()`. */
-import { tracebackText } from '../traceback';
-import { printTo } from '../output';
-import { getAttribute } from '../attributes';
-import { checkBuffer, wordTable } from '../../../lib/base';
+import { tracebackText } from '../traceback.ts';
+import { printTo } from '../output.ts';
+import { getAttribute } from '../attributes.ts';
+import { checkBuffer, wordTable } from '../../../lib/base/index.ts';
 import {
   allowedCpus,
   onlineCpus,
@@ -11,17 +11,17 @@ import {
   sys,
   type Signal,
   type Sys,
-} from '../../../linux/kernel';
-import { toFloat } from '../arithmetic';
-import { natives } from '../builtins';
-import { settle, NATIVE_MODULES, SOURCE_MODULES } from '../importing';
-import { getItem, namesDict } from '../keys';
-import { environmentOf, makeEnviron } from './environ';
-import { osError } from '../os-error';
-import { pathText } from '../paths';
-import { STREAM, fileOn } from './files';
-import { OBJECT, TUPLE, plain, typeError, typeOf, valueError } from '../classes';
-import { repr, asIndex } from '../text';
+} from '../../../linux/kernel/index.ts';
+import { toFloat } from '../arithmetic.ts';
+import { natives } from '../builtins.ts';
+import { settle, NATIVE_MODULES, SOURCE_MODULES } from '../importing.ts';
+import { getItem, namesDict } from '../keys.ts';
+import { environmentOf, makeEnviron } from './environ.ts';
+import { osError } from '../os-error.ts';
+import { pathText } from '../paths.ts';
+import { STREAM, fileOn } from './files.ts';
+import { OBJECT, TUPLE, plain, typeError, typeOf, valueError } from '../classes.ts';
+import { repr, asIndex } from '../text.ts';
 import {
   PyClass,
   PyDict,
@@ -35,10 +35,10 @@ import {
   type Names,
   type Native,
   type Value,
-} from '../values';
-import { strftime } from './strftime';
-import { lineOf, type Vm } from '../vm';
-import { traceObjects, frameOf } from '../trace-objects';
+} from '../values.ts';
+import { strftime } from './strftime.ts';
+import { lineOf, type Vm } from '../vm.ts';
+import { traceObjects, frameOf } from '../trace-objects.ts';
 
 /** A failed call as the OSError that names the path. */
 export function* about<T>(vm: Vm, path: Value, make: () => Sys<T>, otherPath?: Value): Sys<T> {

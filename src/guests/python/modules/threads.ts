@@ -1,13 +1,13 @@
 /** The native half of threading: beginning threads, and waiting for each other without a gap. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { toFloat } from '../arithmetic';
-import { natives } from '../builtins';
-import { raised } from '../classes';
-import { NATIVE_MODULES } from '../importing';
-import { SLICES_PER_TURN, Thread } from '../thread';
-import { enterStrand, strandFor } from '../strands';
-import { PyList, type PyObject, type Value } from '../values';
-import type { Vm } from '../vm';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { toFloat } from '../arithmetic.ts';
+import { natives } from '../builtins.ts';
+import { raised } from '../classes.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { SLICES_PER_TURN, Thread } from '../thread.ts';
+import { enterStrand, strandFor } from '../strands.ts';
+import { PyList, type PyObject, type Value } from '../values.ts';
+import type { Vm } from '../vm.ts';
 
 const COUNT = '_count';
 

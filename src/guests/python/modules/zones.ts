@@ -1,11 +1,11 @@
 /** The native half of local time and of zoneinfo: time zones as rules in POSIX form. */
-import { sys, zoneOf, zoneOfLocal, zoneRule, type LocalZone } from '../../../linux/kernel';
-import { ZONE_RULES } from '../../interpreter/named-zones';
-import { natives } from '../builtins';
-import { NATIVE_MODULES } from '../importing';
-import { PyList, tuple, type Native, type Value } from '../values';
-import { environmentOf } from './environ';
-import { text } from './system';
+import { sys, zoneOf, zoneOfLocal, zoneRule, type LocalZone } from '../../../linux/kernel/index.ts';
+import { ZONE_RULES } from '../../interpreter/named-zones.ts';
+import { natives } from '../builtins.ts';
+import { NATIVE_MODULES } from '../importing.ts';
+import { PyList, tuple, type Native, type Value } from '../values.ts';
+import { environmentOf } from './environ.ts';
+import { text } from './system.ts';
 
 const fields = ({ seconds, name, dstSeconds }: LocalZone) => tuple(seconds, name, dstSeconds);
 

@@ -1,6 +1,6 @@
 /** What is known of packages before Python is loaded. It must not import their files, which are large. */
-import { wordTable } from '../../../lib/base';
-import OWN from './own.json';
+import { wordTable } from '../../../lib/base/index.ts';
+import OWN from './own.json' with { type: 'json' };
 
 export const canonical = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, '-');
 

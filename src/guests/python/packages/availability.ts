@@ -1,8 +1,8 @@
 /** Versions that pip can't install: those that don't exist, and those that need a newer Python. */
-import { wordTable } from '../../../lib/base';
-import { canonical } from './catalog';
-import { compareVersions } from './index-of';
-import NEWEST from './newest.json';
+import { wordTable } from '../../../lib/base/index.ts';
+import { canonical } from './catalog.ts';
+import { compareVersions } from './index-of.ts';
+import NEWEST from './newest.json' with { type: 'json' };
 
 /** From each package's Requires-Python: the first versions that need Python 3.8, 3.9, 3.10, 3.11 and 3.12. */
 const NEEDS: Readonly<Record<string, readonly string[]>> = wordTable({

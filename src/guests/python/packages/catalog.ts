@@ -1,9 +1,9 @@
 /** What the simulated package index has: packages of June 2022, with the files that we give them. */
-import { canonical } from './ahead';
-import { DATABASES } from './databases';
-import { filesOf, folderOf, marker, named, native, shared, type Package } from './entry';
-import { EVERYDAY } from './everyday';
-import { TESTING_AND_CLIENTS } from './testing-and-clients';
+import { canonical } from './ahead.ts';
+import { DATABASES } from './databases.ts';
+import { filesOf, folderOf, marker, named, native, shared, type Package } from './entry.ts';
+import { EVERYDAY } from './everyday.ts';
+import { TESTING_AND_CLIENTS } from './testing-and-clients.ts';
 
 /** Lessons on shared volumes check `collectstatic` with the admin site's style sheets. */
 const ADMIN_STYLES = Object.fromEntries(

@@ -1,5 +1,5 @@
 /** SQLAlchemy and its extension for Flask, as we have written them. */
-import { folderOf, named, type Package } from './entry';
+import { folderOf, named, type Package } from './entry.ts';
 
 export const DATABASES: readonly Package[] = [
   named(

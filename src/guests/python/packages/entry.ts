@@ -1,5 +1,5 @@
 /** The entries of the simulated package index, which are built from our Python files. */
-import TEXTS from './texts.json';
+import TEXTS from './texts.json' with { type: 'json' };
 
 export interface Package {
   /** As its metadata spell it. */

@@ -1,5 +1,5 @@
 /** Small packages that many projects have: for formats of data, for terminals, for the web. */
-import { folderOf, marker, named, type Package } from './entry';
+import { folderOf, marker, named, type Package } from './entry.ts';
 
 export const EVERYDAY: readonly Package[] = [
   named(

@@ -5,12 +5,12 @@
  * Knowingly different: what a package needs is not installed with it, unless we have it. Of a package that
  * only a project's own files name, it is taken for granted that it exists.
  */
-import { wordTable } from '../../../lib/base';
-import { native } from './entry';
-import { PYTHON_SIZES } from '../../sizes/python';
-import { programsByName } from './ahead';
-import { canonical, PACKAGES, type Package } from './catalog';
-import NEWEST from './newest.json';
+import { wordTable } from '../../../lib/base/index.ts';
+import { native } from './entry.ts';
+import { PYTHON_SIZES } from '../../sizes/python.ts';
+import { programsByName } from './ahead.ts';
+import { canonical, PACKAGES, type Package } from './catalog.ts';
+import NEWEST from './newest.json' with { type: 'json' };
 
 /** The first words of a module that is there by name only. */
 export const BY_NAME = '# not simulated\n';

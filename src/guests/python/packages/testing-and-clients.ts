@@ -1,5 +1,5 @@
 /** pytest with two of its plugins, click, httpx and itsdangerous, and what pip brings with them. */
-import { folderOf, named, shared, type Package } from './entry';
+import { folderOf, named, shared, type Package } from './entry.ts';
 
 /** Ours do not need it, but pip lists it with them. Who imports it is told that it is not simulated. */
 const companion = (

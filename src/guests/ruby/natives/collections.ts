@@ -1,8 +1,8 @@
 /** What arrays and hashes need of the host; the library makes the rest of it (`array.c`, `hash.c`). */
-import type { Sys } from '../../../linux/kernel';
-import type { Interpreter } from '../interpreter';
-import type { Hash, Native, Proc, Text, Value } from '../values';
-import { natives } from './table';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import type { Interpreter } from '../interpreter.ts';
+import type { Hash, Native, Proc, Text, Value } from '../values.ts';
+import { natives } from './table.ts';
 
 /** Not for what is frozen. */
 export const changing =

@@ -1,10 +1,17 @@
 /** Classes and modules (`object.c`, `vm_method.c`). */
-import { NotSimulated } from '../errors';
-import type { Interpreter } from '../interpreter';
-import { evalIn } from '../loading';
-import { isTrue, Proc, type Native, type RubyClass, type Value, type Visibility } from '../values';
-import { allocate, blockIn } from './objects';
-import { natives } from './table';
+import { NotSimulated } from '../errors.ts';
+import type { Interpreter } from '../interpreter.ts';
+import { evalIn } from '../loading.ts';
+import {
+  isTrue,
+  Proc,
+  type Native,
+  type RubyClass,
+  type Value,
+  type Visibility,
+} from '../values.ts';
+import { allocate, blockIn } from './objects.ts';
+import { natives } from './table.ts';
 
 function methodNamed(ruby: Interpreter, self: RubyClass, word: Value | undefined) {
   const name = ruby.name(word);

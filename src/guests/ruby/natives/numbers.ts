@@ -6,12 +6,12 @@ import {
   isHugeInteger,
   squareRoot,
   toRadix,
-} from '../../../lib/base';
-import { cos, exp, log, log10, log2, realPower, sin, tan } from '../../interpreter/precise';
-import { NotSimulated } from '../errors';
-import type { Interpreter } from '../interpreter';
-import { Float, isInteger, type Native, type Value } from '../values';
-import { natives } from './table';
+} from '../../../lib/base/index.ts';
+import { cos, exp, log, log10, log2, realPower, sin, tan } from '../../interpreter/precise.ts';
+import { NotSimulated } from '../errors.ts';
+import type { Interpreter } from '../interpreter.ts';
+import { Float, isInteger, type Native, type Value } from '../values.ts';
+import { natives } from './table.ts';
 
 type Integer = number | bigint;
 type Numeric = Integer | Float;

@@ -1,8 +1,8 @@
 /** What all objects can do, and blocks (`object.c`, `proc.c`, `vm_eval.c`). */
-import { sys, type Sys } from '../../../linux/kernel';
-import { NotSimulated } from '../errors';
-import type { Interpreter } from '../interpreter';
-import { evalIn } from '../loading';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { NotSimulated } from '../errors.ts';
+import type { Interpreter } from '../interpreter.ts';
+import { evalIn } from '../loading.ts';
 import {
   Binding,
   Hash,
@@ -15,8 +15,8 @@ import {
   Text,
   type Frame,
   type Value,
-} from '../values';
-import { natives } from './table';
+} from '../values.ts';
+import { natives } from './table.ts';
 
 export const blockIn = (ruby: Interpreter, block: Proc | undefined): Proc =>
   block ?? ruby.fail('ArgumentError', 'no block given');

@@ -1,10 +1,10 @@
 /** Regular expressions: Onigmo's syntax in that of the host (`re.c`). */
-import { LinearRegExp } from '../../../lib/base';
-import { nestsTooDeeply } from '../../interpreter/pattern-depth';
-import { NotSimulated } from '../errors';
-import type { Interpreter } from '../interpreter';
-import { isLibraryFile, RubyObject, type Text, type Value } from '../values';
-import { natives } from './table';
+import { LinearRegExp } from '../../../lib/base/index.ts';
+import { nestsTooDeeply } from '../../interpreter/pattern-depth.ts';
+import { NotSimulated } from '../errors.ts';
+import type { Interpreter } from '../interpreter.ts';
+import { isLibraryFile, RubyObject, type Text, type Value } from '../values.ts';
+import { natives } from './table.ts';
 
 const CLASSES = new Map(
   Object.entries({

@@ -1,5 +1,5 @@
 /** System calls, for the library's files, sockets, processes and clocks. A failure is an `Errno::` exception. */
-import { english, textOfBytes } from '../../../lib/base';
+import { english, textOfBytes } from '../../../lib/base/index.ts';
 import {
   errnoText,
   isUnresolved,
@@ -8,13 +8,13 @@ import {
   SysError,
   within,
   type Sys,
-} from '../../../linux/kernel';
-import { reportHeld } from '../../interpreter/ignored';
-import { dial } from '../../servers/dial';
-import { bytesOf } from '../encodings';
-import type { Interpreter } from '../interpreter';
-import { isTrue, type Native, type Text, type Value } from '../values';
-import { natives } from './table';
+} from '../../../linux/kernel/index.ts';
+import { reportHeld } from '../../interpreter/ignored.ts';
+import { dial } from '../../servers/dial.ts';
+import { bytesOf } from '../encodings.ts';
+import type { Interpreter } from '../interpreter.ts';
+import { isTrue, type Native, type Text, type Value } from '../values.ts';
+import { natives } from './table.ts';
 
 type Work = (args: Value[], ruby: Interpreter) => Sys<Value | undefined | void>;
 

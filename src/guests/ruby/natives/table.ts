@@ -1,5 +1,5 @@
 /** Methods that are not written in Ruby. Those whose names begin with `__` are for the library. */
-import type { Native } from '../values';
+import type { Native } from '../values.ts';
 
 export type Natives = readonly [owner: string, methods: Readonly<Record<string, Native>>];
 

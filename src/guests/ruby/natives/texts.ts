@@ -9,14 +9,14 @@ import {
   textOfBytes,
   toBase64,
   toHex,
-} from '../../../lib/base';
-import { addToDigest, finishDigest } from '../../interpreter/running-digest';
-import { appended, bytesOf, charactersOf, recode } from '../encodings';
-import type { Interpreter } from '../interpreter';
-import { Float, isTrue, Text, type Native, type Value } from '../values';
-import { changing } from './collections';
-import { integerOf } from './numbers';
-import { natives } from './table';
+} from '../../../lib/base/index.ts';
+import { addToDigest, finishDigest } from '../../interpreter/running-digest.ts';
+import { appended, bytesOf, charactersOf, recode } from '../encodings.ts';
+import type { Interpreter } from '../interpreter.ts';
+import { Float, isTrue, Text, type Native, type Value } from '../values.ts';
+import { changing } from './collections.ts';
+import { integerOf } from './numbers.ts';
+import { natives } from './table.ts';
 
 const mapping =
   (work: (text: string, args: Value[], ruby: Interpreter) => string): Native<Text> =>

@@ -1,6 +1,6 @@
 /** Calls with and without brackets, their arguments and blocks, and the parameters that take them. */
-import { NotSimulated } from '../errors';
-import { Literals } from './literals';
+import { NotSimulated } from '../errors.ts';
+import { Literals } from './literals.ts';
 import {
   NIL,
   valueNode,
@@ -9,7 +9,7 @@ import {
   type Node,
   type Pair,
   type Param,
-} from './tree';
+} from './tree.ts';
 
 /** Behind a name and a blank: an argument begins, and no operator. */
 const ARGUMENT =

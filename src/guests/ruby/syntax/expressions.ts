@@ -1,7 +1,7 @@
 /** Operators, assignments, and what they work on (`parse.y`). */
-import { Calls } from './calls';
-import { METHOD_NAME } from './literals';
-import { NIL, textNode, valueNode, type Node } from './tree';
+import { Calls } from './calls.ts';
+import { METHOD_NAME } from './literals.ts';
+import { NIL, textNode, valueNode, type Node } from './tree.ts';
 
 /** From the one that binds least. */
 const LEVELS = [

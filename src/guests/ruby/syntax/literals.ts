@@ -1,7 +1,7 @@
 /** Numbers, texts in all their quotes, symbols, patterns and here documents. */
-import { NotSimulated } from '../errors';
-import { Scanner } from './scanner';
-import { textNode, valueNode, type Node } from './tree';
+import { NotSimulated } from '../errors.ts';
+import { Scanner } from './scanner.ts';
+import { textNode, valueNode, type Node } from './tree.ts';
 
 type Parts = (string | Node)[];
 /** `pattern`: backslashes are the pattern's own. */

@@ -1,10 +1,10 @@
 /** Statements, and what begins with a word of the language. */
-import { deepFreeze, refuseDeepTree } from '../../../lib/base';
-import { NotSimulated } from '../errors';
-import { ENDING_WORD, Expressions } from './expressions';
-import { METHOD_NAME } from './literals';
-import type { Scope } from './scanner';
-import { NIL, valueNode, type Node, type Rescue } from './tree';
+import { deepFreeze, refuseDeepTree } from '../../../lib/base/index.ts';
+import { NotSimulated } from '../errors.ts';
+import { ENDING_WORD, Expressions } from './expressions.ts';
+import { METHOD_NAME } from './literals.ts';
+import type { Scope } from './scanner.ts';
+import { NIL, valueNode, type Node, type Rescue } from './tree.ts';
 
 const DEPTH_MAX = 400;
 

@@ -2,9 +2,9 @@
  * Reads Ruby's text. What a sign means depends on what is expected (`/` divides or begins a pattern), so there are
  * no tokens: the parser asks for what may come.
  */
-import { Nesting } from '../../../lib/base';
-import { BadSyntax, NotSimulated } from '../errors';
-import type { Node } from './tree';
+import { Nesting } from '../../../lib/base/index.ts';
+import { BadSyntax, NotSimulated } from '../errors.ts';
+import type { Node } from './tree.ts';
 
 const NESTING_MAX = 100;
 const BLANK = /(?:[ \t\r]|\\\r?\n)*(?:#[^\n]*)?/y;

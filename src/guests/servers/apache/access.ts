@@ -1,14 +1,14 @@
 /**
  * Who may come in: `Require`, `Order`, `Allow` and `Deny`, and passwords (`mod_authz_core.c`, `mod_auth_basic.c`).
  */
-import { decodeUtf8, fromBase64 } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { passwordFits } from '../password-hashes';
-import { isMet } from './headers';
-import type { OldAccess, Rule } from './local';
-import { logError } from './logs';
-import { errorPage, type Page } from './pages';
-import type { Visit } from './visit';
+import { decodeUtf8, fromBase64 } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { passwordFits } from '../password-hashes.ts';
+import { isMet } from './headers.ts';
+import type { OldAccess, Rule } from './local.ts';
+import { logError } from './logs.ts';
+import { errorPage, type Page } from './pages.ts';
+import type { Visit } from './visit.ts';
 
 type Verdict = 'granted' | 'denied' | 'needs user' | 'neutral';
 

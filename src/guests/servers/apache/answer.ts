@@ -2,29 +2,29 @@
  * A request goes through httpd's phases (`server/request.c`): rewrites, proxies and aliases find out what is
  * meant, sections say who may have it, and then a file, a folder or another server answers.
  */
-import { NO_BYTES, encodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { NO_BYTES, encodeUtf8 } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
 import {
   findFile,
   targetPath,
   type HttpRequest,
   type HttpResponse,
   type Memory,
-} from '../http-server';
-import { refusal } from './access';
-import { changed, isMet } from './headers';
-import { folderPage } from './listing';
-import { BARE } from './local';
-import { logLine } from './log-format';
-import { logError } from './logs';
-import { errorPage, filePage, redirectPage, responseOf, typeOf, type Page } from './pages';
-import { behind, passOf, proxied } from './proxy';
-import { matched } from './read-words';
-import { rewrite } from './rewrite';
-import { chooseServer, localOf } from './routing';
-import type { Redirect, Server } from './settings';
-import { ConfigFault } from './syntax';
-import type { Running, Visit } from './visit';
+} from '../http-server.ts';
+import { refusal } from './access.ts';
+import { changed, isMet } from './headers.ts';
+import { folderPage } from './listing.ts';
+import { BARE } from './local.ts';
+import { logLine } from './log-format.ts';
+import { logError } from './logs.ts';
+import { errorPage, filePage, redirectPage, responseOf, typeOf, type Page } from './pages.ts';
+import { behind, passOf, proxied } from './proxy.ts';
+import { matched } from './read-words.ts';
+import { rewrite } from './rewrite.ts';
+import { chooseServer, localOf } from './routing.ts';
+import type { Redirect, Server } from './settings.ts';
+import { ConfigFault } from './syntax.ts';
+import type { Running, Visit } from './visit.ts';
 
 export function* answer(request: HttpRequest, running: Running, memory: Memory): Sys<HttpResponse> {
   const { unixUs } = yield* sys.clock();

@@ -1,7 +1,7 @@
 /** Which directives there are, where they may stand, and how many arguments they take (`server/config.c`). */
-import { wordTable } from '../../../lib/base';
-import { ARGUMENTS, KNOWN } from './known-directives';
-import { faultAt, type Directive } from './syntax';
+import { wordTable } from '../../../lib/base/index.ts';
+import { ARGUMENTS, KNOWN } from './known-directives.ts';
+import { faultAt, type Directive } from './syntax.ts';
 
 interface Known {
   readonly module: string;

@@ -1,7 +1,7 @@
 /** `Header` and `RequestHeader` (`mod_headers.c`). */
-import { filledWith, matched } from './read-words';
-import type { HeaderChange } from './settings';
-import type { Visit } from './visit';
+import { filledWith, matched } from './read-words.ts';
+import type { HeaderChange } from './settings.ts';
+import type { Visit } from './visit.ts';
 
 const nameOf = (line: string) => line.slice(0, line.indexOf(':')).toLowerCase();
 

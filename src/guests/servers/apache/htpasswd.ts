@@ -1,9 +1,9 @@
 /** The program `htpasswd`: lines with users and hashed passwords (`support/htpasswd.c`). */
-import { decodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { askSecret } from '../ask-secret';
-import { bcrypt, bcryptDigits } from '../bcrypt';
-import { hashedPassword, passwordFits } from '../password-hashes';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { askSecret } from '../ask-secret.ts';
+import { bcrypt, bcryptDigits } from '../bcrypt.ts';
+import { hashedPassword, passwordFits } from '../password-hashes.ts';
 
 const USAGE = `Usage:
 	htpasswd [-cimBdpsDv] [-C cost] passwordfile username

@@ -3,17 +3,23 @@
  * says so. Differs: one process does it all. What a configuration asks for beyond what is simulated
  * stops it with a word about it.
  */
-import { SysError, sys, type ProcessStart, type Signal, type Sys } from '../../../linux/kernel';
-import { APACHE_HOOKS, catchSignals, serveOn, type ServerState } from '../http-server';
-import { answer } from './answer';
-import { nameRemark, openLog, writeRemark } from './logs';
-import { serverToken } from './pages';
-import { readSettings } from './read-settings';
-import type { Settings } from './settings';
-import { ConfigFault, ConfigReader } from './syntax';
-import { USAGE } from './usage';
-import type { Running } from './visit';
-import { setUpProcess } from './process-setup';
+import {
+  SysError,
+  sys,
+  type ProcessStart,
+  type Signal,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { APACHE_HOOKS, catchSignals, serveOn, type ServerState } from '../http-server.ts';
+import { answer } from './answer.ts';
+import { nameRemark, openLog, writeRemark } from './logs.ts';
+import { serverToken } from './pages.ts';
+import { readSettings } from './read-settings.ts';
+import type { Settings } from './settings.ts';
+import { ConfigFault, ConfigReader } from './syntax.ts';
+import { USAGE } from './usage.ts';
+import type { Running } from './visit.ts';
+import { setUpProcess } from './process-setup.ts';
 
 interface Options {
   readonly version: string;

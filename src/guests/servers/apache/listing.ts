@@ -2,13 +2,13 @@
  * What lies in a folder, as `mod_autoindex.c` writes it: a plain list, with `FancyIndexing` columns, and
  * with `HTMLTable` a table. Differs: there are no icons.
  */
-import { encodeUtf8 } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { sys, type Sys } from '../../../linux/kernel';
-import { refusal } from './access';
-import { doctype, escaped, signature, type Page } from './pages';
-import { localOf } from './routing';
-import type { Visit } from './visit';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { refusal } from './access.ts';
+import { doctype, escaped, signature, type Page } from './pages.ts';
+import { localOf } from './routing.ts';
+import type { Visit } from './visit.ts';
 
 interface Entry {
   /** With a slash where it is a folder. */

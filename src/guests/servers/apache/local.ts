@@ -2,11 +2,11 @@
  * Settings of one request: those of the server and then of each section and `.htaccess` that it comes
  * through, one over the other (`ap_merge_per_dir_configs`).
  */
-import { wordTable } from '../../../lib/base';
-import { readCondition, readRule } from './rewrite-syntax';
-import { faultAt, type Directive } from './syntax';
-import { readAliasRedirect, readHeader } from './read-words';
-import type { HeaderChange, Redirect, RewriteCondition, Rewriting } from './settings';
+import { wordTable } from '../../../lib/base/index.ts';
+import { readCondition, readRule } from './rewrite-syntax.ts';
+import { faultAt, type Directive } from './syntax.ts';
+import { readAliasRedirect, readHeader } from './read-words.ts';
+import type { HeaderChange, Redirect, RewriteCondition, Rewriting } from './settings.ts';
 
 export type Rule =
   | { readonly kind: 'all' | 'any' | 'none'; readonly rules: readonly Rule[] }

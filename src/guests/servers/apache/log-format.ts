@@ -1,7 +1,7 @@
 /** `LogFormat` (`mod_log_config.c`). */
-import { MONTH_NAMES, wordTable } from '../../../lib/base';
-import { logTime } from '../http-server';
-import { hostOf, type Visit } from './visit';
+import { MONTH_NAMES, wordTable } from '../../../lib/base/index.ts';
+import { logTime } from '../http-server.ts';
+import { hostOf, type Visit } from './visit.ts';
 
 type Item = (visit: Visit, argument: string) => string;
 

@@ -1,7 +1,7 @@
 /** Where httpd writes what it has to say, and how its error log looks (`server/log.c`). */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { httpDate } from '../http-server';
-import type { Visit } from './visit';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { httpDate } from '../http-server.ts';
+import type { Visit } from './visit.ts';
 
 const STREAMS: Readonly<Record<string, number>> = {
   '/proc/self/fd/1': 1,

@@ -1,5 +1,5 @@
 /** What the packages of Apache httpd put onto a disk, in three distributions. The pages are our own. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
 
 /** Debian's `envvars`. */
 export const ENVVARS: Readonly<Record<string, string>> = {

@@ -2,10 +2,10 @@
  * Apache httpd as distributions package it: its own name, its files in other places, and the modules as files that
  * are linked to switch them on. Differs: only what is simulated has a file.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { httpd } from './httpd';
-import { writeRemark } from './logs';
-import { ENVVARS } from './package-files';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { httpd } from './httpd.ts';
+import { writeRemark } from './logs.ts';
+import { ENVVARS } from './package-files.ts';
 
 interface Kind {
   readonly system: string;

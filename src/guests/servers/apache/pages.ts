@@ -1,7 +1,13 @@
 /** Answers as httpd writes them: the order of its headers and its error pages (`http_protocol.c`). */
-import { encodeUtf8, NO_BYTES } from '../../../lib/base';
-import { httpDate, keepsAlive, mediaType, type FoundFile, type HttpResponse } from '../http-server';
-import { hostOf, originOf, portOf, type Running, type Visit } from './visit';
+import { encodeUtf8, NO_BYTES } from '../../../lib/base/index.ts';
+import {
+  httpDate,
+  keepsAlive,
+  mediaType,
+  type FoundFile,
+  type HttpResponse,
+} from '../http-server.ts';
+import { hostOf, originOf, portOf, type Running, type Visit } from './visit.ts';
 
 /** An answer before its headers are put in order. */
 export interface Page {

@@ -1,8 +1,8 @@
 /** Apache's PID file and the user that serves requests (`mod_unixd`). One process plays parent and children. */
-import { sys, type Sys } from '../../../linux/kernel';
-import { findUser } from '../gosu';
-import { errorOf, isRoot, numberedError } from '../privileges';
-import { writeRemark } from './logs';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { findUser } from '../gosu.ts';
+import { errorOf, isRoot, numberedError } from '../privileges.ts';
+import { writeRemark } from './logs.ts';
 
 export interface ProcessSetup {
   readonly name: string;

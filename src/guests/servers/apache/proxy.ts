@@ -2,17 +2,17 @@
  * `ProxyPass` and `ProxyPassReverse` (`mod_proxy_http.c`, `mod_proxy_fcgi.c`). Names are looked up with each
  * request. Differs: an answer is read whole before it is passed on.
  */
-import { concatBytes, encodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import type { Memory } from '../http-server';
-import { fastcgiRequest } from '../nginx/fastcgi';
-import { UpstreamFault, ask, framed, type Answered, type Exchange } from '../upstream';
-import { changed } from './headers';
-import { logError, writeRemark } from './logs';
-import { errorPage, escaped, type Page } from './pages';
-import { matched } from './read-words';
-import type { ProxyPass } from './settings';
-import { hostOf, originOf, portOf, type Visit } from './visit';
+import { concatBytes, encodeUtf8 } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import type { Memory } from '../http-server.ts';
+import { fastcgiRequest } from '../nginx/fastcgi.ts';
+import { UpstreamFault, ask, framed, type Answered, type Exchange } from '../upstream.ts';
+import { changed } from './headers.ts';
+import { logError, writeRemark } from './logs.ts';
+import { errorPage, escaped, type Page } from './pages.ts';
+import { matched } from './read-words.ts';
+import type { ProxyPass } from './settings.ts';
+import { hostOf, originOf, portOf, type Visit } from './visit.ts';
 
 /** What is left of a path behind a prefix; slashes at its end have to be there. */
 export function behind(path: string, prefix: string): string | undefined {

@@ -1,14 +1,14 @@
 /** Makes settings of a configuration, and refuses what httpd would refuse in its words. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { patternOrFault } from '../patterns';
-import { WITHOUT_EFFECT, checkDirective, type Around } from './directives';
-import { BARE, NO_REWRITING, isLocal, withDirectives } from './local';
-import { readCondition, readRule } from './rewrite-syntax';
-import { readServerTls } from './secure';
-import { SERVER_DIRECTIVES, type Common, type Draft, type Here } from './server-directives';
-import type { RewriteCondition, Section, Server, Settings } from './settings';
-import { ConfigFault, faultAt, type Directive, type Reading } from './syntax';
-import { reportIgnored } from '../ignored-settings';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { patternOrFault } from '../patterns.ts';
+import { WITHOUT_EFFECT, checkDirective, type Around } from './directives.ts';
+import { BARE, NO_REWRITING, isLocal, withDirectives } from './local.ts';
+import { readCondition, readRule } from './rewrite-syntax.ts';
+import { readServerTls } from './secure.ts';
+import { SERVER_DIRECTIVES, type Common, type Draft, type Here } from './server-directives.ts';
+import type { RewriteCondition, Section, Server, Settings } from './settings.ts';
+import { ConfigFault, faultAt, type Directive, type Reading } from './syntax.ts';
+import { reportIgnored } from '../ignored-settings.ts';
 
 export interface Read {
   readonly settings: Settings;

@@ -1,7 +1,7 @@
 /** Directives of several words that both servers and sections have. */
-import { LinearRegExp, wordTable } from '../../../lib/base';
-import { patternOrFault } from '../patterns';
-import type { HeaderChange, Redirect } from './settings';
+import { LinearRegExp, wordTable } from '../../../lib/base/index.ts';
+import { patternOrFault } from '../patterns.ts';
+import type { HeaderChange, Redirect } from './settings.ts';
 
 const STATUSES: Readonly<Record<string, number>> = wordTable({
   permanent: 301,

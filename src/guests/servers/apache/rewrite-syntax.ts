@@ -1,7 +1,7 @@
 /** `RewriteCond` and `RewriteRule` as `mod_rewrite.c` reads them; a text says what is wrong. */
-import { wordTable } from '../../../lib/base';
-import { patternOrFault } from '../patterns';
-import type { RewriteCondition, RewriteRule } from './settings';
+import { wordTable } from '../../../lib/base/index.ts';
+import { patternOrFault } from '../patterns.ts';
+import type { RewriteCondition, RewriteRule } from './settings.ts';
 
 const flagsOf = (text: string) =>
   text

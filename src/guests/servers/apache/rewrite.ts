@@ -1,8 +1,8 @@
 /** `RewriteRule` at work (`mod_rewrite.c`): in a server on the whole path, in a folder on what lies below it. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { matched } from './read-words';
-import type { RewriteCondition, RewriteRule, Rewriting } from './settings';
-import { hostOf, portOf, type Visit } from './visit';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { matched } from './read-words.ts';
+import type { RewriteCondition, RewriteRule, Rewriting } from './settings.ts';
+import { hostOf, portOf, type Visit } from './visit.ts';
 
 export type Rewritten =
   | { readonly does: 'nothing' }

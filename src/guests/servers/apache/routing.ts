@@ -1,12 +1,12 @@
 /** Which virtual host answers, and which sections count for a path (`server/vhost.c`, `server/request.c`). */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import type { HttpRequest } from '../http-server';
-import { checkDirective } from './directives';
-import { BARE, withDirectives, type Local } from './local';
-import { matched } from './read-words';
-import type { Section, Server, Settings } from './settings';
-import { ConfigReader, wildcard, type Directive } from './syntax';
-import type { Visit } from './visit';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import type { HttpRequest } from '../http-server.ts';
+import { checkDirective } from './directives.ts';
+import { BARE, withDirectives, type Local } from './local.ts';
+import { matched } from './read-words.ts';
+import type { Section, Server, Settings } from './settings.ts';
+import { ConfigReader, wildcard, type Directive } from './syntax.ts';
+import type { Visit } from './visit.ts';
 
 /** The first host of an address answers for names that none has. */
 export function chooseServer({ hosts, main }: Settings, request: HttpRequest): Server {

@@ -1,8 +1,13 @@
 /** `SSLEngine` and its certificate (`mod_ssl`); which port speaks TLS is settled at the start. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki';
-import type { Server } from './settings';
-import { ConfigFault, faultAt, type Directive, type Reading } from './syntax';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import {
+  readCertificates,
+  readPrivateKey,
+  samePublicKey,
+  type ServerTls,
+} from '../../../lib/pki/index.ts';
+import type { Server } from './settings.ts';
+import { ConfigFault, faultAt, type Directive, type Reading } from './syntax.ts';
 
 const last = ({ directives }: Server, name: string): Directive | undefined =>
   directives.findLast((one) => one.name.toLowerCase() === name);

@@ -1,11 +1,11 @@
 /** Directives of servers, each with what it changes (`server/core.c`, `mod_alias.c`, `mod_proxy.c` and others). */
-import { wordTable } from '../../../lib/base';
-import { patternOrFault } from '../patterns';
-import type { Around } from './directives';
-import { checkFormat } from './log-format';
-import { readAliasRedirect } from './read-words';
-import type { Server } from './settings';
-import type { Directive, Reading } from './syntax';
+import { wordTable } from '../../../lib/base/index.ts';
+import { patternOrFault } from '../patterns.ts';
+import type { Around } from './directives.ts';
+import { checkFormat } from './log-format.ts';
+import { readAliasRedirect } from './read-words.ts';
+import type { Server } from './settings.ts';
+import type { Directive, Reading } from './syntax.ts';
 
 export type Draft = { -readonly [K in keyof Server]: Server[K] };
 

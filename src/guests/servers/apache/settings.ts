@@ -1,7 +1,7 @@
 /** What a configuration means, as plain data that is made once at the start (`read-settings.ts`). */
-import type { ServerTls } from '../../../lib/pki';
-import type { Hooks } from '../http-server';
-import type { Directive } from './syntax';
+import type { ServerTls } from '../../../lib/pki/index.ts';
+import type { Hooks } from '../http-server.ts';
+import type { Directive } from './syntax.ts';
 
 /** `<Directory>`, `<Files>`, `<Location>` and the like, and what stands in them. */
 export interface Section {

@@ -2,8 +2,8 @@
  * The words of an httpd configuration (`server/config.c`, `server/util.c`). Some directives count while the
  * file is read: `Include`, `LoadModule`, `Define`, `ServerRoot`, and sections like `<IfModule>`.
  */
-import { LinearRegExp } from '../../../lib/base';
-import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
+import { LinearRegExp } from '../../../lib/base/index.ts';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel/index.ts';
 
 export interface Place {
   readonly file: string;

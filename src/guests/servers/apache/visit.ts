@@ -1,7 +1,7 @@
 /** A request on its way through httpd (`request_rec`). */
-import type { HttpRequest } from '../http-server';
-import type { Local } from './local';
-import type { Server, Settings } from './settings';
+import type { HttpRequest } from '../http-server.ts';
+import type { Local } from './local.ts';
+import type { Server, Settings } from './settings.ts';
 
 /** What a running server was started with. */
 export interface Running {

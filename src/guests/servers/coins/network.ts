@@ -1,8 +1,8 @@
 /** How the programs of DockerCoins reach each other. */
-import { HttpReader } from '../../../api';
-import { concatBytes, encodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { dial } from '../dial';
+import { HttpReader } from '../../../api/index.ts';
+import { concatBytes, encodeUtf8 } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { dial } from '../dial.ts';
 
 /** Undefined where nobody has the name, or does not answer. */
 export function* connectByName(name: string, port: number): Sys<number | undefined> {

@@ -3,11 +3,11 @@
  * random bytes, hasher hashes, webui tells how quickly coins are found. rng and hasher take a tenth of a
  * second for an answer. rng gives one at a time, which is what the lesson is about.
  */
-import { encodeUtf8 } from '../../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { sha256Hex } from '../../../docker/content';
-import { node } from '../../javascript';
-import { python } from '../../python';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { sha256Hex } from '../../../docker/content/index.ts';
+import { node } from '../../javascript/index.ts';
+import { python } from '../../python/index.ts';
 import {
   NODE_HOOKS,
   catchSignals,
@@ -21,9 +21,9 @@ import {
   type HttpResponse,
   type Memory,
   type ServerState,
-} from '../http-server';
-import { askRedis, bulkText } from '../redis/client';
-import { connectByName } from './network';
+} from '../http-server.ts';
+import { askRedis, bulkText } from '../redis/client.ts';
+import { connectByName } from './network.ts';
 
 const DELAY_US = 100_000;
 

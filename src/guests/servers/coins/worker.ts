@@ -4,12 +4,12 @@
  *
  * Knowingly different: of a Python traceback its log has only the last line.
  */
-import { decodeUtf8, SECOND_US } from '../../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { python } from '../../python';
-import { askRedis } from '../redis/client';
-import { textOfBytes } from '../socket-server';
-import { connectByName, request } from './network';
+import { decodeUtf8, SECOND_US } from '../../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { python } from '../../python/index.ts';
+import { askRedis } from '../redis/client.ts';
+import { textOfBytes } from '../socket-server.ts';
+import { connectByName, request } from './network.ts';
 
 const NO_BYTES = new Uint8Array(0);
 

@@ -1,6 +1,6 @@
 /** Lua's own functions, as far as Redis gives them to scripts. */
-import { fromRadix, logarithm, squareRoot } from '../../../lib/base';
-import { LuaError } from './parser';
+import { fromRadix, logarithm, squareRoot } from '../../../lib/base/index.ts';
+import { LuaError } from './parser.ts';
 import {
   LuaLimit,
   Table,
@@ -11,8 +11,8 @@ import {
   type Callable,
   type Machine,
   type Value,
-} from './machine';
-import { findPattern } from './patterns';
+} from './machine.ts';
+import { findPattern } from './patterns.ts';
 
 type Run = (args: readonly Value[]) => readonly Value[] | Value;
 type Fail = Machine['fail'];

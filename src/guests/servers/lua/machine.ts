@@ -1,7 +1,7 @@
 /** Runs Lua 5.1, as far as scripts of Redis go: no metatables and no coroutines. */
-import { Nesting, power } from '../../../lib/base';
-import { LuaError } from './parser';
-import type { Block, Expression, FunctionBody, Statement } from './tree';
+import { Nesting, power } from '../../../lib/base/index.ts';
+import { LuaError } from './parser.ts';
+import type { Block, Expression, FunctionBody, Statement } from './tree.ts';
 
 export type Value = null | boolean | number | string | Table | Callable;
 export type Callable = (args: readonly Value[], line: number) => readonly Value[];

@@ -1,6 +1,6 @@
 /** Reads Lua 5.1. */
-import { Nesting, refuseDeepTree, wordTable } from '../../../lib/base';
-import type { Block, Expression, FunctionBody, Item, Statement } from './tree';
+import { Nesting, refuseDeepTree, wordTable } from '../../../lib/base/index.ts';
+import type { Block, Expression, FunctionBody, Item, Statement } from './tree.ts';
 
 /** What the interpreter says of a script, with its line. */
 export class LuaError extends Error {

@@ -1,6 +1,6 @@
 /** Lua's own patterns: `%d+`, `(%w*)`, `[^,]`. */
-import { wordTable } from '../../../lib/base';
-import { LuaError } from './parser';
+import { wordTable } from '../../../lib/base/index.ts';
+import { LuaError } from './parser.ts';
 
 type Capture = { readonly from: number; to: number };
 export interface Match {

@@ -1,9 +1,9 @@
 /** The stages of an aggregation. */
-import { wordTable } from '../../../lib/base';
-import { evaluate, unique } from './expressions';
-import { matches } from './filters';
-import { projected } from './projections';
-import { sorter } from './updates';
+import { wordTable } from '../../../lib/base/index.ts';
+import { evaluate, unique } from './expressions.ts';
+import { matches } from './filters.ts';
+import { projected } from './projections.ts';
+import { sorter } from './updates.ts';
 import {
   MongoError,
   changed,
@@ -18,7 +18,7 @@ import {
   type Doc,
   type Value,
   wordOf,
-} from './values';
+} from './values.ts';
 
 /** The documents of another collection of the database. */
 export type Read = (collection: string) => readonly Doc[];

@@ -5,8 +5,14 @@
  * Knowingly different: a whole number is an integer, also one that came as a double; decimals of 128 bits and
  * scripts are refused.
  */
-import { concatBytes, decodeUtf8, encodeUtf8, toHex, writeFloat64 } from '../../../lib/base';
-import { isDoc, notSimulated, own, type Doc, type Value } from './values';
+import {
+  concatBytes,
+  decodeUtf8,
+  encodeUtf8,
+  toHex,
+  writeFloat64,
+} from '../../../lib/base/index.ts';
+import { isDoc, notSimulated, own, type Doc, type Value } from './values.ts';
 
 export const fromHex = (text: string) =>
   Uint8Array.from(text.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));

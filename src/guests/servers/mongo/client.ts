@@ -1,6 +1,6 @@
 /** The client side of the line protocol that the simulated `mongosh` uses. */
-import { sys, type Sys } from '../../../linux/kernel';
-import { bytesOfText, packed, textOfBytes, unpacked } from '../socket-server';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { bytesOfText, packed, textOfBytes, unpacked } from '../socket-server.ts';
 
 /** Sends one line of JSON and returns the reply. */
 export function* askMongo(fd: number, text: string): Sys<string> {

@@ -7,7 +7,7 @@ import {
   powerOfTen,
   squareRoot,
   wordTable,
-} from '../../../lib/base';
+} from '../../../lib/base/index.ts';
 import {
   MongoError,
   badValue,
@@ -25,7 +25,7 @@ import {
   wordOf,
   type Doc,
   type Value,
-} from './values';
+} from './values.ts';
 
 type Given = Value | undefined;
 type Run = (args: readonly Given[]) => Given;

@@ -1,6 +1,6 @@
 /** Which documents a filter means. */
-import { wordTable } from '../../../lib/base';
-import { evaluate } from './expressions';
+import { wordTable } from '../../../lib/base/index.ts';
+import { evaluate } from './expressions.ts';
 import {
   badValue,
   compare,
@@ -16,7 +16,7 @@ import {
   wordOf,
   type Doc,
   type Value,
-} from './values';
+} from './values.ts';
 
 const isList = (value: Value | undefined): value is readonly Value[] => Array.isArray(value);
 

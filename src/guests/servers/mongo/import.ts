@@ -2,10 +2,10 @@
  * mongoimport, with which lessons seed a database: JSON, a document a line or as one array. Models the database
  * tools 100.9 as a script for the shell. Knowingly different: no CSV, and one document that is refused ends it.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, optionsOf, refuse } from '../../builders/stand-in';
-import { mongosh } from './mongosh';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { err, optionsOf, refuse } from '../../builders/stand-in.ts';
+import { mongosh } from './mongosh.ts';
 
 const VALUED =
   /^(-[hdcup]|--(host|port|db|collection|username|password|authenticationDatabase|uri|file|type))$/;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { DatabaseMachine } from '../testdata/database-machine';
+import { DatabaseMachine } from '../testdata/database-machine.ts';
 
 const path = fileURLToPath(new URL('./testdata/lesson.txt', import.meta.url));
 

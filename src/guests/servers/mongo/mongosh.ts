@@ -1,5 +1,5 @@
 /** The programs `mongosh` and `mongo`. */
-import { decodeUtf8, wordTable } from '../../../lib/base';
+import { decodeUtf8, wordTable } from '../../../lib/base/index.ts';
 import {
   SysError,
   onDeepStack,
@@ -7,11 +7,11 @@ import {
   type ProcessStart,
   type Program,
   type Sys,
-} from '../../../linux/kernel';
-import { Shell } from '../../javascript';
-import { dial } from '../dial';
-import { askMongo } from './client';
-import { SHELL_SOURCE } from './shell-source';
+} from '../../../linux/kernel/index.ts';
+import { Shell } from '../../javascript/index.ts';
+import { dial } from '../dial.ts';
+import { askMongo } from './client.ts';
+import { SHELL_SOURCE } from './shell-source.ts';
 
 const PORT = 27_017;
 

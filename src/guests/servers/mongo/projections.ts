@@ -1,5 +1,5 @@
 /** Which fields of a document are shown. */
-import { evaluate } from './expressions';
+import { evaluate } from './expressions.ts';
 import {
   MongoError,
   changed,
@@ -9,7 +9,7 @@ import {
   stepsOf,
   type Doc,
   type Value,
-} from './values';
+} from './values.ts';
 
 const isIn = (value: Value) => value === true || (typeof value === 'number' && value !== 0);
 const isOut = (value: Value) => value === false || value === 0;

@@ -6,7 +6,7 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { encodeUtf8, toBase64, toHex } from '../../../lib/base';
+import { encodeUtf8, toBase64, toHex } from '../../../lib/base/index.ts';
 
 /** The least that drivers accept. */
 const ROUNDS = 4096;

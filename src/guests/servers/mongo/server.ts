@@ -3,11 +3,11 @@
  *
  * Drivers speak the real protocol; to the shell here a request and its answer are a line of JSON each.
  */
-import { decodeGoJson, recordOf, english } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { packed, textOfBytes, unpacked, type Client, type Turn } from '../socket-server';
-import { EMPTY_STORE, carryOut, passwordsOf, type Done, type Scene, type Store } from './store';
-import { NOT_IMPLEMENTED, type Doc, type Value } from './values';
+import { decodeGoJson, recordOf, english } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { packed, textOfBytes, unpacked, type Client, type Turn } from '../socket-server.ts';
+import { EMPTY_STORE, carryOut, passwordsOf, type Done, type Scene, type Store } from './store.ts';
+import { NOT_IMPLEMENTED, type Doc, type Value } from './values.ts';
 import {
   aboutServer,
   answerText,
@@ -16,7 +16,7 @@ import {
   logIn,
   takeQuestion,
   type WireSession,
-} from './wire';
+} from './wire.ts';
 
 export interface World {
   readonly store: Store;

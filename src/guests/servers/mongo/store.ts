@@ -1,10 +1,10 @@
 /** What mongod keeps, and the commands that read and change it. */
-import { wordTable } from '../../../lib/base';
-import { aggregated } from './aggregate';
-import { unique } from './expressions';
-import { matches } from './filters';
-import { projected } from './projections';
-import { sorter, updated } from './updates';
+import { wordTable } from '../../../lib/base/index.ts';
+import { aggregated } from './aggregate.ts';
+import { unique } from './expressions.ts';
+import { matches } from './filters.ts';
+import { projected } from './projections.ts';
+import { sorter, updated } from './updates.ts';
 import {
   MongoError,
   isPlainDoc,
@@ -17,7 +17,7 @@ import {
   type Value,
   wordOf,
   compare,
-} from './values';
+} from './values.ts';
 
 export interface Index {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** What an update makes of a document. */
-import { wordTable } from '../../../lib/base';
-import { fits, matches } from './filters';
+import { wordTable } from '../../../lib/base/index.ts';
+import { fits, matches } from './filters.ts';
 import {
   MongoError,
   badValue,
@@ -16,7 +16,7 @@ import {
   type Doc,
   type Value,
   wordOf,
-} from './values';
+} from './values.ts';
 
 type Given = Value | undefined;
 const isList = (value: Given): value is readonly Value[] => Array.isArray(value);

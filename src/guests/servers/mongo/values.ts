@@ -1,7 +1,7 @@
 /**
  * Documents of MongoDB as plain data: what JSON lacks stands in it as `{ $oid }`, `{ $date }` and `{ $regex }`.
  */
-import { portable } from '../../../lib/base';
+import { portable } from '../../../lib/base/index.ts';
 
 export type Value = null | boolean | number | string | readonly Value[] | Doc;
 export interface Doc {

@@ -1,10 +1,10 @@
 /** The messages that drivers exchange with MongoDB: OP_MSG, and OP_QUERY for the first one. */
-import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../lib/base';
-import { bytesOfText, textOfBytes } from '../socket-server';
-import { fromHex, int32, readDoc, writeDoc } from './bson';
-import { begin, finish, type Begun } from './scram';
-import { isDoc, own, withField, wordOf, type Doc, type Value } from './values';
-import { passwordsOf } from './store';
+import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../lib/base/index.ts';
+import { bytesOfText, textOfBytes } from '../socket-server.ts';
+import { fromHex, int32, readDoc, writeDoc } from './bson.ts';
+import { begin, finish, type Begun } from './scram.ts';
+import { isDoc, own, withField, wordOf, type Doc, type Value } from './values.ts';
+import { passwordsOf } from './store.ts';
 
 const MESSAGE = 2013;
 const QUERY = 2004;

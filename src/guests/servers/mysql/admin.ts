@@ -1,12 +1,12 @@
 /** The program `mysqladmin` (`mariadb-admin`). */
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { say } from '../socket-server';
-import { OPEN_PASSWORD } from './client';
-import { open, receive } from './connection';
-import { flavourOf } from './flavour';
-import { optionsOf } from './options';
-import { packet } from './packets';
-import { PING, SHUTDOWN } from './protocol';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { say } from '../socket-server.ts';
+import { OPEN_PASSWORD } from './client.ts';
+import { open, receive } from './connection.ts';
+import { flavourOf } from './flavour.ts';
+import { optionsOf } from './options.ts';
+import { packet } from './packets.ts';
+import { PING, SHUTDOWN } from './protocol.ts';
 
 export function* mysqladmin(start: ProcessStart): Sys<number> {
   const options = yield* optionsOf(start);

@@ -1,16 +1,16 @@
 /** The program `mysql` (`mariadb`). */
-import { decodeUtf8, shortHelp } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { advance, readMore, sourceOf, withInput, type Source } from '../script-source';
-import { say } from '../socket-server';
-import { splitStatements } from '../sql/lexer';
-import { open, run, type Target } from './connection';
-import { flavourOf } from './flavour';
-import { optionsOf, type Options } from './options';
-import { errorLine, resultText, spoken, type Manner } from './print';
-import { packet } from './packets';
-import { QUIT } from './protocol';
-import { nextPiece, type Piece } from './script';
+import { decodeUtf8, shortHelp } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { advance, readMore, sourceOf, withInput, type Source } from '../script-source.ts';
+import { say } from '../socket-server.ts';
+import { splitStatements } from '../sql/lexer.ts';
+import { open, run, type Target } from './connection.ts';
+import { flavourOf } from './flavour.ts';
+import { optionsOf, type Options } from './options.ts';
+import { errorLine, resultText, spoken, type Manner } from './print.ts';
+import { packet } from './packets.ts';
+import { QUIT } from './protocol.ts';
+import { nextPiece, type Piece } from './script.ts';
 
 export const OPEN_PASSWORD =
   '[Warning] Using a password on the command line interface can be insecure.\n';

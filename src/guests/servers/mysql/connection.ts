@@ -1,12 +1,12 @@
 /** The client's side of a connection to MySQL, for its programs and for those of images. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { ERRNO_NUMBERS } from '../../interpreter/errno-numbers';
-import { dial } from '../dial';
-import { packed, say, textOfBytes } from '../socket-server';
-import { errorLine } from './print';
-import { login, readGreeting, secretOf, type Method } from './login';
-import { packet, takePacket, type Packet } from './packets';
-import { QUERY, takeReply, type Reply } from './protocol';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { ERRNO_NUMBERS } from '../../interpreter/errno-numbers.ts';
+import { dial } from '../dial.ts';
+import { packed, say, textOfBytes } from '../socket-server.ts';
+import { errorLine } from './print.ts';
+import { login, readGreeting, secretOf, type Method } from './login.ts';
+import { packet, takePacket, type Packet } from './packets.ts';
+import { QUERY, takeReply, type Reply } from './protocol.ts';
 
 export interface Target {
   readonly user: string;

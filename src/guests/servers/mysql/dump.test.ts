@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { DatabaseMachine } from '../testdata/database-machine';
-import { mysqldump } from './dump';
-import scripts from './testdata/scripts.json';
+import { DatabaseMachine } from '../testdata/database-machine.ts';
+import { mysqldump } from './dump.ts';
+import scripts from './testdata/scripts.json' with { type: 'json' };
 
 const machine = (env: Readonly<Record<string, string>>) =>
   new DatabaseMachine(

@@ -3,12 +3,12 @@
  *
  * Knowingly different: triggers, events and routines are not simulated, and left out.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { timeText } from '../time-text';
-import { OPEN_PASSWORD } from './client';
-import { open, run } from './connection';
-import { flavourOf, type Flavour } from './flavour';
-import { optionsOf, type Options } from './options';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { timeText } from '../time-text.ts';
+import { OPEN_PASSWORD } from './client.ts';
+import { open, run } from './connection.ts';
+import { flavourOf, type Flavour } from './flavour.ts';
+import { optionsOf, type Options } from './options.ts';
 
 /** Its own options, by the letters that mysql has for other things. */
 const LETTERS: Readonly<Record<string, string>> = {

@@ -2,20 +2,20 @@
  * `docker-entrypoint.sh` of the mysql and mariadb images: the first start makes the databases, runs what
  * lies in /docker-entrypoint-initdb.d by a server that only the container reaches, then starts the real one.
  */
-import { rejection } from '../../../api';
-import { toRadix } from '../../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { fileEnv, fileEnvError } from '../file-env';
-import { isRoot, scriptStep, switchUser, takeOwnership } from '../privileges';
-import { timeText } from '../time-text';
-import { loadCluster } from '../sql/data-files';
-import { inBash, lastExec, run, spawn } from '../last-exec';
-import { reportIgnored, variablesMatching } from '../ignored-settings';
-import { SCRIPTS, runInitScripts } from '../init-scripts';
-import { abort, flavourOf, isClassic, logError } from './flavour';
-import { WRONG_VALUE } from './option-values';
-import { readServerOptions } from './server-options';
-import { systemFolder } from './startup';
+import { rejection } from '../../../api/index.ts';
+import { toRadix } from '../../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { fileEnv, fileEnvError } from '../file-env.ts';
+import { isRoot, scriptStep, switchUser, takeOwnership } from '../privileges.ts';
+import { timeText } from '../time-text.ts';
+import { loadCluster } from '../sql/data-files.ts';
+import { inBash, lastExec, run, spawn } from '../last-exec.ts';
+import { reportIgnored, variablesMatching } from '../ignored-settings.ts';
+import { SCRIPTS, runInitScripts } from '../init-scripts.ts';
+import { abort, flavourOf, isClassic, logError } from './flavour.ts';
+import { WRONG_VALUE } from './option-values.ts';
+import { readServerOptions } from './server-options.ts';
+import { systemFolder } from './startup.ts';
 
 const IGNORED =
   /^(MYSQL|MARIADB)_(ROOT_HOST|ONETIME_|AUTO_UPGRADE|REPLICATION_|MASTER_|MYSQL_LOCALHOST_|HEALTHCHECK_|.*PASSWORD_HASH)/;

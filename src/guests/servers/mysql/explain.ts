@@ -1,10 +1,10 @@
 /** EXPLAIN as MySQL answers it: a line for each table, and how its rows are found. */
-import { wordTable } from '../../../lib/base';
-import { entry, keyOf, type Database, type Table } from '../sql/database';
-import { SqlError } from '../sql/errors';
-import { conjuncts } from '../sql/lookup';
-import type { ResultSet } from '../sql/scope';
-import type { Expression, Query, Source, SqlValue, Statement } from '../sql/statements';
+import { wordTable } from '../../../lib/base/index.ts';
+import { entry, keyOf, type Database, type Table } from '../sql/database.ts';
+import { SqlError } from '../sql/errors.ts';
+import { conjuncts } from '../sql/lookup.ts';
+import type { ResultSet } from '../sql/scope.ts';
+import type { Expression, Query, Source, SqlValue, Statement } from '../sql/statements.ts';
 
 const NAMES = 'id select_type table type possible_keys key key_len ref rows Extra';
 

@@ -1,6 +1,6 @@
 /** What MySQL and MariaDB have different: names, settings, and the words of their logs. */
-import { sys, type Sys } from '../../../linux/kernel';
-import { timeText } from '../time-text';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { timeText } from '../time-text.ts';
 
 export interface Flavour {
   readonly isMaria: boolean;

@@ -4,13 +4,13 @@
  * Known differences: the `healthcheck` user isn't stored in the database, and every version ends with the
  * `connect` test, as the current ones do.
  */
-import { english } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { reportIgnored } from '../ignored-settings';
-import { run } from '../last-exec';
-import { isRoot, switchUser } from '../privileges';
-import { flavourOf } from './flavour';
-import { readServerOptions } from './server-options';
+import { english } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import { run } from '../last-exec.ts';
+import { isRoot, switchUser } from '../privileges.ts';
+import { flavourOf } from './flavour.ts';
+import { readServerOptions } from './server-options.ts';
 
 const SCRIPT = 'healthcheck.sh';
 

@@ -1,6 +1,6 @@
 /** Lists of SHOW that hardly change: what the server can do, and what it does just now. */
-import { wordTable } from '../../../lib/base';
-import type { SqlValue } from '../sql/statements';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { SqlValue } from '../sql/statements.ts';
 
 type Rows = readonly (readonly SqlValue[])[];
 export interface List {

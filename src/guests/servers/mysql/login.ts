@@ -7,9 +7,9 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { sha1 } from '@noble/hashes/legacy.js';
-import { concatBytes, encodeUtf8 } from '../../../lib/base';
-import { packed, textOfBytes, bytesOfText, unpacked } from '../socket-server';
-import { Fields, int, packet, string } from './packets';
+import { concatBytes, encodeUtf8 } from '../../../lib/base/index.ts';
+import { packed, textOfBytes, bytesOfText, unpacked } from '../socket-server.ts';
+import { Fields, int, packet, string } from './packets.ts';
 
 export type Method = 'caching_sha2_password' | 'mysql_native_password';
 

@@ -1,7 +1,7 @@
 /** What MariaDB 10.11 and its client answered: scripts, mistakes, and a dump. */
 import { expect, test } from 'vitest';
-import { DatabaseMachine } from '../testdata/database-machine';
-import scripts from './testdata/scripts.json';
+import { DatabaseMachine } from '../testdata/database-machine.ts';
+import scripts from './testdata/scripts.json' with { type: 'json' };
 
 test.each(scripts)('script: $name', ({ args, text, out, err, code }) => {
   const env = { MARIADB_VERSION: '1:10.11.19+maria~deb12' };

@@ -2,9 +2,9 @@
  * Checks of the values of server options (`my_getopt`). `numeric-options.json` has the options that
  * `--verbose --help` of MySQL 9.6 or MariaDB 10.11 shows with `=#`.
  */
-import { wordTable } from '../../../lib/base';
-import { isClassic, type Flavour, type StartError } from './flavour';
-import NUMERIC from './numeric-options.json';
+import { wordTable } from '../../../lib/base/index.ts';
+import { isClassic, type Flavour, type StartError } from './flavour.ts';
+import NUMERIC from './numeric-options.json' with { type: 'json' };
 
 /** The code of the error. */
 export const WRONG_VALUE = 77;

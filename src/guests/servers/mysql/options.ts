@@ -1,11 +1,11 @@
 /** The command line of mysql and mysqladmin. */
-import { wordTable } from '../../../lib/base';
-import type { ProcessStart, Sys } from '../../../linux/kernel';
-import { askSecret } from '../ask-secret';
-import { reportIgnored } from '../ignored-settings';
-import type { Target } from './connection';
-import { flavourOf } from './flavour';
-import { clientSocket } from './server-options';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { ProcessStart, Sys } from '../../../linux/kernel/index.ts';
+import { askSecret } from '../ask-secret.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import type { Target } from './connection.ts';
+import { flavourOf } from './flavour.ts';
+import { clientSocket } from './server-options.ts';
 
 export interface Options extends Target {
   readonly statement: string | undefined;

@@ -4,11 +4,11 @@
  *
  * Knowingly different: what columns a statement will have is only told with its rows.
  */
-import { writeFloat32, writeFloat64 } from '../../../lib/base';
-import { readLexeme } from '../sql/lexer';
-import { unpacked } from '../socket-server';
-import { Fields, int, packet, string, takePacket } from './packets';
-import { columnEnd, columnText, TYPE, typeOf } from './protocol';
+import { writeFloat32, writeFloat64 } from '../../../lib/base/index.ts';
+import { readLexeme } from '../sql/lexer.ts';
+import { unpacked } from '../socket-server.ts';
+import { Fields, int, packet, string, takePacket } from './packets.ts';
+import { columnEnd, columnText, TYPE, typeOf } from './protocol.ts';
 
 export interface Prepared {
   readonly text: string;

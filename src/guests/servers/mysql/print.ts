@@ -1,6 +1,6 @@
 /** How the program mysql shows results: between tabs, in a frame, or a column a line. */
-import { wordTable } from '../../../lib/base';
-import type { Reply } from './protocol';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { Reply } from './protocol.ts';
 
 export type Rows = Reply & { readonly kind: 'rows' };
 

@@ -1,10 +1,10 @@
 /** Who may do what: GRANT, REVOKE, SHOW GRANTS and what is refused to others. */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { encodeUtf8, toHex } from '../../../lib/base';
-import type { Access, Cluster } from '../sql/cluster';
-import { entry, withEntry, without } from '../sql/database';
-import { said } from '../sql/errors';
-import type { ResultSet } from '../sql/scope';
+import { encodeUtf8, toHex } from '../../../lib/base/index.ts';
+import type { Access, Cluster } from '../sql/cluster.ts';
+import { entry, withEntry, without } from '../sql/database.ts';
+import { said } from '../sql/errors.ts';
+import type { ResultSet } from '../sql/scope.ts';
 
 const USER = String.raw`(['"\x60]?)([\w.-]+)\1(?:\s*@\s*(['"\x60]?)([\w.%:-]+)\3)?`;
 const PLACE = String.raw`\x60?([\w*-]+)\x60?(?:\s*\.\s*\x60?([\w*-]+)\x60?)?`;

@@ -1,7 +1,7 @@
 /** What a server of MySQL answers, and how a client reads it. One character a byte. */
-import { packed, unpacked } from '../socket-server';
-import type { ResultColumn } from '../sql/scope';
-import { counted, Fields, int, packet, readInt, string, takePacket } from './packets';
+import { packed, unpacked } from '../socket-server.ts';
+import type { ResultColumn } from '../sql/scope.ts';
+import { counted, Fields, int, packet, readInt, string, takePacket } from './packets.ts';
 
 export const QUIT = '\x01';
 export const USE = '\x02';

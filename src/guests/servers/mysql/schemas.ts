@@ -1,7 +1,7 @@
 /** `shop.orders`: tables of other databases than the one that is in use. */
-import type { Cluster } from '../sql/cluster';
-import { EMPTY_DATABASE, entry, type Database } from '../sql/database';
-import type { Statement } from '../sql/statements';
+import type { Cluster } from '../sql/cluster.ts';
+import { EMPTY_DATABASE, entry, type Database } from '../sql/database.ts';
+import type { Statement } from '../sql/statements.ts';
 
 /** Which other databases a statement names, and the statement without the name of its own. */
 export function qualified(

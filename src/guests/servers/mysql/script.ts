@@ -2,9 +2,9 @@
  * How the program mysql cuts what it reads into statements: by the delimiter, outside of quotes and comments.
  * Some words at the beginning of a statement and some letters behind a backslash are its own commands.
  */
-import { wordTable } from '../../../lib/base';
-import { lexeme, type Lexeme } from '../sql/lexeme';
-import { readLexeme } from '../sql/lexer';
+import { wordTable } from '../../../lib/base/index.ts';
+import { lexeme, type Lexeme } from '../sql/lexeme.ts';
+import { readLexeme } from '../sql/lexer.ts';
 
 export type Piece =
   /** `sign`: what ended it. */

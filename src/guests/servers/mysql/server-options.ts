@@ -1,12 +1,12 @@
 /** Options of mysqld and mariadbd, from option files and the command line. */
-import { SysError, sys } from '../../../linux/kernel';
-import { reportIgnored } from '../ignored-settings';
-import { optionNames } from '../option-names';
-import type { SqlValue } from '../sql/statements';
-import { SOCKET } from './connection';
-import type { Flavour, StartError } from './flavour';
-import { valueError } from './option-values';
-import { settingOf, variablesOf } from './variables';
+import { SysError, sys } from '../../../linux/kernel/index.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import { optionNames } from '../option-names.ts';
+import type { SqlValue } from '../sql/statements.ts';
+import { SOCKET } from './connection.ts';
+import type { Flavour, StartError } from './flavour.ts';
+import { valueError } from './option-values.ts';
+import { settingOf, variablesOf } from './variables.ts';
 
 export type ServerOptions = ReadonlyMap<string, string>;
 

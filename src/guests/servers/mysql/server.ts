@@ -2,12 +2,18 @@
  * The programs `mysqld` and `mariadbd`: one process that listens, answers queries and keeps the data in
  * its folder.
  */
-import { english } from '../../../lib/base';
-import type { LoginFailure } from '../../../api';
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { catchSignals } from '../http-server';
-import { reportIgnored } from '../ignored-settings';
-import { timeText } from '../time-text';
+import { english } from '../../../lib/base/index.ts';
+import type { LoginFailure } from '../../../api/index.ts';
+import {
+  SysError,
+  errnoText,
+  sys,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { catchSignals } from '../http-server.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import { timeText } from '../time-text.ts';
 import {
   converse,
   isLocal,
@@ -17,22 +23,30 @@ import {
   type SocketServer,
   type Turn,
   unpacked,
-} from '../socket-server';
-import { changeCluster, type Cluster } from '../sql/cluster';
-import { loadCluster, saveChange } from '../sql/data-files';
-import { textOf } from '../sql/text-of';
-import { SqlError, said } from '../sql/errors';
-import { execute, type Outcome } from '../sql/execute';
-import { parseStatement } from '../sql/parser';
-import { valueOf } from '../sql/query';
-import type { Of, SqlValue, Statement } from '../sql/statements';
-import { currentIn, transact, type Transaction } from '../sql/transaction';
-import { Work, type Surroundings } from '../sql/work';
-import { explained } from './explain';
-import { flavourOf, isClassic, log, logError, abort, FAILURES, type Flavour } from './flavour';
-import { ENOUGH, greeting, readLogin, secretOf, switchTo, type Login, type Method } from './login';
-import { numbered, packet, readInt, takePacket } from './packets';
-import { filled, inBytes, preparedReply, type Prepared } from './prepared';
+} from '../socket-server.ts';
+import { changeCluster, type Cluster } from '../sql/cluster.ts';
+import { loadCluster, saveChange } from '../sql/data-files.ts';
+import { textOf } from '../sql/text-of.ts';
+import { SqlError, said } from '../sql/errors.ts';
+import { execute, type Outcome } from '../sql/execute.ts';
+import { parseStatement } from '../sql/parser.ts';
+import { valueOf } from '../sql/query.ts';
+import type { Of, SqlValue, Statement } from '../sql/statements.ts';
+import { currentIn, transact, type Transaction } from '../sql/transaction.ts';
+import { Work, type Surroundings } from '../sql/work.ts';
+import { explained } from './explain.ts';
+import { flavourOf, isClassic, log, logError, abort, FAILURES, type Flavour } from './flavour.ts';
+import {
+  ENOUGH,
+  greeting,
+  readLogin,
+  secretOf,
+  switchTo,
+  type Login,
+  type Method,
+} from './login.ts';
+import { numbered, packet, readInt, takePacket } from './packets.ts';
+import { filled, inBytes, preparedReply, type Prepared } from './prepared.ts';
 import {
   CLOSE,
   columnEnd,
@@ -50,13 +64,13 @@ import {
   SHUTDOWN,
   STATISTICS,
   USE,
-} from './protocol';
-import { changePrivileges, isAllowed, noteUser, refuseTable } from './privileges';
-import { joined, parted, qualified } from './schemas';
-import { shown } from './show';
-import { settingOf, variablesOf } from './variables';
-import { failureOf } from './words';
-import { isRoot, numberedError, switchUser } from '../privileges';
+} from './protocol.ts';
+import { changePrivileges, isAllowed, noteUser, refuseTable } from './privileges.ts';
+import { joined, parted, qualified } from './schemas.ts';
+import { shown } from './show.ts';
+import { settingOf, variablesOf } from './variables.ts';
+import { failureOf } from './words.ts';
+import { isRoot, numberedError, switchUser } from '../privileges.ts';
 import {
   abortInitialization,
   abortWithoutData,
@@ -65,9 +79,9 @@ import {
   initializeData,
   openData,
   socketError,
-} from './startup';
-import { isNumericOption } from './option-values';
-import { applyOptions, readServerOptions, type ServerOptions } from './server-options';
+} from './startup.ts';
+import { isNumericOption } from './option-values.ts';
+import { applyOptions, readServerOptions, type ServerOptions } from './server-options.ts';
 
 interface World {
   readonly folder: string;

@@ -1,14 +1,14 @@
 /** SHOW and DESCRIBE. */
-import { compareText } from '../../../lib/go-compat';
-import type { Cluster } from '../sql/cluster';
-import { databaseNamed } from '../sql/cluster';
-import { entry, type Database, type Key, type Table } from '../sql/database';
-import { SqlError, notSimulated, said } from '../sql/errors';
-import { likePattern, patternOf } from '../sql/regular-expressions';
-import type { ResultSet } from '../sql/scope';
-import type { Column, SqlValue } from '../sql/statements';
-import type { Flavour } from './flavour';
-import { knownList } from './lists';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import type { Cluster } from '../sql/cluster.ts';
+import { databaseNamed } from '../sql/cluster.ts';
+import { entry, type Database, type Key, type Table } from '../sql/database.ts';
+import { SqlError, notSimulated, said } from '../sql/errors.ts';
+import { likePattern, patternOf } from '../sql/regular-expressions.ts';
+import type { ResultSet } from '../sql/scope.ts';
+import type { Column, SqlValue } from '../sql/statements.ts';
+import type { Flavour } from './flavour.ts';
+import { knownList } from './lists.ts';
 
 /** Numbers stand on the right. */
 const NUMBERS =

@@ -1,12 +1,12 @@
 /** Startup of mysqld and mariadbd: options, memory, and the checks of the data directory. */
-import { rejection } from '../../../api';
-import { SECOND_US, english } from '../../../lib/base';
-import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
-import { errorOf, numberedError, tryCreate } from '../privileges';
-import { newCluster } from '../sql/cluster';
-import { saveCluster } from '../sql/data-files';
-import { FAILURES, abort, isClassic, logError, type Flavour, type StartError } from './flavour';
-import type { ServerOptions } from './server-options';
+import { rejection } from '../../../api/index.ts';
+import { SECOND_US, english } from '../../../lib/base/index.ts';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { errorOf, numberedError, tryCreate } from '../privileges.ts';
+import { newCluster } from '../sql/cluster.ts';
+import { saveCluster } from '../sql/data-files.ts';
+import { FAILURES, abort, isClassic, logError, type Flavour, type StartError } from './flavour.ts';
+import type { ServerOptions } from './server-options.ts';
 
 /** An error's number in MySQL 8, and its text. */
 type Check = Sys<StartError | undefined>;

@@ -1,6 +1,6 @@
 /** The variables of a MySQL server, as far as people and dumps ask for them. */
-import type { SqlValue } from '../sql/statements';
-import type { Flavour } from './flavour';
+import type { SqlValue } from '../sql/statements.ts';
+import type { Flavour } from './flavour.ts';
 
 const COMMON = `
 auto_increment_increment=1 auto_increment_offset=1 autocommit=1 back_log=80

@@ -1,7 +1,7 @@
 /** What MySQL and MariaDB say of a statement that fails. */
-import { wordTable } from '../../../lib/base';
-import type { SqlError } from '../sql/errors';
-import type { Failure } from './protocol';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { SqlError } from '../sql/errors.ts';
+import type { Failure } from './protocol.ts';
 
 const error = (code: number, state: string, text: string): Failure => ({ code, state, text });
 

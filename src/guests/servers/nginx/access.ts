@@ -2,12 +2,12 @@
  * Who may come in and how often: `allow` and `deny`, `auth_basic` (`ngx_http_auth_basic_module.c`) and
  * `limit_req` (`ngx_http_limit_req_module.c`).
  */
-import { decodeUtf8, fromBase64 } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { passwordFits } from '../password-hashes';
-import type { AccessRule, Location } from './settings';
-import { fillIn, isInNetwork, type Visit } from './visit';
-import { numberedError } from '../privileges';
+import { decodeUtf8, fromBase64 } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { passwordFits } from '../password-hashes.ts';
+import type { AccessRule, Location } from './settings.ts';
+import { fillIn, isInNetwork, type Visit } from './visit.ts';
+import { numberedError } from '../privileges.ts';
 
 export interface AccessRefusal {
   readonly status: number;

@@ -1,5 +1,5 @@
 /** Which server of an upstream is asked next (`ngx_http_upstream_round_robin.c`, `..._ip_hash_module.c`). */
-import type { Peer, Upstream } from './settings';
+import type { Peer, Upstream } from './settings.ts';
 
 interface PeerState {
   readonly current: number;

@@ -2,10 +2,10 @@
  * `proxy_cache` (`ngx_http_file_cache.c`). Differs: a worker keeps the answers in its memory, not in files
  * below `proxy_cache_path`.
  */
-import { parseDate } from '../../../lib/base';
-import type { Answered } from '../upstream';
-import type { CacheRules } from './settings';
-import { fillIn, type Visit } from './visit';
+import { parseDate } from '../../../lib/base/index.ts';
+import type { Answered } from '../upstream.ts';
+import type { CacheRules } from './settings.ts';
+import { fillIn, type Visit } from './visit.ts';
 
 interface Kept {
   readonly answer: Answered;

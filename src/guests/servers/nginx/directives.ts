@@ -1,7 +1,7 @@
 /** Whether directives stand where they may, with as many arguments as they take (`ngx_conf_handler`). */
-import { wordTable } from '../../../lib/base';
-import { KNOWN_DIRECTIVES } from './known-directives';
-import { faultAt, type Directive } from './syntax';
+import { wordTable } from '../../../lib/base/index.ts';
+import { KNOWN_DIRECTIVES } from './known-directives.ts';
+import { faultAt, type Directive } from './syntax.ts';
 
 const words = (text: string) => new Set(text.trim().split(/\s+/));
 

@@ -2,10 +2,10 @@
  * `/docker-entrypoint.sh` of the newer nginx images, and what they have in /docker-entrypoint.d: scripts
  * that are run before the server starts. Own ones may lie beside them.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { PACKAGED_SITE } from '../../../docker/hub';
-import { lastExec } from '../last-exec';
-import { reportIgnored, variablesMatching } from '../ignored-settings';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { PACKAGED_SITE } from '../../../docker/hub/index.ts';
+import { lastExec } from '../last-exec.ts';
+import { reportIgnored, variablesMatching } from '../ignored-settings.ts';
 
 const NAME = '/docker-entrypoint.sh';
 const FOLDER = '/docker-entrypoint.d/';

@@ -1,5 +1,5 @@
 /** The protocol between a web server and PHP's processes (the FastCGI specification 1.0). */
-import { concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
 
 const BEGIN = 1;
 const END = 3;

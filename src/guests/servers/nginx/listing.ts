@@ -1,7 +1,7 @@
 /** `autoindex`: what lies in a folder, as `ngx_http_autoindex_module.c` writes it. */
-import { encodeUtf8, MONTH_NAMES } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { sys, type Sys } from '../../../linux/kernel';
+import { encodeUtf8, MONTH_NAMES } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
 
 const NAME_WIDTH = 50;
 const escaped = (text: string) =>

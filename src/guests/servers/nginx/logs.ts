@@ -1,5 +1,5 @@
 /** nginx's log files, and times as its error log has them. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
 
 export const ERROR_LOG = '/var/log/nginx/error.log';
 export const APPEND = Object.freeze({ write: true, append: true, create: true });

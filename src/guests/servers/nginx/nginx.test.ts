@@ -1,11 +1,11 @@
 /** What nginx 1.22 said of configurations, and how it takes turns. */
 import { expect, test } from 'vitest';
-import { Bench } from '../../../linux/kernel/harness';
-import { choosePeer, notePeer, type Balance } from './balance';
-import { fastcgiRequest, fastcgiResponse, readFastcgi, readFastcgiRequest } from './fastcgi';
-import { nginx } from './nginx';
-import type { Upstream } from './settings';
-import configs from './testdata/configs.json';
+import { Bench } from '../../../linux/kernel/harness.ts';
+import { choosePeer, notePeer, type Balance } from './balance.ts';
+import { fastcgiRequest, fastcgiResponse, readFastcgi, readFastcgiRequest } from './fastcgi.ts';
+import { nginx } from './nginx.ts';
+import type { Upstream } from './settings.ts';
+import configs from './testdata/configs.json' with { type: 'json' };
 
 const REFUSED: readonly (readonly [string, string])[] = [
   ['server { location / { proxy_pass http://web; } }', 'host not found in upstream "web"'],

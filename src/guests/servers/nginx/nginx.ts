@@ -3,7 +3,7 @@
  * serves files, answers by itself, or passes requests on to others, with nginx's own headers, error
  * pages and logs. What a configuration asks for beyond that stops it with a word about it.
  */
-import { deepFreeze, wordTable, english } from '../../../lib/base';
+import { deepFreeze, wordTable, english } from '../../../lib/base/index.ts';
 import {
   signalNumber,
   SysError,
@@ -12,16 +12,16 @@ import {
   type Signal,
   type Sys,
   type WaitStatus,
-} from '../../../linux/kernel';
-import { catchSignals } from '../http-server';
-import { checkBlock, ignoredIn } from './directives';
-import { readSettings } from './read-settings';
-import type { Settings } from './settings';
-import { COMMAND_LINE, ConfigFault, parse, readFile, type Directive } from './syntax';
-import { ERROR_LOG, errorTime, logLine, openLog, report } from './logs';
-import { createPaths, must, touch } from './startup';
-import { numberedError } from '../privileges';
-import { reportIgnored } from '../ignored-settings';
+} from '../../../linux/kernel/index.ts';
+import { catchSignals } from '../http-server.ts';
+import { checkBlock, ignoredIn } from './directives.ts';
+import { readSettings } from './read-settings.ts';
+import type { Settings } from './settings.ts';
+import { COMMAND_LINE, ConfigFault, parse, readFile, type Directive } from './syntax.ts';
+import { ERROR_LOG, errorTime, logLine, openLog, report } from './logs.ts';
+import { createPaths, must, touch } from './startup.ts';
+import { numberedError } from '../privileges.ts';
+import { reportIgnored } from '../ignored-settings.ts';
 
 const CONFIG = '/etc/nginx/nginx.conf';
 

@@ -1,8 +1,14 @@
 /** Answers as nginx writes them: the order of its headers, its error pages, files with their ETags. */
-import { encodeUtf8, NO_BYTES, oncePer } from '../../../lib/base';
-import { httpDate, keepsAlive, mediaType, type FoundFile, type HttpResponse } from '../http-server';
-import { timeUs } from './settings';
-import { fillIn, type Visit } from './visit';
+import { encodeUtf8, NO_BYTES, oncePer } from '../../../lib/base/index.ts';
+import {
+  httpDate,
+  keepsAlive,
+  mediaType,
+  type FoundFile,
+  type HttpResponse,
+} from '../http-server.ts';
+import { timeUs } from './settings.ts';
+import { fillIn, type Visit } from './visit.ts';
 
 interface Versioned {
   /** "1.12.2" */

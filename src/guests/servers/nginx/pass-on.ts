@@ -1,13 +1,13 @@
 /** A request that an upstream or the cache answers, and how nginx passes the answer on. */
-import type { Sys } from '../../../linux/kernel';
-import { keepsAlive, type HttpResponse, type Memory } from '../http-server';
-import { keepInCache, lookInCache } from './cache';
-import { errorPage, head, originOf } from './pages';
-import { framed, type Answered } from '../upstream';
-import { proxyRequest, targetOf, type ErrorLog } from './proxy';
-import type { Proxy } from './settings';
-import { fillIn, type Visit } from './visit';
-import type { Kept, Made, Worker } from './worker-state';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { keepsAlive, type HttpResponse, type Memory } from '../http-server.ts';
+import { keepInCache, lookInCache } from './cache.ts';
+import { errorPage, head, originOf } from './pages.ts';
+import { framed, type Answered } from '../upstream.ts';
+import { proxyRequest, targetOf, type ErrorLog } from './proxy.ts';
+import type { Proxy } from './settings.ts';
+import { fillIn, type Visit } from './visit.ts';
+import type { Kept, Made, Worker } from './worker-state.ts';
 
 export function* passOn(
   visit: Visit,

@@ -3,16 +3,16 @@
  * where that fails, and its answer comes back (`ngx_http_proxy_module.c`, `ngx_http_fastcgi_module.c`,
  * `ngx_http_upstream.c`). Differs: an answer is read whole before it is passed on.
  */
-import { concatBytes, encodeUtf8 } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
-import type { Memory } from '../coroutine';
-import { READING, UpstreamFault, ask, type Answered } from '../upstream';
-import { choosePeer, notePeer, type Balance } from './balance';
-import { fastcgiRequest } from './fastcgi';
-import { uwsgiRequest } from './uwsgi';
-import { hostAndPort, placesOf, upstreamOf } from './read-upstream';
-import type { Proxy, Upstream } from './settings';
-import { fillIn, type Visit } from './visit';
+import { concatBytes, encodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import type { Memory } from '../coroutine.ts';
+import { READING, UpstreamFault, ask, type Answered } from '../upstream.ts';
+import { choosePeer, notePeer, type Balance } from './balance.ts';
+import { fastcgiRequest } from './fastcgi.ts';
+import { uwsgiRequest } from './uwsgi.ts';
+import { hostAndPort, placesOf, upstreamOf } from './read-upstream.ts';
+import type { Proxy, Upstream } from './settings.ts';
+import { fillIn, type Visit } from './visit.ts';
 
 export interface Proxied {
   /** Undefined where none has answered; `status` is 502 or 504 then. */

@@ -1,8 +1,8 @@
 /** Makes the settings out of the directives (the merge of `ngx_http_core_module.c` and its modules). */
-import { onlineCpus, type Sys } from '../../../linux/kernel';
-import { readProxy, readUpstream, type Here } from './read-upstream';
-import { checkPattern, readSteps } from './rewrite';
-import { readServerTls } from './secure';
+import { onlineCpus, type Sys } from '../../../linux/kernel/index.ts';
+import { readProxy, readUpstream, type Here } from './read-upstream.ts';
+import { checkPattern, readSteps } from './rewrite.ts';
+import { readServerTls } from './secure.ts';
 import {
   all,
   isOn,
@@ -18,11 +18,11 @@ import {
   type Upstream,
   type VariableMap,
   type VirtualServer,
-} from './settings';
-import { faultAt, type Directive } from './syntax';
-import { checkVariables } from './variable-names';
-import { networkOf } from './visit';
-import { readStartup } from './startup';
+} from './settings.ts';
+import { faultAt, type Directive } from './syntax.ts';
+import { checkVariables } from './variable-names.ts';
+import { networkOf } from './visit.ts';
+import { readStartup } from './startup.ts';
 
 const COMBINED =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent ' +

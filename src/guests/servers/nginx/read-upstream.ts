@@ -1,5 +1,5 @@
 /** Upstreams and where requests go on to: `proxy_pass`, `fastcgi_pass` and all that belongs to them. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
 import {
   all,
   isOn,
@@ -11,10 +11,10 @@ import {
   type Proxy,
   type Scopes,
   type Upstream,
-} from './settings';
-import { checkPattern } from './rewrite';
-import { readProxyTls } from './secure';
-import { faultAt, type Directive } from './syntax';
+} from './settings.ts';
+import { checkPattern } from './rewrite.ts';
+import { readProxyTls } from './secure.ts';
+import { faultAt, type Directive } from './syntax.ts';
 
 /** `proxy_connect_timeout` and its kin. */
 const TIMEOUT_US = 60_000_000;

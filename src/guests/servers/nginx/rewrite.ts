@@ -2,11 +2,11 @@
  * The rewrite module (`ngx_http_rewrite_module.c`): `set`, `if`, `rewrite`, `break` and `return`, which are
  * done one after the other before nginx looks for a location, and again in the location that it found.
  */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { patternOrFault } from '../patterns';
-import type { Condition, Location, Step } from './settings';
-import { faultAt, type Directive } from './syntax';
-import { fillIn, matches, type Visit } from './visit';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { patternOrFault } from '../patterns.ts';
+import type { Condition, Location, Step } from './settings.ts';
+import { faultAt, type Directive } from './syntax.ts';
+import { fillIn, matches, type Visit } from './visit.ts';
 
 /** Python's way to name a group is allowed, too. */
 export const patternText = (text: string): string => text.replaceAll('(?P<', '(?<');

@@ -1,9 +1,9 @@
 /** Which server and which location answer a request, and which file (`try_files`). */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import type { HttpRequest } from '../http-server';
-import type { Location, Settings, VirtualServer } from './settings';
-import { fileOf, fillIn, matches, type Visit } from './visit';
-import { LinearRegExp } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import type { HttpRequest } from '../http-server.ts';
+import type { Location, Settings, VirtualServer } from './settings.ts';
+import { fileOf, fillIn, matches, type Visit } from './visit.ts';
+import { LinearRegExp } from '../../../lib/base/index.ts';
 
 /** By port and Host header; the port's default server for all other names. */
 export function chooseServer(

@@ -1,7 +1,7 @@
 /** A TLS connection to an upstream (`ngx_http_upstream.c`, `ngx_event_openssl.c`). */
-import { sys, type Sys } from '../../../linux/kernel';
-import { TlsClient, checkChain, isIssuedBy, type TlsFault } from '../../../lib/pki';
-import type { ProxyTls } from './settings';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { TlsClient, checkChain, isIssuedBy, type TlsFault } from '../../../lib/pki/index.ts';
+import type { ProxyTls } from './settings.ts';
 
 /** Answers why there is none, for the error log. */
 export function* secureUpstream(

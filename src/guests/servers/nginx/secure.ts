@@ -2,10 +2,15 @@
  * Certificates: `ssl_certificate` and its key, and whom `proxy_ssl_verify` trusts, read at the start
  * (`ngx_http_ssl_module.c`, `ngx_event_openssl.c`).
  */
-import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
-import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki';
-import { isOn, valueIn, type ProxyTls, type Scopes } from './settings';
-import { ConfigFault, faultAt, type Directive } from './syntax';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel/index.ts';
+import {
+  readCertificates,
+  readPrivateKey,
+  samePublicKey,
+  type ServerTls,
+} from '../../../lib/pki/index.ts';
+import { isOn, valueIn, type ProxyTls, type Scopes } from './settings.ts';
+import { ConfigFault, faultAt, type Directive } from './syntax.ts';
 
 export function* readServerTls(scopes: Scopes, listen: Directive): Sys<ServerTls> {
   const file = valueIn(scopes, 'ssl_certificate');

@@ -2,10 +2,10 @@
  * What a configuration means, as plain data that is made once at the start (`read-settings.ts`): virtual
  * servers with their locations, upstreams, caches, maps.
  */
-import { wordTable } from '../../../lib/base';
-import type { Certificate, ServerTls } from '../../../lib/pki';
-import type { Directive } from './syntax';
-import type { Startup } from './startup';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { Certificate, ServerTls } from '../../../lib/pki/index.ts';
+import type { Directive } from './syntax.ts';
+import type { Startup } from './startup.ts';
 
 export interface Peer {
   /** As it was written: "web:80". */

@@ -1,10 +1,10 @@
 /** The worker's user, and the files that nginx must be able to write before it starts (`ngx_init_cycle`). */
-import { sys, type Identity, type Sys } from '../../../linux/kernel';
-import { findUser } from '../gosu';
-import { errorOf, isRoot, numberedError } from '../privileges';
-import { APPEND, ERROR_LOG, report } from './logs';
-import { all } from './settings';
-import { ConfigFault, faultAt, type Directive } from './syntax';
+import { sys, type Identity, type Sys } from '../../../linux/kernel/index.ts';
+import { findUser } from '../gosu.ts';
+import { errorOf, isRoot, numberedError } from '../privileges.ts';
+import { APPEND, ERROR_LOG, report } from './logs.ts';
+import { all } from './settings.ts';
+import { ConfigFault, faultAt, type Directive } from './syntax.ts';
 
 export interface Startup {
   /** Undefined if the worker keeps the master's user. */

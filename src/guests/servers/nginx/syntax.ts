@@ -1,8 +1,8 @@
 /** The words of an nginx configuration (`src/core/ngx_conf_file.c`): directives, blocks, includes. */
-import type { FatalReason } from '../../../api';
-import { Nesting, memoized, wordTable } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { numberedError } from '../privileges';
+import type { FatalReason } from '../../../api/index.ts';
+import { Nesting, memoized, wordTable } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { numberedError } from '../privileges.ts';
 
 /** A configuration that nginx refuses; the message ends with the place. */
 export class ConfigFault extends Error {

@@ -1,7 +1,7 @@
 /**
  * The protocol between a web server and uWSGI: a packet of variables, then the body (uwsgi protocol, version 1).
  */
-import { concatBytes, encodeUtf8 } from '../../../lib/base';
+import { concatBytes, encodeUtf8 } from '../../../lib/base/index.ts';
 
 const sized = (text: string): Uint8Array[] => {
   const bytes = encodeUtf8(text);

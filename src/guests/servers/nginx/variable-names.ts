@@ -1,7 +1,7 @@
 /** Whether every variable of a configuration is one (`ngx_http_variables_init_vars`). */
-import { wordTable } from '../../../lib/base';
-import { ConfigFault, type Directive } from './syntax';
-import { isKnownVariable, variablesIn } from './visit';
+import { wordTable } from '../../../lib/base/index.ts';
+import { ConfigFault, type Directive } from './syntax.ts';
+import { isKnownVariable, variablesIn } from './visit.ts';
 
 /** Words that are patterns, in which a dollar sign is the end. */
 function texts({ name, args }: Directive): readonly string[] {

@@ -1,7 +1,7 @@
 /** A request on its way through nginx (`ngx_http_request_t`), and the variables that tell of it. */
-import { LinearRegExp, memoized, wordTable, encodeUtf8, oncePer } from '../../../lib/base';
-import { logTime, type HttpRequest } from '../http-server';
-import type { Location, Network, Settings, VariableMap, VirtualServer } from './settings';
+import { LinearRegExp, memoized, wordTable, encodeUtf8, oncePer } from '../../../lib/base/index.ts';
+import { logTime, type HttpRequest } from '../http-server.ts';
+import type { Location, Network, Settings, VariableMap, VirtualServer } from './settings.ts';
 
 /** Changed by what it goes through. */
 export interface Visit {

@@ -1,10 +1,10 @@
 /** What a worker was started with, and what it keeps from one request to the next. */
-import { deepFreeze } from '../../../lib/base';
-import type { HttpResponse } from '../http-server';
-import type { Buckets } from './access';
-import type { Balance } from './balance';
-import type { Cache } from './cache';
-import type { Settings } from './settings';
+import { deepFreeze } from '../../../lib/base/index.ts';
+import type { HttpResponse } from '../http-server.ts';
+import type { Buckets } from './access.ts';
+import type { Balance } from './balance.ts';
+import type { Cache } from './cache.ts';
+import type { Settings } from './settings.ts';
 
 export interface Worker {
   /** "1.12.2" */

@@ -2,8 +2,14 @@
  * The worker of nginx: a request goes through its phases (`ngx_http_core_module.c`): rewrites, the search for
  * a location, who may come in, `try_files`, and then a file, an upstream or a text answers.
  */
-import { NO_BYTES, deepFreeze } from '../../../lib/base';
-import { SysError, sys, type FileStat, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { NO_BYTES, deepFreeze } from '../../../lib/base/index.ts';
+import {
+  SysError,
+  sys,
+  type FileStat,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
 import {
   catchSignals,
   findFile,
@@ -13,18 +19,26 @@ import {
   type HttpResponse,
   type Memory,
   type ServerState,
-} from '../http-server';
-import { isLimited, keepRate, mayEnter, type AccessRefusal } from './access';
-import { folderPage } from './listing';
-import { errorTime, logLine, openLog } from './logs';
-import { NO_ANSWER, errorPage, filePage, redirect, statusOf, textPage, withHeaders } from './pages';
-import { passOn } from './pass-on';
-import { runSteps, type Returned } from './rewrite';
-import { chooseLocation, chooseServer, lacksSlash, tryFiles } from './routing';
-import type { Location, Proxy, Settings, VirtualServer } from './settings';
-import { accessLine, fileOf, fillIn, type Visit } from './visit';
-import { EMPTY, type Kept, type Made, type Worker } from './worker-state';
-import { dropRoot } from './startup';
+} from '../http-server.ts';
+import { isLimited, keepRate, mayEnter, type AccessRefusal } from './access.ts';
+import { folderPage } from './listing.ts';
+import { errorTime, logLine, openLog } from './logs.ts';
+import {
+  NO_ANSWER,
+  errorPage,
+  filePage,
+  redirect,
+  statusOf,
+  textPage,
+  withHeaders,
+} from './pages.ts';
+import { passOn } from './pass-on.ts';
+import { runSteps, type Returned } from './rewrite.ts';
+import { chooseLocation, chooseServer, lacksSlash, tryFiles } from './routing.ts';
+import type { Location, Proxy, Settings, VirtualServer } from './settings.ts';
+import { accessLine, fileOf, fillIn, type Visit } from './visit.ts';
+import { EMPTY, type Kept, type Made, type Worker } from './worker-state.ts';
+import { dropRoot } from './startup.ts';
 
 /** The program `nginx-worker`: descriptors from 3 on are the listening sockets. */
 export function* nginxWorker(start: ProcessStart): Sys<number> {

@@ -1,18 +1,26 @@
 /** What psql's backslash commands ask of the server. The real one is asked by queries of its catalog. */
-import { wordTable } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { databaseNamed, type Cluster } from '../sql/cluster';
-import { entry, type Database, type Routine } from '../sql/database';
-import { quoteName } from '../sql/functions-text';
-import { prettySize } from '../sql/functions-system';
-import { sizeOfRelation } from '../sql/relation-size';
-import { factsOf, firstRole, grantsText } from '../sql/roles';
-import type { SqlValue } from '../sql/statements';
-import { checkText, describable, described, split, text, viewText, type Shown } from './describe';
-import { dumpText, type DumpOptions } from './dump-text';
-import { routineText, signature } from './routine-text';
-import type { Session } from './session';
-import { allSettings } from './settings';
+import { wordTable } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { databaseNamed, type Cluster } from '../sql/cluster.ts';
+import { entry, type Database, type Routine } from '../sql/database.ts';
+import { quoteName } from '../sql/functions-text.ts';
+import { prettySize } from '../sql/functions-system.ts';
+import { sizeOfRelation } from '../sql/relation-size.ts';
+import { factsOf, firstRole, grantsText } from '../sql/roles.ts';
+import type { SqlValue } from '../sql/statements.ts';
+import {
+  checkText,
+  describable,
+  described,
+  split,
+  text,
+  viewText,
+  type Shown,
+} from './describe.ts';
+import { dumpText, type DumpOptions } from './dump-text.ts';
+import { routineText, signature } from './routine-text.ts';
+import type { Session } from './session.ts';
+import { allSettings } from './settings.ts';
 
 export interface Cataloged {
   readonly cluster: Cluster;

@@ -1,11 +1,17 @@
 /** The server's settings, from postgresql.conf and the command line. */
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { reportIgnored } from '../ignored-settings';
-import { optionNames } from '../option-names';
-import { errorOf } from '../privileges';
-import { log } from './query';
-import { valueFault, type ValueFault } from './setting-types';
-import { settingOf, type Settings } from './settings';
+import {
+  SysError,
+  errnoText,
+  sys,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import { optionNames } from '../option-names.ts';
+import { errorOf } from '../privileges.ts';
+import { log } from './query.ts';
+import { valueFault, type ValueFault } from './setting-types.ts';
+import { settingOf, type Settings } from './settings.ts';
 
 export const LOCAL_RULES = 'local all all trust\nhost all all 127.0.0.1/32 trust\n\n';
 const SIMULATED =

@@ -1,7 +1,7 @@
 /** The client's side of a connection to PostgreSQL, for psql and for the programs of images. */
-import { SysError, errnoText, sys, within, type Sys } from '../../../linux/kernel';
-import { packed, say, textOfBytes, unpacked } from '../socket-server';
-import { scriptBytes } from './encoding';
+import { SysError, errnoText, sys, within, type Sys } from '../../../linux/kernel/index.ts';
+import { packed, say, textOfBytes, unpacked } from '../socket-server.ts';
+import { scriptBytes } from './encoding.ts';
 import {
   NO_PROTOCOL,
   PROTOCOL,
@@ -14,7 +14,7 @@ import {
   takeMessage,
   type ErrorFields,
   type Message,
-} from './protocol';
+} from './protocol.ts';
 
 export interface Target {
   /** `connect_timeout`, for connecting and logging in. */

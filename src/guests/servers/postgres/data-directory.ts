@@ -1,9 +1,9 @@
 /** Checks of PostgreSQL's data directory by the image's entrypoint, initdb and the server (`miscinit.c`). */
-import { english } from '../../../lib/base';
-import { rejection } from '../../../api';
-import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
-import { errorOf, isRoot, scriptStep, switchUser, takeOwnership } from '../privileges';
-import { log } from './query';
+import { english } from '../../../lib/base/index.ts';
+import { rejection } from '../../../api/index.ts';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { errorOf, isRoot, scriptStep, switchUser, takeOwnership } from '../privileges.ts';
+import { log } from './query.ts';
 
 export const SOCKETS = '/var/run/postgresql';
 const HOME = '/var/lib/postgresql';

@@ -1,8 +1,8 @@
 /** `\d NAME`: columns, and lines about keys, references, parts and triggers under them. */
-import { wordTable } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { deparsed } from '../sql/deparse';
-import { deparsedQuery } from '../sql/deparse-query';
+import { wordTable } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { deparsed } from '../sql/deparse.ts';
+import { deparsedQuery } from '../sql/deparse-query.ts';
 import {
   entry,
   type Database,
@@ -12,18 +12,18 @@ import {
   type Sequence,
   type Table,
   type View,
-} from '../sql/database';
-import { quoteName } from '../sql/functions-text';
-import { newWork } from '../sql/execute';
-import { kindOf } from '../sql/kinds';
-import { parseExpression, parseQuery } from '../sql/parser';
-import { partsOf } from '../sql/families';
-import { boundsText } from '../sql/partitions';
-import { outermost } from '../sql/query';
-import type { ResultSet, Scope } from '../sql/scope';
-import { tableColumns } from '../sql/sources';
-import type { Column, SqlValue, Trigger } from '../sql/statements';
-import type { Surroundings, Work } from '../sql/work';
+} from '../sql/database.ts';
+import { quoteName } from '../sql/functions-text.ts';
+import { newWork } from '../sql/execute.ts';
+import { kindOf } from '../sql/kinds.ts';
+import { parseExpression, parseQuery } from '../sql/parser.ts';
+import { partsOf } from '../sql/families.ts';
+import { boundsText } from '../sql/partitions.ts';
+import { outermost } from '../sql/query.ts';
+import type { ResultSet, Scope } from '../sql/scope.ts';
+import { tableColumns } from '../sql/sources.ts';
+import type { Column, SqlValue, Trigger } from '../sql/statements.ts';
+import type { Surroundings, Work } from '../sql/work.ts';
 
 /** A title, what is shown under it, and lines behind that. */
 export interface Shown {

@@ -2,7 +2,7 @@
  * What a dump of a database consists of, in the order in which it can be read in again (pg_dump's `pg_dump.c` and
  * `pg_dump_sort.c`): definitions, data, then what is quicker or only possible with the data there.
  */
-import { escaped } from '../sql/copy';
+import { escaped } from '../sql/copy.ts';
 import {
   entry,
   type Database,
@@ -10,16 +10,16 @@ import {
   type Routine,
   type Sequence,
   type Table,
-} from '../sql/database';
-import { deparsed, placedType } from '../sql/deparse';
-import { partsOf } from '../sql/families';
-import { quoteName } from '../sql/functions-text';
-import { isNumber } from '../sql/kinds';
-import { boundsText } from '../sql/partitions';
-import { parseExpression } from '../sql/parser';
-import { outermost } from '../sql/query';
-import type { Column, SqlValue, Trigger } from '../sql/statements';
-import { shownText } from '../sql/text-of';
+} from '../sql/database.ts';
+import { deparsed, placedType } from '../sql/deparse.ts';
+import { partsOf } from '../sql/families.ts';
+import { quoteName } from '../sql/functions-text.ts';
+import { isNumber } from '../sql/kinds.ts';
+import { boundsText } from '../sql/partitions.ts';
+import { parseExpression } from '../sql/parser.ts';
+import { outermost } from '../sql/query.ts';
+import type { Column, SqlValue, Trigger } from '../sql/statements.ts';
+import { shownText } from '../sql/text-of.ts';
 import {
   indexText,
   ruleText,
@@ -30,9 +30,9 @@ import {
   split,
   triggerText,
   viewText,
-} from './describe';
-import { referenceOptions } from './describe';
-import { signature } from './routine-text';
+} from './describe.ts';
+import { referenceOptions } from './describe.ts';
+import { signature } from './routine-text.ts';
 
 export interface Entry {
   /** `customers`, `customers id` */

@@ -4,13 +4,13 @@
  * Knowingly different: the formats that only pg_restore reads (`-Fc`, `-Ft`) hold the text of a dump, too, and
  * pg_restore takes all of it.
  */
-import { decodeUtf8, wordTable } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { ask, connectTo, type Target } from './connection';
-import type { DumpOptions } from './dump-text';
-import { splitOptions, targetOf, type Given, type OptionWords } from './psql-options';
-import { fileError } from './psql-session';
-import { psql } from './psql';
+import { decodeUtf8, wordTable } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { ask, connectTo, type Target } from './connection.ts';
+import type { DumpOptions } from './dump-text.ts';
+import { splitOptions, targetOf, type Given, type OptionWords } from './psql-options.ts';
+import { fileError } from './psql-session.ts';
+import { psql } from './psql.ts';
 
 const CONNECTION = { username: 'U', host: 'h', port: 'p', dbname: 'd' };
 const WORDS: OptionWords = {

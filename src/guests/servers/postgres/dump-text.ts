@@ -1,10 +1,10 @@
 /** A dump as text that psql reads in again, in the words of pg_dump (`pg_backup_archiver.c`). */
-import { databaseNamed, type Cluster } from '../sql/cluster';
-import { entry, type Grant } from '../sql/database';
-import { quoteName } from '../sql/functions-text';
-import { firstRole } from '../sql/roles';
-import { split } from './describe';
-import { entriesOf, place, type Entry } from './dump-entries';
+import { databaseNamed, type Cluster } from '../sql/cluster.ts';
+import { entry, type Grant } from '../sql/database.ts';
+import { quoteName } from '../sql/functions-text.ts';
+import { firstRole } from '../sql/roles.ts';
+import { split } from './describe.ts';
+import { entriesOf, place, type Entry } from './dump-entries.ts';
 
 /** What the command line of pg_dump asks for. */
 export interface DumpOptions {

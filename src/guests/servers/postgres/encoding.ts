@@ -1,7 +1,7 @@
 /** Texts that are not UTF-8: psql hands their bytes on as they are, and the server converts or refuses them. */
-import { textOfBytes } from '../../../lib/base';
-import { packed, unpacked } from '../socket-server';
-import { SqlError } from '../sql/errors';
+import { textOfBytes } from '../../../lib/base/index.ts';
+import { packed, unpacked } from '../socket-server.ts';
+import { SqlError } from '../sql/errors.ts';
 
 const TAIL = '[\\x80-\\xbf]';
 const LETTER = [

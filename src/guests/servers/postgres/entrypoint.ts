@@ -2,17 +2,17 @@
  * `docker-entrypoint.sh` of the postgres images: the first start makes a cluster, runs what lies in
  * /docker-entrypoint-initdb.d by a server that only the container reaches, and then starts the real one.
  */
-import { rejection } from '../../../api';
-import { MILLISECOND_US, wordTable } from '../../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { fileEnv, fileEnvError } from '../file-env';
-import { reportIgnored, variablesMatching } from '../ignored-settings';
-import { SCRIPTS, runInitScripts } from '../init-scripts';
-import { scriptStep } from '../privileges';
-import { initdbError, majorOf, oldDatabases, prepareDirectories } from './data-directory';
-import { newCluster } from '../sql/cluster';
-import { saveCluster } from '../sql/data-files';
-import { inBash, lastExec, run, spawn } from '../last-exec';
+import { rejection } from '../../../api/index.ts';
+import { MILLISECOND_US, wordTable } from '../../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { fileEnv, fileEnvError } from '../file-env.ts';
+import { reportIgnored, variablesMatching } from '../ignored-settings.ts';
+import { SCRIPTS, runInitScripts } from '../init-scripts.ts';
+import { scriptStep } from '../privileges.ts';
+import { initdbError, majorOf, oldDatabases, prepareDirectories } from './data-directory.ts';
+import { newCluster } from '../sql/cluster.ts';
+import { saveCluster } from '../sql/data-files.ts';
+import { inBash, lastExec, run, spawn } from '../last-exec.ts';
 import {
   PROGRESS,
   NO_PASSWORD,
@@ -20,8 +20,8 @@ import {
   TRUST_WARNING,
   initdbText,
   oldDatabasesText,
-} from './entrypoint-text';
-import { LOCAL_RULES } from './configuration';
+} from './entrypoint-text.ts';
+import { LOCAL_RULES } from './configuration.ts';
 
 /** What initdb needs. */
 const INITDB_US = 1_400_000;

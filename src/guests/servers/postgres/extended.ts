@@ -4,10 +4,10 @@
  *
  * Knowingly different: values are put into the text as literals; results come as text only, and all rows at once.
  */
-import { sys, type Sys } from '../../../linux/kernel';
-import { without, withEntry } from '../sql/database';
-import { readLexeme } from '../sql/lexer';
-import { unpacked } from '../socket-server';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { without, withEntry } from '../sql/database.ts';
+import { readLexeme } from '../sql/lexer.ts';
+import { unpacked } from '../socket-server.ts';
 import {
   errorMessage,
   int16,
@@ -17,9 +17,9 @@ import {
   ready,
   takeMessage,
   type ErrorFields,
-} from './protocol';
-import { query, stateOf, type Done } from './query';
-import type { Portal, Session, World } from './session';
+} from './protocol.ts';
+import { query, stateOf, type Done } from './query.ts';
+import type { Portal, Session, World } from './session.ts';
 
 /** Messages of the extended protocol, and a flush, which says nothing here. */
 export const EXTENDED = /^[PBDECSH]$/;

@@ -1,8 +1,8 @@
 /** Rows that an open transaction has changed: others wait until it ends, unless it waits for them. */
-import type { Database } from '../sql/database';
-import { said } from '../sql/errors';
-import { changesOf } from '../sql/merge';
-import type { OpenTransaction, Session, World } from './session';
+import type { Database } from '../sql/database.ts';
+import { said } from '../sql/errors.ts';
+import { changesOf } from '../sql/merge.ts';
+import type { OpenTransaction, Session, World } from './session.ts';
 
 /** Who holds a row that this change is about, and in which table. */
 function holderOf(

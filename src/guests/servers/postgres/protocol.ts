@@ -3,8 +3,8 @@
  *
  * Knowingly different: a password is asked for in the clear, not by SCRAM.
  */
-import { ARRAY_OIDS, TYPE_OIDS } from '../sql/oids';
-import { packed, unpacked } from '../socket-server';
+import { ARRAY_OIDS, TYPE_OIDS } from '../sql/oids.ts';
+import { packed, unpacked } from '../socket-server.ts';
 
 export const PROTOCOL = 196_608;
 export const SSL_REQUEST = 80_877_103;

@@ -1,15 +1,15 @@
 /** psql's own commands, which begin with a backslash. */
-import { wordTable } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { ask, connectTo } from './connection';
-import { psqlHelp } from './psql-help';
-import type { Format } from './psql-options';
-import { BRANCHES, runAgain, runCells, sendTo, setFromRow, type Verdict } from './psql-results';
-import { NOT_CONNECTED, fileError, print, refuse, runText, say } from './psql-session';
-import type { Psql } from './psql-session';
-import { resultText } from './psql-print';
+import { wordTable } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { ask, connectTo } from './connection.ts';
+import { psqlHelp } from './psql-help.ts';
+import type { Format } from './psql-options.ts';
+import { BRANCHES, runAgain, runCells, sendTo, setFromRow, type Verdict } from './psql-results.ts';
+import { NOT_CONNECTED, fileError, print, refuse, runText, say } from './psql-session.ts';
+import type { Psql } from './psql-session.ts';
+import { resultText } from './psql-print.ts';
 
-export type { Verdict } from './psql-results';
+export type { Verdict } from './psql-results.ts';
 
 const LISTS: Readonly<Record<string, string>> = wordTable({
   l: 'databases',

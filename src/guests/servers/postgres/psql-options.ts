@@ -1,8 +1,8 @@
 /** The command line of psql, and of pg_isready, which takes some of it. */
-import { wordTable } from '../../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import type { Target } from './connection';
-import { SOCKETS } from './data-directory';
+import { wordTable } from '../../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import type { Target } from './connection.ts';
+import { SOCKETS } from './data-directory.ts';
 
 export interface Format {
   readonly isAligned: boolean;

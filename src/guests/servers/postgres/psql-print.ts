@@ -1,8 +1,8 @@
 /** How psql shows results and errors. */
-import type { Answer } from './connection';
-import { isNumberType, type ErrorFields } from './protocol';
-import type { Format } from './psql-options';
-import { aligned } from './table-text';
+import type { Answer } from './connection.ts';
+import { isNumberType, type ErrorFields } from './protocol.ts';
+import type { Format } from './psql-options.ts';
+import { aligned } from './table-text.ts';
 
 export interface Shown {
   readonly title?: string;

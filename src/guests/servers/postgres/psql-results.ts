@@ -1,12 +1,12 @@
 /**
  * Commands of psql that send results somewhere else or do something with them, and those that choose what runs.
  */
-import { wordTable } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { timeInWords } from '../time-text';
-import { ask } from './connection';
-import { errorText } from './psql-print';
-import { fileError, print, refuse, runText, say, type Psql } from './psql-session';
+import { wordTable } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { timeInWords } from '../time-text.ts';
+import { ask } from './connection.ts';
+import { errorText } from './psql-print.ts';
+import { fileError, print, refuse, runText, say, type Psql } from './psql-session.ts';
 
 /** What a command leaves: whether all went well, and whether psql ends. */
 export type Verdict = 'fine' | 'failed' | 'quit';

@@ -2,8 +2,8 @@
  * How psql cuts what it reads into statements and commands of its own: a semicolon ends a statement, a
  * backslash outside of quotes begins a command, which goes to the end of its line or to the next one.
  */
-import type { SqlErrorKind } from '../sql/errors';
-import { readLexeme } from '../sql/lexer';
+import type { SqlErrorKind } from '../sql/errors.ts';
+import { readLexeme } from '../sql/lexer.ts';
 
 export type Piece =
   /** `isWhole`: up to its semicolon; else up to a command or the end. */

@@ -1,12 +1,18 @@
 /** What psql knows while it works, and how it asks the server. */
-import { decodeUtf8 } from '../../../lib/base';
-import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { advance, readMore, type Source } from '../script-source';
-import { answer, type Answer, type Target } from './connection';
-import { scriptText } from './encoding';
-import type { Format } from './psql-options';
-import { errorText, resultText } from './psql-print';
-import { interpolated } from './psql-script';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import {
+  errnoText,
+  SysError,
+  sys,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { advance, readMore, type Source } from '../script-source.ts';
+import { answer, type Answer, type Target } from './connection.ts';
+import { scriptText } from './encoding.ts';
+import type { Format } from './psql-options.ts';
+import { errorText, resultText } from './psql-print.ts';
+import { interpolated } from './psql-script.ts';
 
 export interface Branch {
   readonly isActive: boolean;

@@ -1,9 +1,9 @@
 /** What PostgreSQL 15 and its psql answered: statements of a command line, scripts, and a dump. */
 import { expect, test } from 'vitest';
-import { DatabaseMachine } from '../testdata/database-machine';
-import { NO_PROTOCOL, takeMessage } from './protocol';
-import recorded from './testdata/psql.json';
-import scripts from './testdata/scripts.json';
+import { DatabaseMachine } from '../testdata/database-machine.ts';
+import { NO_PROTOCOL, takeMessage } from './protocol.ts';
+import recorded from './testdata/psql.json' with { type: 'json' };
+import scripts from './testdata/scripts.json' with { type: 'json' };
 
 const machine = () =>
   new DatabaseMachine('postgres', '/var/lib/postgresql/data', { PG_VERSION: '15.5' }, ['postgres']);

@@ -1,13 +1,13 @@
 /** The program `psql`: statements of its command line, of files, or of a prompt. */
-import { wordTable } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { advance, readMore, sourceOf, withInput, type Source } from '../script-source';
-import { connectTo } from './connection';
-import { scriptText } from './encoding';
-import { command, shellOut, type Verdict } from './psql-commands';
-import { optionsOf, type Options } from './psql-options';
-import { nextPiece, readArguments, restOfLine, type Piece } from './psql-script';
-import { fileError, runText, say, type Psql } from './psql-session';
+import { wordTable } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { advance, readMore, sourceOf, withInput, type Source } from '../script-source.ts';
+import { connectTo } from './connection.ts';
+import { scriptText } from './encoding.ts';
+import { command, shellOut, type Verdict } from './psql-commands.ts';
+import { optionsOf, type Options } from './psql-options.ts';
+import { nextPiece, readArguments, restOfLine, type Piece } from './psql-script.ts';
+import { fileError, runText, say, type Psql } from './psql-session.ts';
 
 /** `given` is read in place of standard input. */
 export function* psql(start: ProcessStart, given?: string): Sys<number> {

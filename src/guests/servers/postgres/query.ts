@@ -1,26 +1,26 @@
 /** A query of the simple protocol: its statements, the transactions that they stand in, and COPY. */
-import { english } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
-import { databaseNamed, withDatabase, type Cluster } from '../sql/cluster';
-import { saveChange } from '../sql/data-files';
-import { copyIn } from '../sql/copy';
-import { tableNamed, withSequences } from '../sql/database';
-import { SqlError } from '../sql/errors';
-import { newWork } from '../sql/execute';
-import { splitStatements } from '../sql/lexer';
-import { parseStatement } from '../sql/parser';
-import type { Of } from '../sql/statements';
-import { currentIn } from '../sql/transaction';
-import type { Surroundings } from '../sql/work';
-import { timeText } from '../time-text';
-import { sentText } from './encoding';
-import { copyResponse, errorMessage, message, ready } from './protocol';
-import { noticesReply } from './replies';
-import { pidOf, unlock, type Session, type World } from './session';
-import { reportIgnored } from '../ignored-settings';
-import { allSettings } from './settings';
-import { Refused, Waiting, copyFile, step, type Progress } from './steps';
-import { errorFields } from './words';
+import { english } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { databaseNamed, withDatabase, type Cluster } from '../sql/cluster.ts';
+import { saveChange } from '../sql/data-files.ts';
+import { copyIn } from '../sql/copy.ts';
+import { tableNamed, withSequences } from '../sql/database.ts';
+import { SqlError } from '../sql/errors.ts';
+import { newWork } from '../sql/execute.ts';
+import { splitStatements } from '../sql/lexer.ts';
+import { parseStatement } from '../sql/parser.ts';
+import type { Of } from '../sql/statements.ts';
+import { currentIn } from '../sql/transaction.ts';
+import type { Surroundings } from '../sql/work.ts';
+import { timeText } from '../time-text.ts';
+import { sentText } from './encoding.ts';
+import { copyResponse, errorMessage, message, ready } from './protocol.ts';
+import { noticesReply } from './replies.ts';
+import { pidOf, unlock, type Session, type World } from './session.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import { allSettings } from './settings.ts';
+import { Refused, Waiting, copyFile, step, type Progress } from './steps.ts';
+import { errorFields } from './words.ts';
 
 export function* log(text: string, level = 'LOG', session?: Session): Sys<void> {
   const { unixUs } = yield* sys.clock();

@@ -1,13 +1,13 @@
 /** Results, notices and settings as messages. */
-import type { Outcome } from '../sql/execute';
-import { instantOf, instantText } from '../sql/dates';
-import type { ResultSet } from '../sql/scope';
-import type { SqlValue } from '../sql/statements';
-import { shownText } from '../sql/text-of';
-import { offsetOf } from '../sql/time-zones';
-import type { Notice } from '../sql/work';
-import { dataRow, message, noticeMessage, rowDescription } from './protocol';
-import type { Settings } from './settings';
+import type { Outcome } from '../sql/execute.ts';
+import { instantOf, instantText } from '../sql/dates.ts';
+import type { ResultSet } from '../sql/scope.ts';
+import type { SqlValue } from '../sql/statements.ts';
+import { shownText } from '../sql/text-of.ts';
+import { offsetOf } from '../sql/time-zones.ts';
+import type { Notice } from '../sql/work.ts';
+import { dataRow, message, noticeMessage, rowDescription } from './protocol.ts';
+import type { Settings } from './settings.ts';
 
 export const done = (tag: string) => message('C', `${tag}\0`);
 

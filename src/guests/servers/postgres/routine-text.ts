@@ -1,10 +1,10 @@
 /** Functions as `\df` and `\sf` show them. */
-import type { Database, Routine } from '../sql/database';
-import { deparsed } from '../sql/deparse';
-import { quoteName } from '../sql/functions-text';
-import { parseExpression } from '../sql/parser';
-import { outermost } from '../sql/query';
-import { split, workOn } from './describe';
+import type { Database, Routine } from '../sql/database.ts';
+import { deparsed } from '../sql/deparse.ts';
+import { quoteName } from '../sql/functions-text.ts';
+import { parseExpression } from '../sql/parser.ts';
+import { outermost } from '../sql/query.ts';
+import { split, workOn } from './describe.ts';
 
 export function signature(routine: Routine, database: Database) {
   const { args, returns, isSet, isTable, kind } = routine;

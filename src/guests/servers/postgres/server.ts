@@ -3,9 +3,15 @@
  *
  * Knowingly different: no processes beside it.
  */
-import type { LoginFailure } from '../../../api';
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { catchSignals } from '../http-server';
+import type { LoginFailure } from '../../../api/index.ts';
+import {
+  SysError,
+  errnoText,
+  sys,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { catchSignals } from '../http-server.ts';
 import {
   converse,
   isLocal,
@@ -15,9 +21,9 @@ import {
   type Client,
   type SocketServer,
   type Turn,
-} from '../socket-server';
-import { loadCluster } from '../sql/data-files';
-import { timeText } from '../time-text';
+} from '../socket-server.ts';
+import { loadCluster } from '../sql/data-files.ts';
+import { timeText } from '../time-text.ts';
 import {
   AUTHENTICATED,
   NO_PROTOCOL,
@@ -31,12 +37,12 @@ import {
   ready,
   status,
   takeMessage,
-} from './protocol';
-import { EXTENDED, extended } from './extended';
-import { copied, log, query, type Done } from './query';
-import { leave, newSession, type Session, type World } from './session';
-import { readConfiguration } from './configuration';
-import { SOCKETS, createLockFile, openDataDirectory } from './data-directory';
+} from './protocol.ts';
+import { EXTENDED, extended } from './extended.ts';
+import { copied, log, query, type Done } from './query.ts';
+import { leave, newSession, type Session, type World } from './session.ts';
+import { readConfiguration } from './configuration.ts';
+import { SOCKETS, createLockFile, openDataDirectory } from './data-directory.ts';
 
 /** Approximate memory use of an idle server. */
 const IDLE_BYTES = 15 << 20;

@@ -1,8 +1,8 @@
 /** What the server knows of one connection, and what all of them share. */
-import type { AdvisoryLock } from '../sql/advisory-locks';
-import type { Cluster } from '../sql/cluster';
-import type { Transaction } from '../sql/transaction';
-import type { Settings } from './settings';
+import type { AdvisoryLock } from '../sql/advisory-locks.ts';
+import type { Cluster } from '../sql/cluster.ts';
+import type { Transaction } from '../sql/transaction.ts';
+import type { Settings } from './settings.ts';
 
 /** A change that is not committed: others wait for its rows. */
 export interface OpenTransaction {

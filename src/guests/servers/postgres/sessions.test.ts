@@ -5,8 +5,8 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { sample } from '../../../testing/sample';
-import { DatabaseMachine } from '../testdata/database-machine';
+import { sample } from '../../../testing/sample.ts';
+import { DatabaseMachine } from '../testdata/database-machine.ts';
 
 const folder = fileURLToPath(new URL('./testdata/sessions/', import.meta.url));
 

@@ -3,8 +3,8 @@
  * of PostgreSQL 15 and 18, and allows what either allows. It maps a type to the settings that have it:
  * `bool`, `enum:VALUES`, or `integer:MIN:MAX:UNIT`, and likewise `real`.
  */
-import { wordTable } from '../../../lib/base';
-import TYPES from './setting-types.json';
+import { wordTable } from '../../../lib/base/index.ts';
+import TYPES from './setting-types.json' with { type: 'json' };
 
 export interface ValueFault {
   readonly text: string;

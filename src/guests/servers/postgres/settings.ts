@@ -1,9 +1,9 @@
 /** Settings: what the server runs with, and what a session changes for itself. */
-import { wordTable } from '../../../lib/base';
-import { said } from '../sql/errors';
-import { offsetOf } from '../sql/time-zones';
-import { valueFault } from './setting-types';
-import { SETTINGS_TEXT } from './settings-text';
+import { wordTable } from '../../../lib/base/index.ts';
+import { said } from '../sql/errors.ts';
+import { offsetOf } from '../sql/time-zones.ts';
+import { valueFault } from './setting-types.ts';
+import { SETTINGS_TEXT } from './settings-text.ts';
 
 const KNOWN = new Map(
   SETTINGS_TEXT.trim()

@@ -1,13 +1,13 @@
 /** One statement of a query, by what it is about: the data, the cluster, or the session. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { changeCluster, databaseNamed, withDatabase, type Cluster } from '../sql/cluster';
-import { copyIn, copyOut } from '../sql/copy';
-import { withEntry, without, type Database } from '../sql/database';
-import { SqlError, notSimulated, said } from '../sql/errors';
-import { execute, newWork } from '../sql/execute';
-import { constraints } from '../sql/information-schema';
-import { parseStatement } from '../sql/parser';
-import { valueOf } from '../sql/query';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { changeCluster, databaseNamed, withDatabase, type Cluster } from '../sql/cluster.ts';
+import { copyIn, copyOut } from '../sql/copy.ts';
+import { withEntry, without, type Database } from '../sql/database.ts';
+import { SqlError, notSimulated, said } from '../sql/errors.ts';
+import { execute, newWork } from '../sql/execute.ts';
+import { constraints } from '../sql/information-schema.ts';
+import { parseStatement } from '../sql/parser.ts';
+import { valueOf } from '../sql/query.ts';
 import {
   changeGrants,
   changeMembers,
@@ -16,18 +16,18 @@ import {
   firstRole,
   hasOption,
   membershipsOf,
-} from '../sql/roles';
-import { checkDeferred } from '../sql/references';
-import { resolved } from '../sql/search-path';
-import type { Of, Statement } from '../sql/statements';
-import { currentIn, transact } from '../sql/transaction';
-import type { Notice, Surroundings } from '../sql/work';
-import { catalog } from './catalog';
-import { waitFor } from './locks';
-import { copyData, copyResponse, message } from './protocol';
-import { done, noticesReply, oneValue, replyTo, rowsReply } from './replies';
-import { pidOf, type Session, type World } from './session';
-import { allSettings, checkSetting, settingOf } from './settings';
+} from '../sql/roles.ts';
+import { checkDeferred } from '../sql/references.ts';
+import { resolved } from '../sql/search-path.ts';
+import type { Of, Statement } from '../sql/statements.ts';
+import { currentIn, transact } from '../sql/transaction.ts';
+import type { Notice, Surroundings } from '../sql/work.ts';
+import { catalog } from './catalog.ts';
+import { waitFor } from './locks.ts';
+import { copyData, copyResponse, message } from './protocol.ts';
+import { done, noticesReply, oneValue, replyTo, rowsReply } from './replies.ts';
+import { pidOf, type Session, type World } from './session.ts';
+import { allSettings, checkSetting, settingOf } from './settings.ts';
 
 export interface Progress {
   readonly world: World;

@@ -1,7 +1,7 @@
 /** What PostgreSQL says of a statement that fails. */
-import { wordTable } from '../../../lib/base';
-import type { SqlError, SqlErrorFacts } from '../sql/errors';
-import type { ErrorFields } from './protocol';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { SqlError, SqlErrorFacts } from '../sql/errors.ts';
+import type { ErrorFields } from './protocol.ts';
 
 const error = (code: string, text: string, more: ErrorFields = {}): ErrorFields => ({
   S: 'ERROR',

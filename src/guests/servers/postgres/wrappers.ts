@@ -1,7 +1,7 @@
 /** createdb, dropdb, createuser and dropuser: each sends one statement, as in PostgreSQL's `src/bin/scripts`. */
-import { decodeUtf8, wordTable } from '../../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { splitOptions, type OptionWords } from './psql-options';
+import { decodeUtf8, wordTable } from '../../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { splitOptions, type OptionWords } from './psql-options.ts';
 
 const CONNECTION = { username: 'U', host: 'h', port: 'p' };
 const WORDS: OptionWords = {

@@ -1,8 +1,8 @@
 /** Strings as rows of bits. */
-import { wordTable } from '../../../lib/base';
-import { NOT_INTEGER, SYNTAX, failure, wholeOf, type Reply } from './replies';
-import { LETTERS_MAX, TOO_LONG } from './strings';
-import type { Table, Work } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import { NOT_INTEGER, SYNTAX, failure, wholeOf, type Reply } from './replies.ts';
+import { LETTERS_MAX, TOO_LONG } from './strings.ts';
+import type { Table, Work } from './work.ts';
 
 const BAD_OFFSET = failure('ERR bit offset is not an integer or out of range');
 

@@ -6,13 +6,13 @@ import {
   type Sys,
   isUnresolved,
   errnoText,
-} from '../../../linux/kernel';
-import { dial } from '../dial';
-import { bytesOfText, packed, textOfBytes } from '../socket-server';
-import { TooDeep, readReply, requestOf } from './protocol';
-import { failure, isFailure, type Reply } from './replies';
-import { shown, type Style } from './shown';
-import { splitLine } from './words';
+} from '../../../linux/kernel/index.ts';
+import { dial } from '../dial.ts';
+import { bytesOfText, packed, textOfBytes } from '../socket-server.ts';
+import { TooDeep, readReply, requestOf } from './protocol.ts';
+import { failure, isFailure, type Reply } from './replies.ts';
+import { shown, type Style } from './shown.ts';
+import { splitLine } from './words.ts';
 
 interface Options {
   host: string;

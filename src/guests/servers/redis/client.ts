@@ -1,7 +1,7 @@
 /** Asks a redis-server from another program. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { bytesOfText, textOfBytes } from '../socket-server';
-import { requestOf } from './protocol';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { bytesOfText, textOfBytes } from '../socket-server.ts';
+import { requestOf } from './protocol.ts';
 
 /** The server's reply as it came; undefined when the connection is gone. */
 export function* askRedis(fd: number, words: readonly string[]): Sys<string | undefined> {

@@ -1,11 +1,11 @@
 /** All commands that redis-server knows here, and what it says of others. */
-import { BITS } from './bits';
-import { family, fits, wrongNumber } from './family';
-import { GEO } from './geo';
-import { HASHES } from './hashes';
-import { HYPERLOGLOGS } from './hyperloglog';
-import { KEYS } from './keys';
-import { LISTS } from './lists';
+import { BITS } from './bits.ts';
+import { family, fits, wrongNumber } from './family.ts';
+import { GEO } from './geo.ts';
+import { HASHES } from './hashes.ts';
+import { HYPERLOGLOGS } from './hyperloglog.ts';
+import { KEYS } from './keys.ts';
+import { LISTS } from './lists.ts';
 import {
   WRONG_TYPE,
   failure,
@@ -13,14 +13,14 @@ import {
   unsimulated,
   type Failure,
   type Reply,
-} from './replies';
-import { scriptCommands } from './scripts';
-import { SERVER } from './server-commands';
-import { SETS } from './sets';
-import { SORTED_SETS } from './sorted-sets';
-import { STREAM_GROUPS } from './stream-groups';
-import { STREAMS } from './streams';
-import { STRINGS } from './strings';
+} from './replies.ts';
+import { scriptCommands } from './scripts.ts';
+import { SERVER } from './server-commands.ts';
+import { SETS } from './sets.ts';
+import { SORTED_SETS } from './sorted-sets.ts';
+import { STREAM_GROUPS } from './stream-groups.ts';
+import { STREAMS } from './streams.ts';
+import { STRINGS } from './strings.ts';
 import {
   WrongType,
   isBlocked,
@@ -29,7 +29,7 @@ import {
   type Run,
   type Table,
   type Work,
-} from './work';
+} from './work.ts';
 
 /** Known, and not simulated. */
 const OTHERS =

@@ -3,7 +3,7 @@
  * entries stand in the order in which they came, as in redis' listpacks; many stand by their
  * hash, as in its dicts.
  */
-import { oncePer } from '../../../lib/base';
+import { oncePer } from '../../../lib/base/index.ts';
 
 type Pair<V> = readonly [key: string, value: V];
 type Bucket<V> = readonly Pair<V>[];

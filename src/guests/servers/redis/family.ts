@@ -1,6 +1,6 @@
 /** Commands of commands: `CONFIG GET`. */
-import { failure, status, type Failure, type Reply } from './replies';
-import type { Run, Table } from './work';
+import { failure, status, type Failure, type Reply } from './replies.ts';
+import type { Run, Table } from './work.ts';
 
 /** With the names of the command and its parts in `count`; a negative arity is the least. */
 export const fits = (arity: number, count: number): boolean =>

@@ -1,8 +1,8 @@
 /** Places on the globe, kept as sorted sets: the score is the place in 52 bits. */
-import { arcTangent, cosine, sine, squareRoot, wordTable } from '../../../lib/base';
-import { NOT_FLOAT, NO_LIST, SYNTAX, failure, floatOf, wholeOf, type Reply } from './replies';
-import { add, scoresOf, sorted } from './sorted-sets';
-import type { Table, Work } from './work';
+import { arcTangent, cosine, sine, squareRoot, wordTable } from '../../../lib/base/index.ts';
+import { NOT_FLOAT, NO_LIST, SYNTAX, failure, floatOf, wholeOf, type Reply } from './replies.ts';
+import { add, scoresOf, sorted } from './sorted-sets.ts';
+import type { Table, Work } from './work.ts';
 
 /** What Redis takes for the radius of the earth, in metres. */
 const RADIUS = 6_372_797.560856;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { globMatches } from './glob';
+import { globMatches } from './glob.ts';
 
 test.each([
   ['h?llo', 'hello hallo', 'hllo heello'],

@@ -1,6 +1,6 @@
 /** Hashes. */
-import { Dict } from './dict';
-import { scanned } from './keys';
+import { Dict } from './dict.ts';
+import { scanned } from './keys.ts';
 import {
   NOT_FLOAT,
   NOT_INTEGER,
@@ -10,8 +10,8 @@ import {
   plainFloat,
   wholeOf,
   type Reply,
-} from './replies';
-import type { Run, Table, Work } from './work';
+} from './replies.ts';
+import type { Run, Table, Work } from './work.ts';
 
 const EMPTY = Dict.ordered<string>();
 const hashOf = (work: Work, key: string) => work.value(key, 'hash') ?? EMPTY;

@@ -1,7 +1,7 @@
 /** How many different elements there were, counted as Redis does. Models `hyperloglog.c`. */
-import { squareRoot } from '../../../lib/base';
-import { OK, failure, type Reply } from './replies';
-import type { Table, Work } from './work';
+import { squareRoot } from '../../../lib/base/index.ts';
+import { OK, failure, type Reply } from './replies.ts';
+import type { Table, Work } from './work.ts';
 
 const HEAD = 'HYLL\0\0\0\0\0\0\0\0\0\0\0\0';
 const PLACES = 2 ** 14;

@@ -1,8 +1,8 @@
 /** What INFO tells, section by section. What this machine does not count is as in a quiet server. */
-import { wordTable } from '../../../lib/base';
-import { STARTUP_BYTES, residentMemory, usedMemory } from './memory';
-import { settingOf } from './settings';
-import type { Work } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import { STARTUP_BYTES, residentMemory, usedMemory } from './memory.ts';
+import { settingOf } from './settings.ts';
+import type { Work } from './work.ts';
 
 const RUN_ID = (seed: number) =>
   Array.from({ length: 5 }, (_, i) =>

@@ -1,5 +1,5 @@
 /** Keys of any type: their names, their time, their order. */
-import { globMatches } from './glob';
+import { globMatches } from './glob.ts';
 import {
   NOT_INTEGER,
   NO_KEY,
@@ -12,8 +12,8 @@ import {
   status,
   wholeOf,
   type Reply,
-} from './replies';
-import { DATABASES, type Entry, type Run, type Table, type Work } from './work';
+} from './replies.ts';
+import { DATABASES, type Entry, type Run, type Table, type Work } from './work.ts';
 
 const removed = (work: Work, keys: readonly string[]) =>
   keys.reduce((count, key) => count + Number(work.remove(key)), 0);

@@ -10,8 +10,8 @@ import {
   floatOf,
   wholeOf,
   type Reply,
-} from './replies';
-import { isBlocked, type Blocked, type Run, type Table, type Work } from './work';
+} from './replies.ts';
+import { isBlocked, type Blocked, type Run, type Table, type Work } from './work.ts';
 
 const NOT_POSITIVE = failure('ERR value is out of range, must be positive');
 

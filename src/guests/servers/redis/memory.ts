@@ -1,9 +1,9 @@
 /** Estimates of the memory that the real server takes for its data, and their report to the kernel. */
-import { oncePer } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { Dict } from './dict';
-import { settingOf } from './settings';
-import type { Entry, World } from './work';
+import { oncePer } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { Dict } from './dict.ts';
+import { settingOf } from './settings.ts';
+import type { Entry, World } from './work.ts';
 
 /** `used_memory_startup`. */
 export const STARTUP_BYTES = 876_160;

@@ -1,10 +1,10 @@
 /** The options of redis-server and its configuration file. */
-import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
-import { Dict } from './dict';
-import { isSetting, readSetting } from './settings';
-import { splitLine } from './words';
-import { reportIgnored } from '../ignored-settings';
-import { errorOf } from '../privileges';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { Dict } from './dict.ts';
+import { isSetting, readSetting } from './settings.ts';
+import { splitLine } from './words.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import { errorOf } from '../privileges.ts';
 
 /** Directives that aren't settings. They raise a notice. */
 const IGNORED = new Set(['loadmodule', 'user', 'rename-command', 'include']);

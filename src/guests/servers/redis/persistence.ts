@@ -1,15 +1,15 @@
 /** The files that outlive the server: a snapshot, and the commands since then as Redis writes them. */
-import { bytesOfText, decodeGoJson, textOfBytes } from '../../../lib/base';
-import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
-import { execute } from './commands';
-import { Dict } from './dict';
-import { requestOf, parseCommand } from './protocol';
-import { floatOf, shownFloat } from './replies';
-import type { Change } from './session';
-import { settingOf } from './settings';
-import type { Group, Stream } from './stream';
-import { DATABASES, Work, type Entry, type Keys, type Visitor, type World } from './work';
-import { errorOf } from '../privileges';
+import { bytesOfText, decodeGoJson, textOfBytes } from '../../../lib/base/index.ts';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { execute } from './commands.ts';
+import { Dict } from './dict.ts';
+import { requestOf, parseCommand } from './protocol.ts';
+import { floatOf, shownFloat } from './replies.ts';
+import type { Change } from './session.ts';
+import { settingOf } from './settings.ts';
+import type { Group, Stream } from './stream.ts';
+import { DATABASES, Work, type Entry, type Keys, type Visitor, type World } from './work.ts';
+import { errorOf } from '../privileges.ts';
 
 /** The Redis versions that introduced RDB formats 7 to 12. */
 const FORMATS = [3.2, 4, 5, 7, 7.2, 7.4];

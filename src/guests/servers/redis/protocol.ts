@@ -1,7 +1,7 @@
 /** RESP, the protocol of redis: requests taken apart, replies put together. One character a byte. */
 
-import { Nesting } from '../../../lib/base';
-import { NO_LIST, failure, status, type Reply } from './replies';
+import { Nesting } from '../../../lib/base/index.ts';
+import { NO_LIST, failure, status, type Reply } from './replies.ts';
 
 /** What redis takes at most, and what it says of anything else before it hangs up. */
 const WORDS_MAX = 1024 * 1024;

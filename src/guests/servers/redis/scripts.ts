@@ -1,7 +1,7 @@
 /** EVAL and its relatives: scripts in Lua, which call commands of the server. */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { Nesting, bytesOfText, decodeGoJson, toHex } from '../../../lib/base';
-import { addLibrary, listOf, tableOf } from '../lua/library';
+import { Nesting, bytesOfText, decodeGoJson, toHex } from '../../../lib/base/index.ts';
+import { addLibrary, listOf, tableOf } from '../lua/library.ts';
 import {
   LuaLimit,
   Machine,
@@ -10,10 +10,10 @@ import {
   textOf,
   type Callable,
   type Value,
-} from '../lua/machine';
-import { LuaError, parseLua } from '../lua/parser';
-import { Dict } from './dict';
-import { family } from './family';
+} from '../lua/machine.ts';
+import { LuaError, parseLua } from '../lua/parser.ts';
+import { Dict } from './dict.ts';
+import { family } from './family.ts';
 import {
   NOT_INTEGER,
   NO_LIST,
@@ -24,8 +24,8 @@ import {
   wholeOf,
   type Failure,
   type Reply,
-} from './replies';
-import { isBlocked, type Blocked, type Run, type Table, type Work } from './work';
+} from './replies.ts';
+import { isBlocked, type Blocked, type Run, type Table, type Work } from './work.ts';
 
 const CHUNK = 'user_script';
 

@@ -1,8 +1,8 @@
 /** Commands about the server and those who talk to it. */
-import { family } from './family';
-import { humanSize, info } from './info';
-import { sizeOf } from './memory';
-import { globMatches } from './glob';
+import { family } from './family.ts';
+import { humanSize, info } from './info.ts';
+import { sizeOf } from './memory.ts';
+import { globMatches } from './glob.ts';
 import {
   OK,
   SYNTAX,
@@ -12,9 +12,9 @@ import {
   status,
   wholeOf,
   type Reply,
-} from './replies';
-import { CONFIG, settingOf } from './settings';
-import { DATABASES, type Run, type Table, type Visitor, type Work } from './work';
+} from './replies.ts';
+import { CONFIG, settingOf } from './settings.ts';
+import { DATABASES, type Run, type Table, type Visitor, type Work } from './work.ts';
 
 const NO_CLUSTER = failure('ERR This instance has cluster support disabled');
 const NO_DEBUG = failure(

@@ -1,6 +1,6 @@
 /** Several clients at once, and what outlives the server. */
 import { expect, test } from 'vitest';
-import { DatabaseMachine } from '../testdata/database-machine';
+import { DatabaseMachine } from '../testdata/database-machine.ts';
 
 const ENV = { REDIS_VERSION: '7.2.3' };
 const machine = () => new DatabaseMachine('redis-server', '/data', ENV, []);

@@ -1,8 +1,14 @@
 /** redis-server: its log, its clients, and when it writes its files. */
-import type { LoginFailure } from '../../../api';
-import { MONTH_NAMES } from '../../../lib/base';
-import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { catchSignals } from '../http-server';
+import type { LoginFailure } from '../../../api/index.ts';
+import { MONTH_NAMES } from '../../../lib/base/index.ts';
+import {
+  SysError,
+  errnoText,
+  sys,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { catchSignals } from '../http-server.ts';
 import {
   converse,
   listenOn,
@@ -10,16 +16,16 @@ import {
   type Client,
   type SocketServer,
   type Turn,
-} from '../socket-server';
-import { Dict } from './dict';
-import { holdMemory, systemMemory } from './memory';
-import { NO_SENTINEL, readOptions, type Options } from './options';
-import { EMPTY, keepCommands, load, loadErrors, rewriteLog, saveSnapshot } from './persistence';
-import { requestOf, parseCommand } from './protocol';
-import { Talk, type Session } from './session';
-import { ignoredSettings, settingOf } from './settings';
-import type { World } from './work';
-import { reportIgnored } from '../ignored-settings';
+} from '../socket-server.ts';
+import { Dict } from './dict.ts';
+import { holdMemory, systemMemory } from './memory.ts';
+import { NO_SENTINEL, readOptions, type Options } from './options.ts';
+import { EMPTY, keepCommands, load, loadErrors, rewriteLog, saveSnapshot } from './persistence.ts';
+import { requestOf, parseCommand } from './protocol.ts';
+import { Talk, type Session } from './session.ts';
+import { ignoredSettings, settingOf } from './settings.ts';
+import type { World } from './work.ts';
+import { reportIgnored } from '../ignored-settings.ts';
 
 export function* redisServer(start: ProcessStart): Sys<number> {
   const version = start.env['REDIS_VERSION'] ?? '7.2.3';

@@ -1,8 +1,8 @@
 /** A conversation with one client: transactions, channels, and commands that wait. */
-import type { LoginFailure } from '../../../api';
-import { wordTable } from '../../../lib/base';
-import { execute, refusalOf } from './commands';
-import { globMatches } from './glob';
+import type { LoginFailure } from '../../../api/index.ts';
+import { wordTable } from '../../../lib/base/index.ts';
+import { execute, refusalOf } from './commands.ts';
+import { globMatches } from './glob.ts';
 import {
   NO_LIST,
   OK,
@@ -14,10 +14,10 @@ import {
   written,
   type Failure,
   type Reply,
-} from './replies';
-import { settingOf } from './settings';
-import { settledArgs } from './streams';
-import { Work, isBlocked, type Entry, type Visitor, type Wish, type World } from './work';
+} from './replies.ts';
+import { settingOf } from './settings.ts';
+import { settledArgs } from './streams.ts';
+import { Work, isBlocked, type Entry, type Visitor, type Wish, type World } from './work.ts';
 
 type Words = readonly string[];
 

@@ -5,7 +5,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { DatabaseMachine } from '../testdata/database-machine';
+import { DatabaseMachine } from '../testdata/database-machine.ts';
 
 const folder = fileURLToPath(new URL('./testdata/sessions/', import.meta.url));
 

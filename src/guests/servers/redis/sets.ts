@@ -1,9 +1,9 @@
 /** Sets. */
-import { Dict } from './dict';
-import { drawn } from './hashes';
-import { scanned } from './keys';
-import { NOT_INTEGER, SYNTAX, failure, wholeOf, type Reply } from './replies';
-import type { Run, Table, Work } from './work';
+import { Dict } from './dict.ts';
+import { drawn } from './hashes.ts';
+import { scanned } from './keys.ts';
+import { NOT_INTEGER, SYNTAX, failure, wholeOf, type Reply } from './replies.ts';
+import type { Run, Table, Work } from './work.ts';
 
 const EMPTY = Dict.ordered<true>();
 type Members = Dict<true>;

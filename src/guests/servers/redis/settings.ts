@@ -1,9 +1,9 @@
 /** What CONFIG knows: names, values of a new server, and what may be written there. */
-import { wordTable } from '../../../lib/base';
-import { globMatches } from './glob';
-import { wrongNumber } from './family';
-import { OK, failure, unsimulated, type Reply } from './replies';
-import type { Table, Work, World } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import { globMatches } from './glob.ts';
+import { wrongNumber } from './family.ts';
+import { OK, failure, unsimulated, type Reply } from './replies.ts';
+import type { Table, Work, World } from './work.ts';
 
 const NEW = `
   acl-pubsub-default resetchannels; aclfile; acllog-max-len 128; active-defrag-cycle-max 25;

@@ -1,6 +1,6 @@
 /** Answers as redis-cli prints them: numbered and quoted on a terminal, plain elsewhere. */
-import { wordTable } from '../../../lib/base';
-import { NO_LIST, type Reply } from './replies';
+import { wordTable } from '../../../lib/base/index.ts';
+import { NO_LIST, type Reply } from './replies.ts';
 
 export type Style = 'terminal' | 'raw' | 'csv';
 

@@ -1,9 +1,9 @@
 /** Sorted sets: members with scores, of equal score in the order of their bytes. */
-import { compareText } from '../../../lib/go-compat';
-import { Dict } from './dict';
-import { drawn } from './hashes';
-import { scanned } from './keys';
-import { waiting } from './lists';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { Dict } from './dict.ts';
+import { drawn } from './hashes.ts';
+import { scanned } from './keys.ts';
+import { waiting } from './lists.ts';
 import {
   NOT_FLOAT,
   NOT_INTEGER,
@@ -15,8 +15,8 @@ import {
   wholeOf,
   type Failure,
   type Reply,
-} from './replies';
-import type { Run, Table, Work } from './work';
+} from './replies.ts';
+import type { Run, Table, Work } from './work.ts';
 
 export type Scores = Dict<number>;
 export type Member = readonly [member: string, score: number];

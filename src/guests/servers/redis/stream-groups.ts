@@ -1,6 +1,6 @@
 /** Groups of consumers that share the entries of a stream. */
-import { Dict } from './dict';
-import { NOT_INTEGER, NO_LIST, OK, SYNTAX, failure, wholeOf, type Reply } from './replies';
+import { Dict } from './dict.ts';
+import { NOT_INTEGER, NO_LIST, OK, SYNTAX, failure, wholeOf, type Reply } from './replies.ts';
 import {
   ZERO,
   compareIds,
@@ -10,9 +10,9 @@ import {
   type Id,
   type Pending,
   type Stream,
-} from './stream';
-import { BAD_ID, isReading, readReading, shownEntry } from './streams';
-import type { Blocked, Table, Work } from './work';
+} from './stream.ts';
+import { BAD_ID, isReading, readReading, shownEntry } from './streams.ts';
+import type { Blocked, Table, Work } from './work.ts';
 
 const NO_STREAM = failure(
   'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.',

@@ -1,5 +1,5 @@
 /** What a stream holds: entries in the order of their ids, and groups that read them. */
-import type { Dict } from './dict';
+import type { Dict } from './dict.ts';
 
 export type Id = readonly [ms: number, number: number];
 export interface StreamEntry {

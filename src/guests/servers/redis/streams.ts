@@ -1,6 +1,6 @@
 /** Streams: entries are added, read and taken away. */
-import { Dict } from './dict';
-import { NOT_INTEGER, NO_LIST, OK, SYNTAX, failure, wholeOf, type Reply } from './replies';
+import { Dict } from './dict.ts';
+import { NOT_INTEGER, NO_LIST, OK, SYNTAX, failure, wholeOf, type Reply } from './replies.ts';
 import {
   LARGEST,
   ZERO,
@@ -11,8 +11,8 @@ import {
   type Id,
   type Stream,
   type StreamEntry,
-} from './stream';
-import type { Blocked, Table, Work } from './work';
+} from './stream.ts';
+import type { Blocked, Table, Work } from './work.ts';
 
 export const BAD_ID = failure('ERR Invalid stream ID specified as stream command argument');
 const EMPTY: Stream = {

@@ -10,8 +10,8 @@ import {
   plainFloat,
   wholeOf,
   type Reply,
-} from './replies';
-import type { Entry, Table, Work } from './work';
+} from './replies.ts';
+import type { Entry, Table, Work } from './work.ts';
 
 /** Redis takes 512 MB; nobody's machine here has that to spare for one key. */
 export const LETTERS_MAX = 16_000_000;

@@ -1,5 +1,5 @@
 /** A line typed at redis-cli, taken apart. Models redis `sds.c: sdssplitargs`. */
-import { wordTable } from '../../../lib/base';
+import { wordTable } from '../../../lib/base/index.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = wordTable({
   n: '\n',

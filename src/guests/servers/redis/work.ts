@@ -1,7 +1,7 @@
 /** What one server holds, and its keys while a command works on them. */
-import { Dict } from './dict';
-import type { Reply } from './replies';
-import type { Stream } from './stream';
+import { Dict } from './dict.ts';
+import type { Reply } from './replies.ts';
+import type { Stream } from './stream.ts';
 
 export type Entry = { readonly until?: number } & (
   | { readonly type: 'string'; readonly value: string }

@@ -1,7 +1,7 @@
 /** Users, and what they may do. */
-import { notSimulated } from './errors';
-import type { GrantTarget, Named, Statement } from './statements';
-import type { TokenReader } from './token-reader';
+import { notSimulated } from './errors.ts';
+import type { GrantTarget, Named, Statement } from './statements.ts';
+import type { TokenReader } from './token-reader.ts';
 
 /** Attributes that PostgreSQL's roles have, each also with NO before it. */
 const ATTRIBUTES = /^(no)?(superuser|createdb|createrole|inherit|login|replication|bypassrls)$/;

@@ -1,7 +1,7 @@
 /** PostgreSQL's exclusive advisory locks, which migration tools take. Deadlocks between them aren't detected. */
-import type { Functions, SqlFunction } from './function-kinds';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import type { Functions, SqlFunction } from './function-kinds.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 export interface AdvisoryLock {
   readonly key: string;

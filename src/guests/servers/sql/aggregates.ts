@@ -1,15 +1,15 @@
 /** Functions of many rows. Each takes one value after another, so that a window may ask in between. */
-import { power, squareRoot, wordTable } from '../../../lib/base';
-import { isNumber, kindOf } from './kinds';
-import { textOf } from './text-of';
-import { comparerOf, compareNumbers, numberOf } from './comparison';
-import { calculate, mysqlScale, postgresScale } from './decimal';
-import { decimalRoot } from './decimal-functions';
-import { SqlError, said } from './errors';
-import { jsonOfValue, jsonbText, parseJson } from './json';
-import { listText } from './lists';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { power, squareRoot, wordTable } from '../../../lib/base/index.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import { textOf } from './text-of.ts';
+import { comparerOf, compareNumbers, numberOf } from './comparison.ts';
+import { calculate, mysqlScale, postgresScale } from './decimal.ts';
+import { decimalRoot } from './decimal-functions.ts';
+import { SqlError, said } from './errors.ts';
+import { jsonOfValue, jsonbText, parseJson } from './json.ts';
+import { listText } from './lists.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 const NAMES: Readonly<Record<string, 'both' | 'postgres' | 'mysql'>> = wordTable({
   count: 'both',

@@ -2,9 +2,9 @@
  * Names that SELECT gives its columns, inside of its own conditions: MySQL knows them in
  * HAVING, SQLite everywhere.
  */
-import type { OutputItem } from './output-items';
-import { columnIndex, type Scope } from './scope';
-import type { Expression } from './statements';
+import type { OutputItem } from './output-items.ts';
+import { columnIndex, type Scope } from './scope.ts';
+import type { Expression } from './statements.ts';
 
 /** With what an alias stands for in its place, where no table has a column of that name. */
 export function withAliases(

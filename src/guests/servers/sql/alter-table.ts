@@ -1,5 +1,5 @@
 /** ALTER TABLE: one change after the other. */
-import { castTo } from './conversion';
+import { castTo } from './conversion.ts';
 import {
   entry,
   keyOf,
@@ -9,20 +9,20 @@ import {
   without,
   type Database,
   type Table,
-} from './database';
-import { SqlError, notSimulated, said } from './errors';
-import { parseQuery } from './parser';
-import type { Column, Expression, Named, Of, TableChange, TableName } from './statements';
-import type { Work } from './work';
-import { compile } from './compile';
-import { addColumn, addConstraint, becomePart, isTaken, verify } from './define-table';
-import { quoteName } from './functions-text';
-import { isNumber, kindOf } from './kinds';
-import type { Dialect } from './lexeme';
-import { tokensOf } from './lexer';
-import { outermost } from './query';
-import { newSequence } from './sequences';
-import { tableColumns } from './sources';
+} from './database.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { parseQuery } from './parser.ts';
+import type { Column, Expression, Named, Of, TableChange, TableName } from './statements.ts';
+import type { Work } from './work.ts';
+import { compile } from './compile.ts';
+import { addColumn, addConstraint, becomePart, isTaken, verify } from './define-table.ts';
+import { quoteName } from './functions-text.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import type { Dialect } from './lexeme.ts';
+import { tokensOf } from './lexer.ts';
+import { outermost } from './query.ts';
+import { newSequence } from './sequences.ts';
+import { tableColumns } from './sources.ts';
 
 export function alterTable({ table: of, changes, isLax }: Of<'alter-table'>, work: Work): void {
   let name = keyOf(of);

@@ -1,16 +1,16 @@
 /** What SET and a list of values make of a row, as its columns keep it. */
-import { coerce } from './coercion';
-import { compile } from './compile';
-import { meantAs } from './conversion';
-import type { Row } from './database';
-import { SqlError, said } from './errors';
-import { isNumber, kindOf } from './kinds';
-import type { Frame, Scope, Typed } from './scope';
-import type { Assignment, Column, Named, SqlValue } from './statements';
-import type { TableWriter } from './table-writer';
-import { sqliteStored } from './sqlite-values';
-import { shownText } from './text-of';
-import type { Work } from './work';
+import { coerce } from './coercion.ts';
+import { compile } from './compile.ts';
+import { meantAs } from './conversion.ts';
+import type { Row } from './database.ts';
+import { SqlError, said } from './errors.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import type { Frame, Scope, Typed } from './scope.ts';
+import type { Assignment, Column, Named, SqlValue } from './statements.ts';
+import type { TableWriter } from './table-writer.ts';
+import { sqliteStored } from './sqlite-values.ts';
+import { shownText } from './text-of.ts';
+import type { Work } from './work.ts';
 
 export function placeOf(writer: TableWriter, { name, at }: Named): number {
   const isLax = writer.scope.work.around.dialect !== 'postgres';

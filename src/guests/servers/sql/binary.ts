@@ -1,18 +1,18 @@
 /** What stands between two values, or between a value and a list of them. */
-import { wordTable } from '../../../lib/base';
-import { coerce } from './coercion';
-import { equalityKey } from './collation';
-import { isTrue } from './comparison';
-import { meantAs } from './conversion';
-import { said } from './errors';
-import { isNumber, kindOf } from './kinds';
-import { flatItems } from './lists';
-import { operation, type Operation } from './operators';
-import type { Frame, Scope, Typed } from './scope';
-import { sqliteKey } from './sqlite-values';
-import type { SqlValue } from './statements';
-import { textOf } from './text-of';
-import type { Work } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import { coerce } from './coercion.ts';
+import { equalityKey } from './collation.ts';
+import { isTrue } from './comparison.ts';
+import { meantAs } from './conversion.ts';
+import { said } from './errors.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import { flatItems } from './lists.ts';
+import { operation, type Operation } from './operators.ts';
+import type { Frame, Scope, Typed } from './scope.ts';
+import { sqliteKey } from './sqlite-values.ts';
+import type { SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 /** Signs before JSON, arrays and texts whose right side is no value of the same type. */
 const OWN_RIGHT: Readonly<Record<string, string>> = wordTable({

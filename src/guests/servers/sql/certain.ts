@@ -1,6 +1,6 @@
 /** Which results are never null. Clients of MySQL leave room for the word NULL in all others. */
-import { columnIndex, type Scope } from './scope';
-import type { Expression } from './statements';
+import { columnIndex, type Scope } from './scope.ts';
+import type { Expression } from './statements.ts';
 
 const SURE = /^(count|row_number|rank|dense_rank|ntile|now|curdate|curtime|version|uuid|rand|pi)$/;
 const DOUBTFUL =

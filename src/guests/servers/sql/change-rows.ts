@@ -1,23 +1,23 @@
 /** UPDATE and DELETE, and where INSERT goes. */
-import { assignments } from './assignments';
-import { isTrue } from './comparison';
-import { compile, condition } from './compile';
-import { entry, keyOf, tableNamed, type Row } from './database';
-import { insertRows } from './insert-rows';
-import { matcher } from './joins';
-import { chosenRows, conjuncts } from './lookup';
-import { ordering } from './ordering';
-import { familyOf } from './families';
-import { outermost } from './query';
-import { afterChange, afterRemoval } from './references';
-import { returned, type Changed } from './returning';
-import { asTable } from './rules';
-import type { Frame, Scope } from './scope';
-import { planSource } from './sources';
-import type { Expression, Of, Order } from './statements';
-import { TableWriter } from './table-writer';
-import { fireAfter, fireBefore, fireStatement, type Fired } from './triggers';
-import type { Work } from './work';
+import { assignments } from './assignments.ts';
+import { isTrue } from './comparison.ts';
+import { compile, condition } from './compile.ts';
+import { entry, keyOf, tableNamed, type Row } from './database.ts';
+import { insertRows } from './insert-rows.ts';
+import { matcher } from './joins.ts';
+import { chosenRows, conjuncts } from './lookup.ts';
+import { ordering } from './ordering.ts';
+import { familyOf } from './families.ts';
+import { outermost } from './query.ts';
+import { afterChange, afterRemoval } from './references.ts';
+import { returned, type Changed } from './returning.ts';
+import { asTable } from './rules.ts';
+import type { Frame, Scope } from './scope.ts';
+import { planSource } from './sources.ts';
+import type { Expression, Of, Order } from './statements.ts';
+import { TableWriter } from './table-writer.ts';
+import { fireAfter, fireBefore, fireStatement, type Fired } from './triggers.ts';
+import type { Work } from './work.ts';
 
 export function changeRows(statement: Of<'insert' | 'update' | 'delete'>, work: Work): Changed {
   const key = keyOf(statement.table);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changeBetween, changed } from './changes';
+import { changeBetween, changed } from './changes.ts';
 
 const rows = [
   ['a', 1],

@@ -1,9 +1,16 @@
 /** All that a database server holds: databases, users and what they may do. */
-import { EMPTY_DATABASE, entry, withEntry, without, type Database, type Grant } from './database';
-import { SqlError, said } from './errors';
-import { changeRoles } from './roles';
-import type { Statement } from './statements';
-import type { Notice } from './work';
+import {
+  EMPTY_DATABASE,
+  entry,
+  withEntry,
+  without,
+  type Database,
+  type Grant,
+} from './database.ts';
+import { SqlError, said } from './errors.ts';
+import { changeRoles } from './roles.ts';
+import type { Statement } from './statements.ts';
+import type { Notice } from './work.ts';
 
 export interface RoleFacts {
   /** `LOGIN`, `SUPERUSER` and their like. */

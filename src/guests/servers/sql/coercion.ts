@@ -1,16 +1,16 @@
 /** Values of a type: how they are read from text. */
-import { wordTable } from '../../../lib/base';
-import { instantOf, instantText, dateText, spanOf, spanText } from './dates';
-import { compareDecimals, decimalOf, isDecimal, rounded } from './decimal';
-import { SqlError, said, type SqlErrorFacts } from './errors';
-import { jsonbText, parseJson } from './json';
-import { kindOf } from './kinds';
-import { readList } from './lists';
-import { otherOf } from './other-types';
-import { sqliteStored } from './sqlite-values';
-import { shortReal, textOf } from './text-of';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import { instantOf, instantText, dateText, spanOf, spanText } from './dates.ts';
+import { compareDecimals, decimalOf, isDecimal, rounded } from './decimal.ts';
+import { SqlError, said, type SqlErrorFacts } from './errors.ts';
+import { jsonbText, parseJson } from './json.ts';
+import { kindOf } from './kinds.ts';
+import { readList } from './lists.ts';
+import { otherOf } from './other-types.ts';
+import { sqliteStored } from './sqlite-values.ts';
+import { shortReal, textOf } from './text-of.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 const LIMITS: Readonly<Record<string, number>> = wordTable({
   smallint: 32_767,

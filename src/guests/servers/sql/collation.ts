@@ -1,5 +1,5 @@
 /** The order of texts: of letters as a dictionary has them, by code points, or without regard to case. */
-import { wordTable } from '../../../lib/base';
+import { wordTable } from '../../../lib/base/index.ts';
 
 export type Collation = 'dictionary' | 'bytes' | 'any-case';
 

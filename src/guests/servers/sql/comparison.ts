@@ -1,15 +1,15 @@
 /** Which of two values comes first. */
-import { isNumber, kindOf } from './kinds';
-import { textOf } from './text-of';
-import { compareTexts } from './collation';
-import { entry } from './database';
-import { instantOf, spanOf } from './dates';
-import { compareDecimals, isDecimal } from './decimal';
-import { flatItems } from './lists';
-import { addressNumber, moneyNumber } from './other-types';
-import { sqliteComparer } from './sqlite-values';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { isNumber, kindOf } from './kinds.ts';
+import { textOf } from './text-of.ts';
+import { compareTexts } from './collation.ts';
+import { entry } from './database.ts';
+import { instantOf, spanOf } from './dates.ts';
+import { compareDecimals, isDecimal } from './decimal.ts';
+import { flatItems } from './lists.ts';
+import { addressNumber, moneyNumber } from './other-types.ts';
+import { sqliteComparer } from './sqlite-values.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 export type Comparer = (a: SqlValue, b: SqlValue) => number;
 

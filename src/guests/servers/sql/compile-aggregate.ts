@@ -5,11 +5,11 @@ import {
   checkAggregate,
   keepsNulls,
   type Accumulator,
-} from './aggregates';
-import { SqlError, said } from './errors';
-import { ordering, type Compile } from './ordering';
-import type { Frame, Scope, Typed } from './scope';
-import type { Call, SqlValue } from './statements';
+} from './aggregates.ts';
+import { SqlError, said } from './errors.ts';
+import { ordering, type Compile } from './ordering.ts';
+import type { Frame, Scope, Typed } from './scope.ts';
+import type { Call, SqlValue } from './statements.ts';
 
 export interface OverRows {
   readonly type: string;

@@ -1,21 +1,21 @@
 /** Understands calls: plain functions, those that somebody made, aggregates, windows, and sets of rows. */
-import { isAggregate } from './aggregates';
-import { aggregated } from './compile-aggregate';
-import { alike, castTo, meantAs } from './conversion';
-import { SqlError, notSimulated, said } from './errors';
-import type { SqlFunction } from './function-kinds';
-import { functionNamed, resultType } from './functions';
-import { jsonOfRow } from './rows';
-import { isRealFunction } from './keywords';
-import { kindOf } from './kinds';
-import type { Compile } from './ordering';
-import type { Frame, Scope, Typed } from './scope';
-import { isSetFunction, setFunction } from './set-functions';
-import { taken } from './signatures';
-import type { Call, Expression, SqlValue } from './statements';
-import { textOf } from './text-of';
-import { isTypeWord } from './type-reader';
-import { isWindowFunction, windowed } from './windows';
+import { isAggregate } from './aggregates.ts';
+import { aggregated } from './compile-aggregate.ts';
+import { alike, castTo, meantAs } from './conversion.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import type { SqlFunction } from './function-kinds.ts';
+import { functionNamed, resultType } from './functions.ts';
+import { jsonOfRow } from './rows.ts';
+import { isRealFunction } from './keywords.ts';
+import { kindOf } from './kinds.ts';
+import type { Compile } from './ordering.ts';
+import type { Frame, Scope, Typed } from './scope.ts';
+import { isSetFunction, setFunction } from './set-functions.ts';
+import { taken } from './signatures.ts';
+import type { Call, Expression, SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
+import { isTypeWord } from './type-reader.ts';
+import { isWindowFunction, windowed } from './windows.ts';
 
 export function compileCall(call: Call, scope: Scope, compile: Compile): Typed {
   const { work } = scope;

@@ -1,16 +1,16 @@
 /** Queries in expressions, lists of values, and parts of arrays and rows. */
-import { coerce } from './coercion';
-import { betweenRows, binary, decided, hashOf } from './binary';
-import { notSimulated, said, SqlError } from './errors';
-import { numberOf } from './comparison';
-import { jsonAtPath } from './json';
-import { kindOf } from './kinds';
-import { listItems, listText, rowItems } from './lists';
-import type { Compile } from './ordering';
-import type { Row } from './database';
-import type { Frame, Scope, Typed } from './scope';
-import type { Expression, SqlValue } from './statements';
-import { textOf } from './text-of';
+import { coerce } from './coercion.ts';
+import { betweenRows, binary, decided, hashOf } from './binary.ts';
+import { notSimulated, said, SqlError } from './errors.ts';
+import { numberOf } from './comparison.ts';
+import { jsonAtPath } from './json.ts';
+import { kindOf } from './kinds.ts';
+import { listItems, listText, rowItems } from './lists.ts';
+import type { Compile } from './ordering.ts';
+import type { Row } from './database.ts';
+import type { Frame, Scope, Typed } from './scope.ts';
+import type { Expression, SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
 
 type Op<K extends Expression['op']> = Extract<Expression, { op: K }>;
 

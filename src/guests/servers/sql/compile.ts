@@ -2,19 +2,19 @@
  * Understands expressions: what their names mean and of which type they are. Mistakes are found here, also
  * where no row ever comes. Three-valued logic: null is "unknown".
  */
-import { betweenRows, binary, quantified } from './binary';
-import { comparerOf, isTrue, numberOf } from './comparison';
-import { compileCall } from './compile-call';
-import { element, field, membership, subquery } from './compile-query';
-import { alike, castTo, meantAs } from './conversion';
-import { entry } from './database';
-import { SqlError, notSimulated, said } from './errors';
-import { functionNamed } from './functions';
-import { isNumber, kindOf } from './kinds';
-import { listText, rowText } from './lists';
-import { isOtherType } from './other-types';
-import { likePattern, patternOf } from './regular-expressions';
-import { rowOf } from './rows';
+import { betweenRows, binary, quantified } from './binary.ts';
+import { comparerOf, isTrue, numberOf } from './comparison.ts';
+import { compileCall } from './compile-call.ts';
+import { element, field, membership, subquery } from './compile-query.ts';
+import { alike, castTo, meantAs } from './conversion.ts';
+import { entry } from './database.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { functionNamed } from './functions.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import { listText, rowText } from './lists.ts';
+import { isOtherType } from './other-types.ts';
+import { likePattern, patternOf } from './regular-expressions.ts';
+import { rowOf } from './rows.ts';
 import {
   columnIndex,
   expressionKey,
@@ -22,10 +22,10 @@ import {
   type Frame,
   type Scope,
   type Typed,
-} from './scope';
-import type { Expression, SqlValue } from './statements';
-import { textOf } from './text-of';
-import type { Work } from './work';
+} from './scope.ts';
+import type { Expression, SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 type Op<K extends Expression['op']> = Extract<Expression, { op: K }>;
 

@@ -1,15 +1,15 @@
 /** How values become another type: written out, by a cast, or so that several of them are alike. */
-import { coerce } from './coercion';
-import { isNumber, kindOf } from './kinds';
-import { textOf } from './text-of';
-import { numberOf } from './comparison';
-import { instantOf } from './dates';
-import { SqlError, said } from './errors';
-import { oidOf, relations } from './oids';
-import type { Typed } from './scope';
-import { sqliteCast } from './sqlite-values';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { coerce } from './coercion.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import { textOf } from './text-of.ts';
+import { numberOf } from './comparison.ts';
+import { instantOf } from './dates.ts';
+import { SqlError, said } from './errors.ts';
+import { oidOf, relations } from './oids.ts';
+import type { Typed } from './scope.ts';
+import { sqliteCast } from './sqlite-values.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 /** What is written out beside a type is a value of that type, and refused at once if it is none. */
 export function meantAs(value: Typed, type: string, work: Work): Typed {

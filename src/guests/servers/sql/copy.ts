@@ -1,15 +1,15 @@
 /** The rows of COPY, as text or as CSV. */
-import { wordTable } from '../../../lib/base';
-import { coerce } from './coercion';
-import { familyOf } from './families';
-import { runQuery } from './query';
-import type { ResultSet } from './scope';
-import { shownText } from './text-of';
-import { entry, keyOf, tableNamed, type Row } from './database';
-import { SqlError, said } from './errors';
-import { placesOf, TableWriter } from './table-writer';
-import type { Of, SqlValue } from './statements';
-import type { Work } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import { coerce } from './coercion.ts';
+import { familyOf } from './families.ts';
+import { runQuery } from './query.ts';
+import type { ResultSet } from './scope.ts';
+import { shownText } from './text-of.ts';
+import { entry, keyOf, tableNamed, type Row } from './database.ts';
+import { SqlError, said } from './errors.ts';
+import { placesOf, TableWriter } from './table-writer.ts';
+import type { Of, SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 const LETTERS: Readonly<Record<string, string>> = wordTable({
   b: '\b',

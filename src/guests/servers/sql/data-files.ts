@@ -2,12 +2,12 @@
  * The files of a database server: all of its data in one, and a log with what has changed since. The log is taken
  * over once it is as long as the data, so that many small changes do not write everything each time.
  */
-import { encodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { EMPTY_DATABASE, type Database } from './database';
-import { changeBetween, changed, type Change } from './changes';
-import type { Cluster } from './cluster';
-import { said } from './errors';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { EMPTY_DATABASE, type Database } from './database.ts';
+import { changeBetween, changed, type Change } from './changes.ts';
+import type { Cluster } from './cluster.ts';
+import { said } from './errors.ts';
 
 const FILE = 'cluster.json';
 /** As much as the disk of a small machine. */

@@ -1,5 +1,5 @@
 /** What one database holds: plain data, which is never changed in place. */
-import { SqlError, said } from './errors';
+import { SqlError, said } from './errors.ts';
 import type {
   Action,
   Bounds,
@@ -9,7 +9,7 @@ import type {
   SqlValue,
   TableName,
   Trigger,
-} from './statements';
+} from './statements.ts';
 
 export type Row = readonly SqlValue[];
 

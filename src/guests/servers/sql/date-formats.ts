@@ -1,8 +1,8 @@
 /** `to_char`, `to_date` and `to_timestamp`: dates and times by a picture of them. */
-import { wordTable } from '../../../lib/base';
-import { fieldOf, instantOf } from './dates';
-import { notSimulated, said } from './errors';
-import { ordinal, roman } from './number-formats';
+import { wordTable } from '../../../lib/base/index.ts';
+import { fieldOf, instantOf } from './dates.ts';
+import { notSimulated, said } from './errors.ts';
+import { ordinal, roman } from './number-formats.ts';
 
 const MONTHS =
   'January February March April May June July August September October November December'.split(

@@ -1,5 +1,5 @@
 /** Dates, times and the spans between them, as the texts that databases write. */
-import { wordTable } from '../../../lib/base';
+import { wordTable } from '../../../lib/base/index.ts';
 
 const DAY_US = 86_400_000_000;
 const UNITS: Readonly<Record<string, number>> = wordTable({

@@ -2,9 +2,9 @@
  * Roots, powers and logarithms of exact numbers, with as many digits as PostgreSQL's numeric.c gives.
  * All is done in whole numbers, so every machine comes to the same digits.
  */
-import { logarithm } from '../../../lib/base';
-import { calculate, compareDecimals, rounded, truncated } from './decimal';
-import { notSimulated, said } from './errors';
+import { logarithm } from '../../../lib/base/index.ts';
+import { calculate, compareDecimals, rounded, truncated } from './decimal.ts';
+import { notSimulated, said } from './errors.ts';
 
 /** Digits that are worked with behind the wanted ones. */
 const SPARE = 12;

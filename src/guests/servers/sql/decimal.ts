@@ -1,5 +1,5 @@
 /** Exact numbers with a point: texts such as "10.50", whose zeros count. */
-import { notSimulated } from './errors';
+import { notSimulated } from './errors.ts';
 
 interface Decimal {
   readonly digits: bigint;

@@ -1,7 +1,7 @@
 /** CREATE TABLE and ALTER TABLE. */
-import { coerce } from './coercion';
-import { isNumber, kindOf } from './kinds';
-import { compile, knownType } from './compile';
+import { coerce } from './coercion.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import { compile, knownType } from './compile.ts';
 import {
   entry,
   keyOf,
@@ -11,14 +11,14 @@ import {
   type Database,
   type Row,
   type Table,
-} from './database';
-import { SqlError, said } from './errors';
-import { parseExpression } from './parser';
-import { outermost, runQuery } from './query';
-import { newSequence } from './sequences';
-import { tableColumns } from './sources';
-import { sqliteDeclared } from './sqlite-parser';
-import { TableWriter, checkParents, isUniqueIn } from './table-writer';
+} from './database.ts';
+import { SqlError, said } from './errors.ts';
+import { parseExpression } from './parser.ts';
+import { outermost, runQuery } from './query.ts';
+import { newSequence } from './sequences.ts';
+import { tableColumns } from './sources.ts';
+import { sqliteDeclared } from './sqlite-parser.ts';
+import { TableWriter, checkParents, isUniqueIn } from './table-writer.ts';
 import type {
   Bounds,
   Column,
@@ -28,8 +28,8 @@ import type {
   Of,
   SqlValue,
   TableName,
-} from './statements';
-import type { Work } from './work';
+} from './statements.ts';
+import type { Work } from './work.ts';
 
 const EMPTY: Table = {
   columns: [],

@@ -1,5 +1,5 @@
 /** What tables are made of, as statements give it. */
-import type { Expression, Named, TableName } from './statements';
+import type { Expression, Named, TableName } from './statements.ts';
 
 export type Action = 'NO ACTION' | 'RESTRICT' | 'CASCADE' | 'SET NULL' | 'SET DEFAULT';
 

@@ -1,11 +1,11 @@
 /** Queries as PostgreSQL writes the definitions of views. */
-import { deparsed, orders, type Style } from './deparse';
-import { quoteName } from './functions-text';
-import { outputItems } from './output-items';
-import { planSource } from './sources';
-import type { Scope } from './scope';
-import type { Query, SelectCore, Source } from './statements';
-import { textOf } from './text-of';
+import { deparsed, orders, type Style } from './deparse.ts';
+import { quoteName } from './functions-text.ts';
+import { outputItems } from './output-items.ts';
+import { planSource } from './sources.ts';
+import type { Scope } from './scope.ts';
+import type { Query, SelectCore, Source } from './statements.ts';
+import { textOf } from './text-of.ts';
 
 const name = (text: string) => (RESERVED.has(text) ? `"${text}"` : quoteName(text));
 const RESERVED = new Set([

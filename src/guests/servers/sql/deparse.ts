@@ -2,14 +2,14 @@
  * Expressions as PostgreSQL's ruleutils.c writes them: with the casts that were left to the server. In
  * definitions few parentheses are set, in plans all.
  */
-import { wordTable } from '../../../lib/base';
-import { compile } from './compile';
-import { SqlError } from './errors';
-import { quoteName } from './functions-text';
-import { isNumber, kindOf } from './kinds';
-import { columnIndex, type Scope } from './scope';
-import type { Call, Expression, Order, Query } from './statements';
-import { textOf } from './text-of';
+import { wordTable } from '../../../lib/base/index.ts';
+import { compile } from './compile.ts';
+import { SqlError } from './errors.ts';
+import { quoteName } from './functions-text.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import { columnIndex, type Scope } from './scope.ts';
+import type { Call, Expression, Order, Query } from './statements.ts';
+import { textOf } from './text-of.ts';
 
 export interface Style {
   readonly scope: Scope;

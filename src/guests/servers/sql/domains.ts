@@ -1,11 +1,11 @@
 /** Types with conditions of their own, which CREATE DOMAIN makes. */
-import { compile } from './compile';
-import { entry } from './database';
-import { said } from './errors';
-import { parseExpression } from './parser';
-import { outermost } from './query';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { compile } from './compile.ts';
+import { entry } from './database.ts';
+import { said } from './errors.ts';
+import { parseExpression } from './parser.ts';
+import { outermost } from './query.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 /** Refuses a value that the domain does not have. */
 export function valuesOfDomain(type: string, value: SqlValue, work: Work): void {

@@ -1,9 +1,9 @@
 /** DROP, with what depends on what goes. */
-import { viewsOn } from './alter-table';
-import { entry, keyOf, withTable, without, type Database } from './database';
-import { SqlError, said } from './errors';
-import type { ObjectKind, Of, TableName } from './statements';
-import type { Notice, Work } from './work';
+import { viewsOn } from './alter-table.ts';
+import { entry, keyOf, withTable, without, type Database } from './database.ts';
+import { SqlError, said } from './errors.ts';
+import type { ObjectKind, Of, TableName } from './statements.ts';
+import type { Notice, Work } from './work.ts';
 
 type Place = 'tables' | 'views' | 'sequences';
 const PLACES: Readonly<Partial<Record<ObjectKind, Place>>> = {

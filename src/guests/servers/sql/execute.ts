@@ -2,10 +2,10 @@
  * Carries statements out on a database of plain data, which is never changed in place. Each statement is a
  * transaction.
  */
-import { alterTable } from './alter-table';
-import { changeRows } from './change-rows';
-import { valuesOfDomain } from './domains';
-import { createTable, isTaken } from './define-table';
+import { alterTable } from './alter-table.ts';
+import { changeRows } from './change-rows.ts';
+import { valuesOfDomain } from './domains.ts';
+import { createTable, isTaken } from './define-table.ts';
 import {
   entry,
   keyOf,
@@ -14,10 +14,10 @@ import {
   withSequences,
   withTable,
   type Database,
-} from './database';
-import { drop } from './drop';
-import { SqlError, notSimulated, said } from './errors';
-import { explained } from './explain';
+} from './database.ts';
+import { drop } from './drop.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { explained } from './explain.ts';
 import {
   alterEnum,
   comment,
@@ -26,18 +26,18 @@ import {
   createView,
   refreshView,
   skipped,
-} from './objects';
-import { outermost, runQuery, withCommon } from './query';
-import { alterObject } from './rename-object';
-import { callProcedure, createRoutine, dropRoutine, routineHooks, runBlock } from './routines';
-import type { Plan, ResultSet } from './scope';
-import { alterSequence, newSequence, restartSequences } from './sequences';
-import type { Of, SqlValue, Statement, TableName } from './statements';
-import { createRule, dropRule } from './rules';
-import { createTrigger, dropTrigger } from './triggers';
-import { Work, type Notice, type Surroundings } from './work';
+} from './objects.ts';
+import { outermost, runQuery, withCommon } from './query.ts';
+import { alterObject } from './rename-object.ts';
+import { callProcedure, createRoutine, dropRoutine, routineHooks, runBlock } from './routines.ts';
+import type { Plan, ResultSet } from './scope.ts';
+import { alterSequence, newSequence, restartSequences } from './sequences.ts';
+import type { Of, SqlValue, Statement, TableName } from './statements.ts';
+import { createRule, dropRule } from './rules.ts';
+import { createTrigger, dropTrigger } from './triggers.ts';
+import { Work, type Notice, type Surroundings } from './work.ts';
 
-export type { Notice } from './work';
+export type { Notice } from './work.ts';
 
 export interface Outcome {
   readonly database: Database;

@@ -4,25 +4,33 @@
  * Knowingly different: nothing runs by this plan. Joins are taken in the order in which they were written, and
  * costs of joins are near the real ones, not the same.
  */
-import { power } from '../../../lib/base';
-import { deparsed } from './deparse';
-import { entry, keyOf, type Database } from './database';
-import { compile } from './compile';
-import { notSimulated } from './errors';
-import { conjuncts, isEquation } from './lookup';
-import { clamped, OPERATOR, sorting, TUPLE, widthOf, type Cost } from './plan-costs';
-import { planText } from './plan-text';
-import { hashJoin, nestedLoop } from './plan-joins';
-import { scanOf, type Relation } from './plan-scans';
-import { parseQuery } from './parser';
-import { outermost, planQuery } from './query';
-import { outputItems } from './output-items';
-import { hasAggregate } from './select';
-import { columnIndex, type ResultSet, type Scope, type ScopeColumn } from './scope';
-import { selectivity } from './selectivity';
-import { planSource } from './sources';
-import type { Expression, Of, Query, QueryBody, SelectCore, Source, Statement } from './statements';
-import type { Work } from './work';
+import { power } from '../../../lib/base/index.ts';
+import { deparsed } from './deparse.ts';
+import { entry, keyOf, type Database } from './database.ts';
+import { compile } from './compile.ts';
+import { notSimulated } from './errors.ts';
+import { conjuncts, isEquation } from './lookup.ts';
+import { clamped, OPERATOR, sorting, TUPLE, widthOf, type Cost } from './plan-costs.ts';
+import { planText } from './plan-text.ts';
+import { hashJoin, nestedLoop } from './plan-joins.ts';
+import { scanOf, type Relation } from './plan-scans.ts';
+import { parseQuery } from './parser.ts';
+import { outermost, planQuery } from './query.ts';
+import { outputItems } from './output-items.ts';
+import { hasAggregate } from './select.ts';
+import { columnIndex, type ResultSet, type Scope, type ScopeColumn } from './scope.ts';
+import { selectivity } from './selectivity.ts';
+import { planSource } from './sources.ts';
+import type {
+  Expression,
+  Of,
+  Query,
+  QueryBody,
+  SelectCore,
+  Source,
+  Statement,
+} from './statements.ts';
+import type { Work } from './work.ts';
 
 export interface PlanNode extends Cost {
   readonly name: string;

@@ -1,11 +1,11 @@
 /** Expressions, by how strongly their operators bind. */
-import { wordTable } from '../../../lib/base';
-import { notSimulated } from './errors';
-import { RESERVED } from './keywords';
-import { readPrimary } from './primary-parser';
-import type { Expression } from './statements';
-import type { TokenReader } from './token-reader';
-import { readType } from './type-reader';
+import { wordTable } from '../../../lib/base/index.ts';
+import { notSimulated } from './errors.ts';
+import { RESERVED } from './keywords.ts';
+import { readPrimary } from './primary-parser.ts';
+import type { Expression } from './statements.ts';
+import type { TokenReader } from './token-reader.ts';
+import { readType } from './type-reader.ts';
 
 /** From weak to strong. */
 const LEVEL = {

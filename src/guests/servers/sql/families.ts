@@ -1,5 +1,5 @@
 /** Tables that are made of others: partitions, and tables that inherit from one. */
-import { entry, type Database } from './database';
+import { entry, type Database } from './database.ts';
 
 export const partsOf = ({ tables }: Database, name: string): string[] =>
   Object.entries(tables)

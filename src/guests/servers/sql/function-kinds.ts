@@ -1,8 +1,8 @@
 /** What a function of one row is, and the common ways to make one. */
-import { textOf } from './text-of';
-import { numberOf } from './comparison';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { textOf } from './text-of.ts';
+import { numberOf } from './comparison.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 export interface SqlFunction {
   /** How many arguments at least and at most. */

@@ -1,5 +1,5 @@
 /** PostgreSQL's functions of dates and times. */
-import { readInstant, shownInstant } from './date-formats';
+import { readInstant, shownInstant } from './date-formats.ts';
 import {
   cutTo,
   dateText,
@@ -10,15 +10,15 @@ import {
   spanText,
   unitOf,
   type Span,
-} from './dates';
-import { notSimulated, said } from './errors';
-import type { Functions, SqlFunction } from './function-kinds';
-import { kindOf } from './kinds';
-import { readNumber, shownNumber } from './number-formats';
-import type { SqlValue } from './statements';
-import { textOf } from './text-of';
-import { clockText } from './time-operators';
-import { offsetOf } from './time-zones';
+} from './dates.ts';
+import { notSimulated, said } from './errors.ts';
+import type { Functions, SqlFunction } from './function-kinds.ts';
+import { kindOf } from './kinds.ts';
+import { readNumber, shownNumber } from './number-formats.ts';
+import type { SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
+import { clockText } from './time-operators.ts';
+import { offsetOf } from './time-zones.ts';
 
 const DAY_US = 86_400_000_000;
 const us = (value: SqlValue | undefined) => instantOf(textOf(value ?? null)) ?? 0;

@@ -1,10 +1,10 @@
 /** PostgreSQL's functions of arrays. */
-import { notSimulated, said } from './errors';
-import type { Functions, SqlFunction } from './function-kinds';
-import { flatItems, listItems, listSizes, listText } from './lists';
-import type { SqlValue } from './statements';
-import { textOf } from './text-of';
-import type { Work } from './work';
+import { notSimulated, said } from './errors.ts';
+import type { Functions, SqlFunction } from './function-kinds.ts';
+import { flatItems, listItems, listSizes, listText } from './lists.ts';
+import type { SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 const isNested = (text: string) => text.startsWith('{{');
 const itemText = (value: SqlValue) => (value === null ? null : textOf(value));

@@ -1,13 +1,13 @@
 /** Functions that MySQL alone has: JSON, numbers in other bases, times, addresses. */
-import { crc32, encodeUtf8, fromRadix, toRadix, wordTable } from '../../../lib/base';
-import { entry } from './database';
-import { fieldOf, instantOf, instantText } from './dates';
-import { numberOf } from './comparison';
-import { ofTexts, type Functions, type SqlFunction } from './function-kinds';
-import { readJson } from './json';
-import { jsonAt, jsonText } from './mysql-json';
-import type { SqlValue } from './statements';
-import { textOf } from './text-of';
+import { crc32, encodeUtf8, fromRadix, toRadix, wordTable } from '../../../lib/base/index.ts';
+import { entry } from './database.ts';
+import { fieldOf, instantOf, instantText } from './dates.ts';
+import { numberOf } from './comparison.ts';
+import { ofTexts, type Functions, type SqlFunction } from './function-kinds.ts';
+import { readJson } from './json.ts';
+import { jsonAt, jsonText } from './mysql-json.ts';
+import type { SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
 
 const two = (value: number) => String(value).padStart(2, '0');
 

@@ -1,18 +1,18 @@
 /** Functions that MySQL alone has. */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
-import { encodeUtf8, toHex, wordTable } from '../../../lib/base';
-import { textOf } from './text-of';
-import { numberOf } from './comparison';
-import { entry } from './database';
-import { dateText, fieldOf, instantOf, instantText, later } from './dates';
-import { rounded, truncated } from './decimal';
-import { notSimulated } from './errors';
-import { ofTexts, type Functions, type SqlFunction } from './function-kinds';
-import { readJson } from './json';
-import { jsonAt } from './mysql-json';
-import { movedText } from './operators';
-import type { SqlValue } from './statements';
+import { encodeUtf8, toHex, wordTable } from '../../../lib/base/index.ts';
+import { textOf } from './text-of.ts';
+import { numberOf } from './comparison.ts';
+import { entry } from './database.ts';
+import { dateText, fieldOf, instantOf, instantText, later } from './dates.ts';
+import { rounded, truncated } from './decimal.ts';
+import { notSimulated } from './errors.ts';
+import { ofTexts, type Functions, type SqlFunction } from './function-kinds.ts';
+import { readJson } from './json.ts';
+import { jsonAt } from './mysql-json.ts';
+import { movedText } from './operators.ts';
+import type { SqlValue } from './statements.ts';
 
 /** A time alone is one of the first day. */
 const us = (value: SqlValue | undefined) => {

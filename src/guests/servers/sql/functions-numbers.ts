@@ -8,20 +8,20 @@ import {
   powerOfTen,
   sine,
   squareRoot,
-} from '../../../lib/base';
-import { compareNumbers, numberOf } from './comparison';
-import { calculate, compareDecimals, rounded, truncated } from './decimal';
+} from '../../../lib/base/index.ts';
+import { compareNumbers, numberOf } from './comparison.ts';
+import { calculate, compareDecimals, rounded, truncated } from './decimal.ts';
 import {
   exponentialOfDecimal,
   logarithmOfDecimal,
   logarithmTo,
   powerOfDecimal,
   rootOfDecimal,
-} from './decimal-functions';
-import { SqlError, notSimulated, said } from './errors';
-import { ofNumbers, type Functions, type SqlFunction } from './function-kinds';
-import { kindOf } from './kinds';
-import { textOf } from './text-of';
+} from './decimal-functions.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { ofNumbers, type Functions, type SqlFunction } from './function-kinds.ts';
+import { kindOf } from './kinds.ts';
+import { textOf } from './text-of.ts';
 
 /** One function for floating numbers and one for exact ones. */
 const either = (

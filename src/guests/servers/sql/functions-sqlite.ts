@@ -6,15 +6,15 @@ import {
   power,
   squareRoot,
   wordTable,
-} from '../../../lib/base';
-import { cutTo, instantOf, instantText, later, spanOf } from './dates';
-import { rounded } from './decimal';
-import { notSimulated } from './errors';
-import type { Functions, SqlFunction } from './function-kinds';
-import { jsonAt } from './mysql-json';
-import { isBlob, sqliteComparer, sqliteNumber, sqliteText, sqliteTypeOf } from './sqlite-values';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+} from '../../../lib/base/index.ts';
+import { cutTo, instantOf, instantText, later, spanOf } from './dates.ts';
+import { rounded } from './decimal.ts';
+import { notSimulated } from './errors.ts';
+import type { Functions, SqlFunction } from './function-kinds.ts';
+import { jsonAt } from './mysql-json.ts';
+import { isBlob, sqliteComparer, sqliteNumber, sqliteText, sqliteTypeOf } from './sqlite-values.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 const DAY_US = 86_400_000_000;
 const EPOCH_DAY = 2_440_587.5;

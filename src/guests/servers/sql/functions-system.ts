@@ -1,14 +1,14 @@
 /** What PostgreSQL says of itself, and its sequences. */
-import { LOCK_FUNCTIONS } from './advisory-locks';
-import { entry, withEntry } from './database';
-import { SqlError, notSimulated, said } from './errors';
-import { ofTexts, type Functions, type SqlFunction } from './function-kinds';
-import { indexDefinition, indexes } from './information-schema';
-import { oidOf } from './oids';
-import { sizeOfRelation, type Part } from './relation-size';
-import type { SqlValue } from './statements';
-import { shownText, textOf } from './text-of';
-import type { Work } from './work';
+import { LOCK_FUNCTIONS } from './advisory-locks.ts';
+import { entry, withEntry } from './database.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { ofTexts, type Functions, type SqlFunction } from './function-kinds.ts';
+import { indexDefinition, indexes } from './information-schema.ts';
+import { oidOf } from './oids.ts';
+import { sizeOfRelation, type Part } from './relation-size.ts';
+import type { SqlValue } from './statements.ts';
+import { shownText, textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 const bare = (name: string) => name.replace(/^public\./, '').replaceAll('"', '');
 

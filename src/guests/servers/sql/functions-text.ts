@@ -1,13 +1,13 @@
 /** PostgreSQL's functions of texts and of bytes. */
 import { md5 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
-import { decodeUtf8, encodeUtf8, toHex } from '../../../lib/base';
-import { notSimulated, said } from './errors';
-import { ofTexts, type Functions, type SqlFunction } from './function-kinds';
-import { listText } from './lists';
-import { addressNumber } from './other-types';
-import { patternOf } from './regular-expressions';
-import { textOf } from './text-of';
+import { decodeUtf8, encodeUtf8, toHex } from '../../../lib/base/index.ts';
+import { notSimulated, said } from './errors.ts';
+import { ofTexts, type Functions, type SqlFunction } from './function-kinds.ts';
+import { listText } from './lists.ts';
+import { addressNumber } from './other-types.ts';
+import { patternOf } from './regular-expressions.ts';
+import { textOf } from './text-of.ts';
 
 export const quoteName = (name: string) =>
   /^[a-z_][a-z0-9_$]*$/.test(name) ? name : `"${name.replaceAll('"', '""')}"`;

@@ -1,22 +1,22 @@
 /** Functions of one row: what both databases have, and where to find the rest. */
-import { exponential, logarithm, power, squareRoot } from '../../../lib/base';
-import { textOf } from './text-of';
-import { compareNumbers, comparerOf, numberOf } from './comparison';
-import { rounded, truncated } from './decimal';
-import { SqlError, said } from './errors';
-import { ofNumbers, ofTexts, type Functions, type SqlFunction } from './function-kinds';
-import { DATE_FUNCTIONS } from './functions-dates';
-import { MYSQL_FUNCTIONS } from './functions-mysql';
-import { MORE_MYSQL_FUNCTIONS } from './functions-mysql-more';
-import { LIST_FUNCTIONS } from './functions-lists';
-import { NUMBER_FUNCTIONS } from './functions-numbers';
-import { SYSTEM_FUNCTIONS } from './functions-system';
-import { TEXT_FUNCTIONS } from './functions-text';
-import { JSON_FUNCTIONS } from './json-functions';
-import type { Dialect } from './lexeme';
-import { SQLITE_FUNCTIONS } from './functions-sqlite';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { exponential, logarithm, power, squareRoot } from '../../../lib/base/index.ts';
+import { textOf } from './text-of.ts';
+import { compareNumbers, comparerOf, numberOf } from './comparison.ts';
+import { rounded, truncated } from './decimal.ts';
+import { SqlError, said } from './errors.ts';
+import { ofNumbers, ofTexts, type Functions, type SqlFunction } from './function-kinds.ts';
+import { DATE_FUNCTIONS } from './functions-dates.ts';
+import { MYSQL_FUNCTIONS } from './functions-mysql.ts';
+import { MORE_MYSQL_FUNCTIONS } from './functions-mysql-more.ts';
+import { LIST_FUNCTIONS } from './functions-lists.ts';
+import { NUMBER_FUNCTIONS } from './functions-numbers.ts';
+import { SYSTEM_FUNCTIONS } from './functions-system.ts';
+import { TEXT_FUNCTIONS } from './functions-text.ts';
+import { JSON_FUNCTIONS } from './json-functions.ts';
+import type { Dialect } from './lexeme.ts';
+import { SQLITE_FUNCTIONS } from './functions-sqlite.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 const letters = (text: string) => [...text];
 

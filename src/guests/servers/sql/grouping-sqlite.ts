@@ -1,7 +1,7 @@
 /** Groups as SQLite makes them: in the order of their keys, each with the row that a single MAX or MIN is of. */
-import type { Frame, Scope, Typed } from './scope';
-import { sqliteComparer } from './sqlite-values';
-import type { Call, SqlValue } from './statements';
+import type { Frame, Scope, Typed } from './scope.ts';
+import { sqliteComparer } from './sqlite-values.ts';
+import type { Call, SqlValue } from './statements.ts';
 
 /** Equal keys stand beside each other when the rows are in order, which is how groups are found. */
 export function inKeyOrder(frames: readonly Frame[], keys: readonly Typed[], { work }: Scope) {

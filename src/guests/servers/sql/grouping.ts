@@ -1,10 +1,10 @@
 /** GROUP BY, also with several sets of columns. */
-import { equalityKey } from './collation';
-import { comparerOf } from './comparison';
-import { groupBy } from './ordering';
-import { columnIndex, expressionKey, type Frame, type Scope, type Typed } from './scope';
-import type { Expression } from './statements';
-import { textOf } from './text-of';
+import { equalityKey } from './collation.ts';
+import { comparerOf } from './comparison.ts';
+import { groupBy } from './ordering.ts';
+import { columnIndex, expressionKey, type Frame, type Scope, type Typed } from './scope.ts';
+import type { Expression } from './statements.ts';
+import { textOf } from './text-of.ts';
 
 export function groupedBy(keys: readonly Expression[], scope: Scope) {
   const columns = keys.filter((key) => key.op === 'column').map((key) => columnIndex(scope, key));

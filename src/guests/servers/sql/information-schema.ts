@@ -1,9 +1,16 @@
 /** information_schema of PostgreSQL, and what its catalog shares with it. */
-import { wordTable } from '../../../lib/base';
-import { entry, type Database, type ForeignKey, type Key, type Row, type Table } from './database';
-import { quoteName } from './functions-text';
-import type { Column, SqlValue } from './statements';
-import type { Work } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import {
+  entry,
+  type Database,
+  type ForeignKey,
+  type Key,
+  type Row,
+  type Table,
+} from './database.ts';
+import { quoteName } from './functions-text.ts';
+import type { Column, SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 export interface About {
   readonly database: Database;

@@ -1,18 +1,18 @@
 /** INSERT, with ON CONFLICT and MySQL's REPLACE. */
-import { assignments, fitting, placeOf, refuseMade, stored } from './assignments';
-import { isTrue } from './comparison';
-import { compile, condition } from './compile';
-import { keyOf, tableNamed, type Key, type Row } from './database';
-import { SqlError, said } from './errors';
-import { partitionFor, refuseStranger } from './partitions';
-import { outermost } from './query';
-import { afterRemoval } from './references';
-import { returned, type Changed } from './returning';
-import type { Scope } from './scope';
-import type { Of, SqlValue } from './statements';
-import { TableWriter } from './table-writer';
-import { fireAfter, fireBefore, fireStatement, type Fired } from './triggers';
-import type { Work } from './work';
+import { assignments, fitting, placeOf, refuseMade, stored } from './assignments.ts';
+import { isTrue } from './comparison.ts';
+import { compile, condition } from './compile.ts';
+import { keyOf, tableNamed, type Key, type Row } from './database.ts';
+import { SqlError, said } from './errors.ts';
+import { partitionFor, refuseStranger } from './partitions.ts';
+import { outermost } from './query.ts';
+import { afterRemoval } from './references.ts';
+import { returned, type Changed } from './returning.ts';
+import type { Scope } from './scope.ts';
+import type { Of, SqlValue } from './statements.ts';
+import { TableWriter } from './table-writer.ts';
+import { fireAfter, fireBefore, fireStatement, type Fired } from './triggers.ts';
+import type { Work } from './work.ts';
 
 type Insert = Of<'insert'>;
 

@@ -1,13 +1,13 @@
 /** Joins of two sources: by looking rows up where a condition names what is equal, else each with each. */
-import { binary, hashOf } from './binary';
-import { isTrue } from './comparison';
-import { compile, condition } from './compile';
-import type { Row } from './database';
-import { said } from './errors';
-import { conjuncts, isEquation, isOnlyOf } from './lookup';
-import { columnIndex, type Frame, type Scope, type ScopeColumn, type Typed } from './scope';
-import type { SourcePlan } from './sources';
-import type { Expression, Named, Source } from './statements';
+import { binary, hashOf } from './binary.ts';
+import { isTrue } from './comparison.ts';
+import { compile, condition } from './compile.ts';
+import type { Row } from './database.ts';
+import { said } from './errors.ts';
+import { conjuncts, isEquation, isOnlyOf } from './lookup.ts';
+import { columnIndex, type Frame, type Scope, type ScopeColumn, type Typed } from './scope.ts';
+import type { SourcePlan } from './sources.ts';
+import type { Expression, Named, Source } from './statements.ts';
 
 export type Join = Source & { readonly op: 'join' };
 

@@ -1,8 +1,8 @@
 /** PostgreSQL's functions and operators of JSON. */
-import { textOf } from './text-of';
-import { compareDecimals } from './decimal';
-import { notSimulated, said } from './errors';
-import { ofTexts, type Functions, type SqlFunction } from './function-kinds';
+import { textOf } from './text-of.ts';
+import { compareDecimals } from './decimal.ts';
+import { notSimulated, said } from './errors.ts';
+import { ofTexts, type Functions, type SqlFunction } from './function-kinds.ts';
 import {
   fieldsOf,
   jsonAtPath,
@@ -11,9 +11,9 @@ import {
   parseJson,
   pathOf,
   type JsonNode,
-} from './json';
-import { listItems } from './lists';
-import type { SqlValue } from './statements';
+} from './json.ts';
+import { listItems } from './lists.ts';
+import type { SqlValue } from './statements.ts';
 
 const PLACE = { from: 0, to: 0 };
 const list = (items: readonly JsonNode[]): JsonNode => ({ kind: 'array', items, ...PLACE });

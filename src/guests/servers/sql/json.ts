@@ -2,11 +2,11 @@
  * JSON with its numbers and its order as they were written: PostgreSQL's `json` keeps the text, `jsonb` a form
  * of its own, and parts of both are cut out of the text.
  */
-import { compareText } from '../../../lib/go-compat';
-import { textOf } from './text-of';
-import { SqlError, said } from './errors';
-import { flatItems, listItems } from './lists';
-import type { SqlValue } from './statements';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { textOf } from './text-of.ts';
+import { SqlError, said } from './errors.ts';
+import { flatItems, listItems } from './lists.ts';
+import type { SqlValue } from './statements.ts';
 
 const DEPTH_MAX = 200;
 

@@ -2,7 +2,7 @@
  * Words that SQL keeps for itself, and what the real servers know and the simulated ones do not: such a
  * word is never called a mistake.
  */
-import type { Dialect } from './lexeme';
+import type { Dialect } from './lexeme.ts';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 

@@ -1,5 +1,5 @@
 /** Words of SQL and the blank space between them. */
-import type { SqlErrorKind } from './errors';
+import type { SqlErrorKind } from './errors.ts';
 
 export type Dialect = 'postgres' | 'mysql' | 'sqlite';
 

@@ -3,10 +3,10 @@
  * the result is a list of them. What a server refuses while it reads is a word, too, and refused when its
  * turn comes.
  */
-import type { Dialect, Lexeme, Token } from './lexeme';
-import { mysqlToken } from './mysql-lexer';
-import { postgresToken } from './postgres-lexer';
-import { sqliteToken } from './sqlite-lexer';
+import type { Dialect, Lexeme, Token } from './lexeme.ts';
+import { mysqlToken } from './mysql-lexer.ts';
+import { postgresToken } from './postgres-lexer.ts';
+import { sqliteToken } from './sqlite-lexer.ts';
 
 export function readLexeme(text: string, at: number, dialect: Dialect): Lexeme {
   if (dialect === 'sqlite') return sqliteToken(text, at);

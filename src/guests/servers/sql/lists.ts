@@ -1,7 +1,7 @@
 /** Arrays and rows as the texts that PostgreSQL writes: `{a,"b c",NULL}` and `(1,"b c",)`. */
-import { textOf } from './text-of';
-import { said } from './errors';
-import type { SqlValue } from './statements';
+import { textOf } from './text-of.ts';
+import { said } from './errors.ts';
+import type { SqlValue } from './statements.ts';
 
 /** The items of an array; those of an array of arrays are arrays themselves. */
 export function listItems(text: string): (string | null)[] {

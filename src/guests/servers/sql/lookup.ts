@@ -1,10 +1,10 @@
 /** Finds rows by what a condition says they equal, without going through all of them. */
-import { hashOf } from './binary';
-import type { Row } from './database';
-import type { Compile } from './ordering';
-import { columnIndex, type Frame, type Scope, type ScopeColumn } from './scope';
-import type { SourcePlan } from './sources';
-import type { Expression } from './statements';
+import { hashOf } from './binary.ts';
+import type { Row } from './database.ts';
+import type { Compile } from './ordering.ts';
+import { columnIndex, type Frame, type Scope, type ScopeColumn } from './scope.ts';
+import type { SourcePlan } from './sources.ts';
+import type { Expression } from './statements.ts';
 
 /** What all has to be true for the whole to be. */
 export function conjuncts(expression: Expression): readonly Expression[] {

@@ -1,5 +1,5 @@
 /** Brings the changes of one transaction to data that others have changed meanwhile. */
-import type { Database, Row, Table } from './database';
+import type { Database, Row, Table } from './database.ts';
 
 type Named = Readonly<Record<string, unknown>>;
 

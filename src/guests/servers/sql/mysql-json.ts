@@ -1,7 +1,7 @@
 /** JSON as MySQL writes it, and parts of it. */
-import { compareText } from '../../../lib/go-compat';
-import { SqlError } from './errors';
-import { readJson } from './json';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { SqlError } from './errors.ts';
+import { readJson } from './json.ts';
 
 /** As jsonb is written: short keys first, a blank behind colons and commas. */
 export function jsonText(value: unknown, depth = 0): string {

@@ -1,6 +1,6 @@
 /** The words of MySQL's SQL, as its scanner (sql_lex.cc) reads them. */
-import { wordTable } from '../../../lib/base';
-import { lexeme, matchAt, openLexeme, quoteEnd, type Lexeme } from './lexeme';
+import { wordTable } from '../../../lib/base/index.ts';
+import { lexeme, matchAt, openLexeme, quoteEnd, type Lexeme } from './lexeme.ts';
 
 /** A comment of two dashes wants a space; what stands in a comment for this version is read. */
 const BLANK = /(?:[\s\0]+|#[^\n]*|--(?=[\s\0]|$)[^\n]*|\/\*!(?:[0-8]\d{4,5}(?!\d)|(?!\d))|\*\/)+/y;

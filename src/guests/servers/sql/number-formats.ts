@@ -1,8 +1,8 @@
 /** `to_char` and `to_number`: numbers by a picture of them, as formatting.c draws it. */
-import { calculate, rounded } from './decimal';
-import { notSimulated, said } from './errors';
-import type { SqlValue } from './statements';
-import { shownText } from './text-of';
+import { calculate, rounded } from './decimal.ts';
+import { notSimulated, said } from './errors.ts';
+import type { SqlValue } from './statements.ts';
+import { shownText } from './text-of.ts';
 
 const PATTERN = /"[^"]*"|FM|EEEE|MI|PL|SG|PR|TH|RN|[90.,DGSLV$B]|[^]/gi;
 const ORDINAL = /^-?(?:\d*[^1])?([123])$/;

@@ -1,12 +1,12 @@
 /** Statements about what a database holds beside rows: views, indexes, settings, and where to find the others. */
-import { readRole } from './access-parser';
-import { notSimulated } from './errors';
-import { readExpression } from './expression-parser';
-import { alterPostgres, createPostgres, dropPostgres } from './postgres-object-parser';
-import { readQuery } from './query-parser';
-import type { Expression, ObjectKind, Statement } from './statements';
-import { readCreateTable, readKeyColumns, readTableChange } from './table-parser';
-import type { TokenReader } from './token-reader';
+import { readRole } from './access-parser.ts';
+import { notSimulated } from './errors.ts';
+import { readExpression } from './expression-parser.ts';
+import { alterPostgres, createPostgres, dropPostgres } from './postgres-object-parser.ts';
+import { readQuery } from './query-parser.ts';
+import type { Expression, ObjectKind, Statement } from './statements.ts';
+import { readCreateTable, readKeyColumns, readTableChange } from './table-parser.ts';
+import type { TokenReader } from './token-reader.ts';
 
 export function readCreate(reader: TokenReader): Statement {
   const replaces = reader.skip('or', 'replace');

@@ -1,5 +1,5 @@
 /** Views, indexes, types, schemas, comments: made and changed. */
-import { compile } from './compile';
+import { compile } from './compile.ts';
 import {
   entry,
   keyOf,
@@ -11,15 +11,15 @@ import {
   type IndexForm,
   type Key,
   type Table,
-} from './database';
-import { addConstraint, freeName, isTaken } from './define-table';
-import { SqlError, notSimulated, said } from './errors';
-import { parseExpression } from './parser';
-import { outermost, planQuery } from './query';
-import { tableColumns } from './sources';
-import type { IndexPart, Of } from './statements';
-import { TableWriter } from './table-writer';
-import type { Notice, Work } from './work';
+} from './database.ts';
+import { addConstraint, freeName, isTaken } from './define-table.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { parseExpression } from './parser.ts';
+import { outermost, planQuery } from './query.ts';
+import { tableColumns } from './sources.ts';
+import type { IndexPart, Of } from './statements.ts';
+import { TableWriter } from './table-writer.ts';
+import type { Notice, Work } from './work.ts';
 
 export const skipped = (what: string, name: string): Notice[] => [
   { text: `${what} "${name}" already exists, skipping` },

@@ -2,9 +2,9 @@
  * PostgreSQL's object identifiers. Those of relations are positions in a list, so a schema
  * change can renumber them.
  */
-import type { Database } from './database';
-import { SqlError } from './errors';
-import { indexes, ordered } from './information-schema';
+import type { Database } from './database.ts';
+import { SqlError } from './errors.ts';
+import { indexes, ordered } from './information-schema.ts';
 
 /** Built-in types, by the start of their names. */
 export const TYPE_OIDS: readonly (readonly [name: string, oid: number])[] = [

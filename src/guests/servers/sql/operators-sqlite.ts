@@ -1,12 +1,12 @@
 /** What SQLite's operators make of two values: each is taken for what the operator wants. */
-import { SqlError } from './errors';
-import { jsonElement } from './json';
-import { kindOf } from './kinds';
-import type { Operation, Sides } from './operators';
-import { likePattern, patternOf } from './regular-expressions';
-import { sqliteNumber, sqliteText } from './sqlite-values';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { SqlError } from './errors.ts';
+import { jsonElement } from './json.ts';
+import { kindOf } from './kinds.ts';
+import type { Operation, Sides } from './operators.ts';
+import { likePattern, patternOf } from './regular-expressions.ts';
+import { sqliteNumber, sqliteText } from './sqlite-values.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 export function sqliteOperation({ operator, left, right, at }: Sides, work: Work): Operation {
   if (operator === '||') {

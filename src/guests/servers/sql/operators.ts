@@ -1,20 +1,20 @@
 /** What operators make of two values, by the types of these. Null makes null. */
-import { power, wordTable } from '../../../lib/base';
-import { comparerOf, numberOf } from './comparison';
-import { instantOf, instantText, later, spanOf } from './dates';
-import { calculate, mysqlScale, postgresScale, truncated } from './decimal';
-import { powerOfDecimal } from './decimal-functions';
-import { SqlError, notSimulated, said } from './errors';
-import { jsonElement } from './json';
-import { jsonOperator } from './json-functions';
-import { isNumber, isText, kindOf } from './kinds';
-import { flatItems, listItems, listText } from './lists';
-import { likePattern, patternOf, similarPattern } from './regular-expressions';
-import { sqliteOperation } from './operators-sqlite';
-import type { SqlValue } from './statements';
-import { shownText, textOf } from './text-of';
-import { addressOperation, timeOperation } from './time-operators';
-import type { Work } from './work';
+import { power, wordTable } from '../../../lib/base/index.ts';
+import { comparerOf, numberOf } from './comparison.ts';
+import { instantOf, instantText, later, spanOf } from './dates.ts';
+import { calculate, mysqlScale, postgresScale, truncated } from './decimal.ts';
+import { powerOfDecimal } from './decimal-functions.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { jsonElement } from './json.ts';
+import { jsonOperator } from './json-functions.ts';
+import { isNumber, isText, kindOf } from './kinds.ts';
+import { flatItems, listItems, listText } from './lists.ts';
+import { likePattern, patternOf, similarPattern } from './regular-expressions.ts';
+import { sqliteOperation } from './operators-sqlite.ts';
+import type { SqlValue } from './statements.ts';
+import { shownText, textOf } from './text-of.ts';
+import { addressOperation, timeOperation } from './time-operators.ts';
+import type { Work } from './work.ts';
 
 /** How two values become one, and what that is. */
 export interface Operation {

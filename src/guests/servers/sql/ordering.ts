@@ -1,7 +1,7 @@
 /** Puts rows in order, and together what is alike. */
-import { comparerOf } from './comparison';
-import type { Frame, Scope, Typed } from './scope';
-import type { Expression, Order } from './statements';
+import { comparerOf } from './comparison.ts';
+import type { Frame, Scope, Typed } from './scope.ts';
+import type { Expression, Order } from './statements.ts';
 
 export type Compile = (expression: Expression, scope: Scope) => Typed;
 

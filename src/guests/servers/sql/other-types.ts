@@ -1,11 +1,11 @@
 /** Types beside the common ones: money, addresses, what somebody made. */
-import { encodeUtf8, toHex, wordTable } from '../../../lib/base';
-import { entry } from './database';
-import { rounded } from './decimal';
-import { SqlError, notSimulated, said, type SqlErrorFacts } from './errors';
-import { rowItems, rowText } from './lists';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { encodeUtf8, toHex, wordTable } from '../../../lib/base/index.ts';
+import { entry } from './database.ts';
+import { rounded } from './decimal.ts';
+import { SqlError, notSimulated, said, type SqlErrorFacts } from './errors.ts';
+import { rowItems, rowText } from './lists.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 type Coerce = (value: SqlValue, type: string, work: Work, from?: SqlErrorFacts) => SqlValue;
 type Read = (text: string, wrong: () => SqlError) => string;

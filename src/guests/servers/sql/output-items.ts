@@ -1,9 +1,9 @@
 /** The columns that SELECT and RETURNING give, and their names. */
-import { wordTable } from '../../../lib/base';
-import { entry } from './database';
-import { said } from './errors';
-import type { Scope } from './scope';
-import type { Expression, SelectItem } from './statements';
+import { wordTable } from '../../../lib/base/index.ts';
+import { entry } from './database.ts';
+import { said } from './errors.ts';
+import type { Scope } from './scope.ts';
+import type { Expression, SelectItem } from './statements.ts';
 
 export interface OutputItem {
   readonly value: Expression;

@@ -1,10 +1,10 @@
 /** Reads statements: what lessons and dumps have, as PostgreSQL or MySQL write it. */
-import { refuseDeepTree, wordTable } from '../../../lib/base';
-import { SqlError, notSimulated, said } from './errors';
-import { readBareOperand, readExpression } from './expression-parser';
-import { STATEMENTS } from './keywords';
-import type { Dialect } from './lexeme';
-import { readGrant } from './access-parser';
+import { refuseDeepTree, wordTable } from '../../../lib/base/index.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { readBareOperand, readExpression } from './expression-parser.ts';
+import { STATEMENTS } from './keywords.ts';
+import type { Dialect } from './lexeme.ts';
+import { readGrant } from './access-parser.ts';
 import {
   readAlter,
   readCreate,
@@ -12,18 +12,18 @@ import {
   readRename,
   readSet,
   readTruncate,
-} from './object-parser';
+} from './object-parser.ts';
 import {
   readComment,
   readCopy,
   readNotify,
   readPostgresSet,
   readReset,
-} from './postgres-object-parser';
-import { readCall, readDo } from './routine-parser';
-import { apart } from './several-tables';
-import { readInsertMode } from './sqlite-parser';
-import { readType } from './type-reader';
+} from './postgres-object-parser.ts';
+import { readCall, readDo } from './routine-parser.ts';
+import { apart } from './several-tables.ts';
+import { readInsertMode } from './sqlite-parser.ts';
+import { readType } from './type-reader.ts';
 import {
   readBehindWith,
   readCommon,
@@ -32,7 +32,7 @@ import {
   readQuery,
   readSources,
   readWindow,
-} from './query-parser';
+} from './query-parser.ts';
 import type {
   Assignment,
   Conflict,
@@ -44,8 +44,8 @@ import type {
   Source,
   Statement,
   TableName,
-} from './statements';
-import { TokenReader, type Grammar } from './token-reader';
+} from './statements.ts';
+import { TokenReader, type Grammar } from './token-reader.ts';
 
 /** Parts of a statement in each other: whatever follows its reader recurses so far. */
 const DEPTH_MAX = 600;

@@ -1,16 +1,16 @@
 /** Tables that are made of others: partitions, and tables that inherit from one. */
-import { comparerOf } from './comparison';
-import { compile } from './compile';
-import { coerce } from './coercion';
-import { entry, type Row, type Table } from './database';
-import { said } from './errors';
-import { partsOf } from './families';
-import { parseExpression } from './parser';
-import { outermost, valueOf } from './query';
-import { tableColumns } from './sources';
-import type { Bounds, SqlValue } from './statements';
-import { textOf } from './text-of';
-import type { Work } from './work';
+import { comparerOf } from './comparison.ts';
+import { compile } from './compile.ts';
+import { coerce } from './coercion.ts';
+import { entry, type Row, type Table } from './database.ts';
+import { said } from './errors.ts';
+import { partsOf } from './families.ts';
+import { parseExpression } from './parser.ts';
+import { outermost, valueOf } from './query.ts';
+import { tableColumns } from './sources.ts';
+import type { Bounds, SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 interface PartitionKey {
   readonly text: string;

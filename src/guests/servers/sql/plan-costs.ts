@@ -1,8 +1,8 @@
 /** What parts of a plan cost, by the formulas of PostgreSQL's costsize.c and its usual settings. */
-import { logarithm, squareRoot, wordTable } from '../../../lib/base';
-import type { Table } from './database';
-import { kindOf } from './kinds';
-import { PAGE, pagesOf } from './relation-size';
+import { logarithm, squareRoot, wordTable } from '../../../lib/base/index.ts';
+import type { Table } from './database.ts';
+import { kindOf } from './kinds.ts';
+import { PAGE, pagesOf } from './relation-size.ts';
 
 export const TUPLE = 0.01;
 export const OPERATOR = 0.0025;

@@ -1,7 +1,7 @@
 /** How two parts of a plan are joined: by a table of hashes, or each row with each. */
-import { wordTable } from '../../../lib/base';
-import type { PlanNode } from './explain';
-import { clamped, OPERATOR, TUPLE } from './plan-costs';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { PlanNode } from './explain.ts';
+import { clamped, OPERATOR, TUPLE } from './plan-costs.ts';
 
 type Sides = readonly [PlanNode, PlanNode];
 type Counted = Pick<PlanNode, 'counted'>;

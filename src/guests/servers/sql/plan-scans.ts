@@ -1,12 +1,20 @@
 /** How a table is read: from end to end, or by an index. */
-import { condition } from './compile';
-import type { Index, Key, Table } from './database';
-import { deparsed } from './deparse';
-import type { PlanNode } from './explain';
-import { bitmapScan, clamped, indexScan, OPERATOR, sizeOf, TUPLE, type Size } from './plan-costs';
-import type { Scope, ScopeColumn } from './scope';
-import { selectivityOfAll } from './selectivity';
-import type { Expression } from './statements';
+import { condition } from './compile.ts';
+import type { Index, Key, Table } from './database.ts';
+import { deparsed } from './deparse.ts';
+import type { PlanNode } from './explain.ts';
+import {
+  bitmapScan,
+  clamped,
+  indexScan,
+  OPERATOR,
+  sizeOf,
+  TUPLE,
+  type Size,
+} from './plan-costs.ts';
+import type { Scope, ScopeColumn } from './scope.ts';
+import { selectivityOfAll } from './selectivity.ts';
+import type { Expression } from './statements.ts';
 
 export interface Relation {
   readonly name: string;

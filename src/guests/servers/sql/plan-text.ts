@@ -1,7 +1,7 @@
 /** A plan as EXPLAIN shows it: as text, or as JSON. */
-import type { PlanNode } from './explain';
-import type { ResultSet } from './scope';
-import type { Work } from './work';
+import type { PlanNode } from './explain.ts';
+import type { ResultSet } from './scope.ts';
+import type { Work } from './work.ts';
 
 type Options = Readonly<Record<string, string>>;
 

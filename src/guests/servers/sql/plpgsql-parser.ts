@@ -1,8 +1,8 @@
 /** Reads the bodies of PL/pgSQL functions. Expressions and statements of SQL in them stay texts. */
-import { Nesting } from '../../../lib/base';
-import { SqlError, notSimulated, said } from './errors';
-import type { Token } from './lexeme';
-import { tokensOf } from './lexer';
+import { Nesting } from '../../../lib/base/index.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import type { Token } from './lexeme.ts';
+import { tokensOf } from './lexer.ts';
 
 const DEPTH_MAX = 60;
 

@@ -1,16 +1,16 @@
 /** The variables of a function that runs, and how expressions see them. */
-import { coerce } from './coercion';
-import { fieldsOfType, knownType } from './compile';
-import { entry } from './database';
-import { SqlError, notSimulated, said } from './errors';
-import { listItems, listText, rowItems, rowText } from './lists';
-import { kindOf } from './kinds';
-import { parseType } from './parser';
-import { outermost } from './query';
-import type { ResultColumn, Scope, ScopeColumn } from './scope';
-import type { SqlValue } from './statements';
-import { textOf } from './text-of';
-import type { Work } from './work';
+import { coerce } from './coercion.ts';
+import { fieldsOfType, knownType } from './compile.ts';
+import { entry } from './database.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { listItems, listText, rowItems, rowText } from './lists.ts';
+import { kindOf } from './kinds.ts';
+import { parseType } from './parser.ts';
+import { outermost } from './query.ts';
+import type { ResultColumn, Scope, ScopeColumn } from './scope.ts';
+import type { SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 export interface Variable {
   readonly type: string;

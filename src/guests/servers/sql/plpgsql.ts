@@ -1,19 +1,19 @@
 /** Runs PL/pgSQL: one statement after the other, with the words that errors in them have. */
-import { Nesting, wordTable } from '../../../lib/base';
-import { errorFields } from '../postgres/words';
-import { isTrue } from './comparison';
-import { compile } from './compile';
-import { withSequences } from './database';
-import { SqlError, said } from './errors';
-import { listItems } from './lists';
-import { parseExpression, parseStatement } from './parser';
-import type { Block, Into, PlStatement, Text } from './plpgsql-parser';
-import { Variables, declaredType } from './plpgsql-variables';
-import { outermost } from './query';
-import type { ResultColumn, ResultSet } from './scope';
-import type { Expression, SqlValue, Statement } from './statements';
-import { shownText, textOf } from './text-of';
-import type { Work } from './work';
+import { Nesting, wordTable } from '../../../lib/base/index.ts';
+import { errorFields } from '../postgres/words.ts';
+import { isTrue } from './comparison.ts';
+import { compile } from './compile.ts';
+import { withSequences } from './database.ts';
+import { SqlError, said } from './errors.ts';
+import { listItems } from './lists.ts';
+import { parseExpression, parseStatement } from './parser.ts';
+import type { Block, Into, PlStatement, Text } from './plpgsql-parser.ts';
+import { Variables, declaredType } from './plpgsql-variables.ts';
+import { outermost } from './query.ts';
+import type { ResultColumn, ResultSet } from './scope.ts';
+import type { Expression, SqlValue, Statement } from './statements.ts';
+import { shownText, textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 export interface Value {
   readonly value: SqlValue;

@@ -3,9 +3,9 @@
  *
  * Knowingly different: tables have the columns that are asked for most, numbers of objects are those of a list.
  */
-import { wordTable } from '../../../lib/base';
-import { entry, type Database } from './database';
-import { notSimulated } from './errors';
+import { wordTable } from '../../../lib/base/index.ts';
+import { entry, type Database } from './database.ts';
+import { notSimulated } from './errors.ts';
 import {
   INFORMATION,
   TYPES,
@@ -17,12 +17,12 @@ import {
   split,
   type About,
   type Read,
-} from './information-schema';
-import { ARRAY_OIDS, TYPE_OIDS, oidOf, relations } from './oids';
-import { factsOf, firstRole } from './roles';
-import { pagesOf } from './relation-size';
-import type { ResultSet } from './scope';
-import type { Work } from './work';
+} from './information-schema.ts';
+import { ARRAY_OIDS, TYPE_OIDS, oidOf, relations } from './oids.ts';
+import { factsOf, firstRole } from './roles.ts';
+import { pagesOf } from './relation-size.ts';
+import type { ResultSet } from './scope.ts';
+import type { Work } from './work.ts';
 
 /** The built-in range types: name, OID, OID of their array type, and OID of their elements. */
 const RANGES = [

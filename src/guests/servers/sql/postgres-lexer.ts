@@ -1,6 +1,6 @@
 /** The words of PostgreSQL's SQL, as its scanner (scan.l) reads them. */
-import { wordTable } from '../../../lib/base';
-import { lexeme, matchAt, openLexeme, quoteEnd, type Lexeme } from './lexeme';
+import { wordTable } from '../../../lib/base/index.ts';
+import { lexeme, matchAt, openLexeme, quoteEnd, type Lexeme } from './lexeme.ts';
 
 const BLANK = /(?:[ \t\n\r\f\v]+|--[^\n\r]*)+/y;
 const WORD = /[A-Za-z_\u0080-\uffff][\w$\u0080-\uffff]*/y;

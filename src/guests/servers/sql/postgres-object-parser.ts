@@ -1,16 +1,16 @@
 /** Sequences, types, schemas, extensions, comments and settings, which PostgreSQL alone has. */
-import type { Check } from './database';
-import { notSimulated } from './errors';
-import { readExpression } from './expression-parser';
+import type { Check } from './database.ts';
+import { notSimulated } from './errors.ts';
+import { readExpression } from './expression-parser.ts';
 import {
   readCreateRoutine,
   readCreateRule,
   readCreateTrigger,
   readDropRoutine,
-} from './routine-parser';
-import type { SequenceOptions, Statement, TableName } from './statements';
-import type { TokenReader } from './token-reader';
-import { readType } from './type-reader';
+} from './routine-parser.ts';
+import type { SequenceOptions, Statement, TableName } from './statements.ts';
+import type { TokenReader } from './token-reader.ts';
+import { readType } from './type-reader.ts';
 
 export function createPostgres(reader: TokenReader, replaces: boolean): Statement {
   if (reader.skip('schema')) {

@@ -1,10 +1,10 @@
 /** What expressions are made of: values, columns, calls, CASE, queries in parentheses. */
-import { wordTable } from '../../../lib/base';
-import { notSimulated } from './errors';
-import { RESERVED } from './keywords';
-import type { Call, Expression } from './statements';
-import type { TokenReader } from './token-reader';
-import { isTypeWord, readType } from './type-reader';
+import { wordTable } from '../../../lib/base/index.ts';
+import { notSimulated } from './errors.ts';
+import { RESERVED } from './keywords.ts';
+import type { Call, Expression } from './statements.ts';
+import type { TokenReader } from './token-reader.ts';
+import { isTypeWord, readType } from './type-reader.ts';
 
 const readExpression = (reader: TokenReader) => reader.grammar.expression(reader);
 const readQuery = (reader: TokenReader) => reader.grammar.query(reader);

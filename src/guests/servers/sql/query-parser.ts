@@ -1,6 +1,6 @@
 /** SELECT, VALUES, WITH, and what joins queries. */
-import { notSimulated, said } from './errors';
-import { readExpression, startsAlias } from './expression-parser';
+import { notSimulated, said } from './errors.ts';
+import { readExpression, startsAlias } from './expression-parser.ts';
 import type {
   Bound,
   Call,
@@ -14,8 +14,8 @@ import type {
   Source,
   Window,
   WindowFrame,
-} from './statements';
-import type { TokenReader } from './token-reader';
+} from './statements.ts';
+import type { TokenReader } from './token-reader.ts';
 
 export function readQuery(reader: TokenReader): Query {
   return reader.nested(() =>

@@ -1,15 +1,15 @@
 /** Whole queries: WITH, what joins several SELECTs, and LIMIT. */
-import { numberOf } from './comparison';
-import { compile } from './compile';
-import { ordering } from './ordering';
-import { alike } from './conversion';
-import { castTo } from './conversion';
-import type { Row } from './database';
-import { SqlError, notSimulated, said } from './errors';
-import type { Frame, Plan, ResultSet, Scope, Typed } from './scope';
-import { planSelect, rowKey, withoutRepeats } from './select';
-import type { CommonTable, Expression, Query, QueryBody } from './statements';
-import type { Work } from './work';
+import { numberOf } from './comparison.ts';
+import { compile } from './compile.ts';
+import { ordering } from './ordering.ts';
+import { alike } from './conversion.ts';
+import { castTo } from './conversion.ts';
+import type { Row } from './database.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import type { Frame, Plan, ResultSet, Scope, Typed } from './scope.ts';
+import { planSelect, rowKey, withoutRepeats } from './select.ts';
+import type { CommonTable, Expression, Query, QueryBody } from './statements.ts';
+import type { Work } from './work.ts';
 
 export const outermost = (work: Work): Scope => ({
   work,

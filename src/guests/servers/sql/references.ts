@@ -1,11 +1,18 @@
 /** What becomes of rows that refer to others, when these go or change. */
-import { textOf } from './text-of';
-import { entry, withTable, type Database, type ForeignKey, type Row, type Table } from './database';
-import { SqlError } from './errors';
-import { changesOf } from './merge';
-import { checkParents, placesOf, valuesKey } from './table-writer';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { textOf } from './text-of.ts';
+import {
+  entry,
+  withTable,
+  type Database,
+  type ForeignKey,
+  type Row,
+  type Table,
+} from './database.ts';
+import { SqlError } from './errors.ts';
+import { changesOf } from './merge.ts';
+import { checkParents, placesOf, valuesKey } from './table-writer.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 interface Child {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Regular expressions and patterns of LIKE, in the words that databases refuse them with. */
-import { wordTable } from '../../../lib/base';
-import { patternOrFault } from '../patterns';
-import { said } from './errors';
+import { wordTable } from '../../../lib/base/index.ts';
+import { patternOrFault } from '../patterns.ts';
+import { said } from './errors.ts';
 
 /** SQL's own mix of LIKE and regular expressions. */
 export function similarPattern(pattern: string): string {

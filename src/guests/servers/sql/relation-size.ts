@@ -1,8 +1,8 @@
 /** How much room a table has on the disk, in pages as PostgreSQL fills them. */
-import { wordTable } from '../../../lib/base';
-import { entry, type Database, type Row, type Table } from './database';
-import { SqlError } from './errors';
-import { kindOf } from './kinds';
+import { wordTable } from '../../../lib/base/index.ts';
+import { entry, type Database, type Row, type Table } from './database.ts';
+import { SqlError } from './errors.ts';
+import { kindOf } from './kinds.ts';
 
 export const PAGE = 8192;
 /** What stands before the rows of a page, and before and in each row. */

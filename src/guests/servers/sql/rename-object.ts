@@ -1,10 +1,10 @@
 /** ALTER VIEW, INDEX, SEQUENCE, TYPE, SCHEMA: another name, owner or schema. */
-import { wordTable } from '../../../lib/base';
-import { keyOf, withEntry, withTable, without, type Database } from './database';
-import { isTaken } from './define-table';
-import { SqlError, notSimulated, said } from './errors';
-import type { Of } from './statements';
-import type { Notice, Work } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import { keyOf, withEntry, withTable, without, type Database } from './database.ts';
+import { isTaken } from './define-table.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import type { Of } from './statements.ts';
+import type { Notice, Work } from './work.ts';
 
 type Place = 'views' | 'sequences' | 'enums' | 'types' | 'routines' | 'tables';
 const PLACES: Readonly<Record<string, readonly Place[]>> = wordTable({

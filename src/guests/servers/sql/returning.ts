@@ -1,9 +1,9 @@
 /** What a change comes to, and the rows that it was about. */
-import { compile } from './compile';
-import type { Row } from './database';
-import { outputItems } from './output-items';
-import type { ResultSet, Scope } from './scope';
-import type { SelectItem } from './statements';
+import { compile } from './compile.ts';
+import type { Row } from './database.ts';
+import { outputItems } from './output-items.ts';
+import type { ResultSet, Scope } from './scope.ts';
+import type { SelectItem } from './statements.ts';
 
 export interface Changed {
   readonly count: number;

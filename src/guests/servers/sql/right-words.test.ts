@@ -1,8 +1,8 @@
 /** What the real servers read is read here too, or is not simulated; it is never a syntax error. */
 import { expect, test } from 'vitest';
-import { SqlError } from './errors';
-import type { Dialect } from './lexeme';
-import { parseStatement } from './parser';
+import { SqlError } from './errors.ts';
+import type { Dialect } from './lexeme.ts';
+import { parseStatement } from './parser.ts';
 
 const RIGHT = {
   mysql: `

@@ -1,10 +1,10 @@
 /** Users of a PostgreSQL cluster: what they are, what they belong to, and what they may do. */
-import { wordTable } from '../../../lib/base';
-import type { Cluster, RoleFacts } from './cluster';
-import { entry, withEntry, without, type Grant } from './database';
-import { notSimulated, said } from './errors';
-import type { Of } from './statements';
-import type { Notice } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { Cluster, RoleFacts } from './cluster.ts';
+import { entry, withEntry, without, type Grant } from './database.ts';
+import { notSimulated, said } from './errors.ts';
+import type { Of } from './statements.ts';
+import type { Notice } from './work.ts';
 
 /** The one that made the cluster. */
 export const firstRole = ({ roles }: Cluster) => Object.keys(roles)[0] ?? 'postgres';

@@ -1,10 +1,10 @@
 /** Functions, procedures and triggers of PostgreSQL, and what calls them. */
-import type { Routine } from './database';
-import { notSimulated, said } from './errors';
-import { readExpression } from './expression-parser';
-import type { Call, RoutineName, Statement, Trigger } from './statements';
-import type { TokenReader } from './token-reader';
-import { readType } from './type-reader';
+import type { Routine } from './database.ts';
+import { notSimulated, said } from './errors.ts';
+import { readExpression } from './expression-parser.ts';
+import type { Call, RoutineName, Statement, Trigger } from './statements.ts';
+import type { TokenReader } from './token-reader.ts';
+import { readType } from './type-reader.ts';
 
 type Argument = Routine['args'][number];
 

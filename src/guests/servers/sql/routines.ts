@@ -1,22 +1,22 @@
 /** Functions and procedures that somebody made: found by their arguments, and called. */
-import { Nesting } from '../../../lib/base';
-import { castTo } from './conversion';
-import { fieldsOfType } from './compile';
-import { entry, keyOf, withEntry, without, type Row, type Routine } from './database';
-import { SqlError, notSimulated, said } from './errors';
-import { isNumber, kindOf } from './kinds';
-import { splitStatements } from './lexer';
-import { rowItems, rowText } from './lists';
-import { parseExpression, parseStatement } from './parser';
-import { Runner } from './plpgsql';
-import { parseBody, type Block } from './plpgsql-parser';
-import { Variables, rowOfTable } from './plpgsql-variables';
-import { outermost, valueOf } from './query';
-import type { ResultColumn, ResultSet } from './scope';
-import type { Call, Of, SqlValue, Statement, Trigger } from './statements';
-import { textOf } from './text-of';
-import type { Fired } from './triggers';
-import type { Hooks, Notice, Routine as Callable, Work } from './work';
+import { Nesting } from '../../../lib/base/index.ts';
+import { castTo } from './conversion.ts';
+import { fieldsOfType } from './compile.ts';
+import { entry, keyOf, withEntry, without, type Row, type Routine } from './database.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import { splitStatements } from './lexer.ts';
+import { rowItems, rowText } from './lists.ts';
+import { parseExpression, parseStatement } from './parser.ts';
+import { Runner } from './plpgsql.ts';
+import { parseBody, type Block } from './plpgsql-parser.ts';
+import { Variables, rowOfTable } from './plpgsql-variables.ts';
+import { outermost, valueOf } from './query.ts';
+import type { ResultColumn, ResultSet } from './scope.ts';
+import type { Call, Of, SqlValue, Statement, Trigger } from './statements.ts';
+import { textOf } from './text-of.ts';
+import type { Fired } from './triggers.ts';
+import type { Hooks, Notice, Routine as Callable, Work } from './work.ts';
 
 type CarryOut = (statement: Statement) => {
   readonly result?: ResultSet;

@@ -1,7 +1,7 @@
 /** Rows as values: `ROW(1, 2)`, and a table's name that stands for its whole row. */
-import { jsonOfValue } from './json';
-import { rowItems, rowText } from './lists';
-import type { Frame, Typed } from './scope';
+import { jsonOfValue } from './json.ts';
+import { rowItems, rowText } from './lists.ts';
+import type { Frame, Typed } from './scope.ts';
 
 /** A row as JSON; anything else stays what it is. */
 export function jsonOfRow(value: Typed): Typed {

@@ -4,7 +4,7 @@
  *
  * Knowingly different: the real server rewrites the statement, and says how many rows its last part has changed.
  */
-import { compareText } from '../../../lib/go-compat';
+import { compareText } from '../../../lib/go-compat/index.ts';
 import {
   entry,
   keyOf,
@@ -13,12 +13,12 @@ import {
   without,
   type Database,
   type Table,
-} from './database';
-import { said } from './errors';
-import { parseExpression, parseQuery, parseStatement } from './parser';
-import { runQuery } from './query';
-import type { Of, Trigger } from './statements';
-import type { Notice, Work } from './work';
+} from './database.ts';
+import { said } from './errors.ts';
+import { parseExpression, parseQuery, parseStatement } from './parser.ts';
+import { runQuery } from './query.ts';
+import type { Of, Trigger } from './statements.ts';
+import type { Notice, Work } from './work.ts';
 
 export function createRule(statement: Of<'create-rule'>, work: Work): void {
   const { table: of, rule, replaces } = statement;

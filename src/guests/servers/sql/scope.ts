@@ -1,8 +1,8 @@
 /** What names mean in a statement, and the rows that values are made of. */
-import type { Database, Row } from './database';
-import { SqlError, notSimulated } from './errors';
-import type { Expression, Query, SqlValue, Window } from './statements';
-import type { Work } from './work';
+import type { Database, Row } from './database.ts';
+import { SqlError, notSimulated } from './errors.ts';
+import type { Expression, Query, SqlValue, Window } from './statements.ts';
+import type { Work } from './work.ts';
 
 /** One row, or a group of them with the first one standing for all. */
 export interface Frame {

@@ -1,6 +1,6 @@
 /** Names without a schema mean what the search path finds first; temporary tables come before all. */
-import type { Database } from './database';
-import type { Statement, TableName } from './statements';
+import type { Database } from './database.ts';
+import type { Statement, TableName } from './statements.ts';
 
 export interface Path {
   /** Of temporary tables: `pg_temp_3`. */

@@ -1,17 +1,17 @@
 /** SELECT: conditions, groups, windows, order, what is given once only. */
-import { isAggregate } from './aggregates';
-import { equalityKey } from './collation';
-import { withAliases } from './aliases';
-import { isCertain } from './certain';
-import { isTrue } from './comparison';
-import { compile, condition } from './compile';
-import type { Row } from './database';
-import { said } from './errors';
-import { groupedBy, groupsOf } from './grouping';
-import { atExtreme, inKeyOrder, onlyExtreme } from './grouping-sqlite';
-import { chosenRows, conjuncts } from './lookup';
-import { ordering } from './ordering';
-import { outputItems, type OutputItem } from './output-items';
+import { isAggregate } from './aggregates.ts';
+import { equalityKey } from './collation.ts';
+import { withAliases } from './aliases.ts';
+import { isCertain } from './certain.ts';
+import { isTrue } from './comparison.ts';
+import { compile, condition } from './compile.ts';
+import type { Row } from './database.ts';
+import { said } from './errors.ts';
+import { groupedBy, groupsOf } from './grouping.ts';
+import { atExtreme, inKeyOrder, onlyExtreme } from './grouping-sqlite.ts';
+import { chosenRows, conjuncts } from './lookup.ts';
+import { ordering } from './ordering.ts';
+import { outputItems, type OutputItem } from './output-items.ts';
 import {
   columnIndex,
   expressionKey,
@@ -20,11 +20,11 @@ import {
   type Scope,
   type Typed,
   type WindowUse,
-} from './scope';
-import { planSource } from './sources';
-import type { Expression, Order, Query, SelectCore, SqlValue } from './statements';
-import { textOf } from './text-of';
-import type { Work } from './work';
+} from './scope.ts';
+import { planSource } from './sources.ts';
+import type { Expression, Order, Query, SelectCore, SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 /** ORDER BY and GROUP BY may name an output column, or its number. */
 function meantItem(value: Expression, items: readonly OutputItem[], clause: string): Expression {

@@ -1,6 +1,6 @@
 /** How many rows a condition is taken to leave, where nobody has looked at the table. */
-import type { Table } from './database';
-import type { Expression } from './statements';
+import type { Table } from './database.ts';
+import type { Expression } from './statements.ts';
 
 const EQUAL = 200;
 const MATCH = 0.005;

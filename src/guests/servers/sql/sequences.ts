@@ -1,9 +1,9 @@
 /** Sequences: made, changed, begun again. */
-import { wordTable } from '../../../lib/base';
-import { entry, keyOf, withEntry, type Sequence } from './database';
-import { SqlError, said } from './errors';
-import type { SequenceOptions, TableName } from './statements';
-import type { Work } from './work';
+import { wordTable } from '../../../lib/base/index.ts';
+import { entry, keyOf, withEntry, type Sequence } from './database.ts';
+import { SqlError, said } from './errors.ts';
+import type { SequenceOptions, TableName } from './statements.ts';
+import type { Work } from './work.ts';
 
 const MOST: Readonly<Record<string, number>> = wordTable({
   smallint: 32_767,

@@ -1,19 +1,19 @@
 /** Functions that give several rows: generate_series, unnest and their like, in FROM or among the items. */
-import { coerce } from './coercion';
-import type { Row } from './database';
-import { instantOf, instantText, later, spanOf } from './dates';
-import { SqlError, notSimulated, said } from './errors';
-import { fieldsOf, parseJson, shownNode } from './json';
-import { isNumber, kindOf } from './kinds';
-import { flatItems, listText, rowText } from './lists';
-import { meantAs } from './conversion';
-import type { Compile } from './ordering';
-import { patternOf } from './regular-expressions';
-import type { Frame, Plan, ResultColumn, Scope, Typed } from './scope';
-import { taken } from './signatures';
-import type { Call, SqlValue } from './statements';
-import { textOf } from './text-of';
-import type { Work } from './work';
+import { coerce } from './coercion.ts';
+import type { Row } from './database.ts';
+import { instantOf, instantText, later, spanOf } from './dates.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { fieldsOf, parseJson, shownNode } from './json.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import { flatItems, listText, rowText } from './lists.ts';
+import { meantAs } from './conversion.ts';
+import type { Compile } from './ordering.ts';
+import { patternOf } from './regular-expressions.ts';
+import type { Frame, Plan, ResultColumn, Scope, Typed } from './scope.ts';
+import { taken } from './signatures.ts';
+import type { Call, SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 const NAMES = new Set([
   'generate_series',

@@ -1,6 +1,6 @@
 /** MySQL changes rows of one table among several: the others stand beside it, as behind FROM or USING. */
-import { notSimulated } from './errors';
-import type { Expression, Source, TableName } from './statements';
+import { notSimulated } from './errors.ts';
+import type { Expression, Source, TableName } from './statements.ts';
 
 export interface Apart {
   readonly table: TableName;

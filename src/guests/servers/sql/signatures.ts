@@ -2,8 +2,8 @@
  * What PostgreSQL's functions take. A call that fits none of the lines of its function does not exist for it.
  * One letter an argument; what stands behind `?` may be left out, `*` repeats the last one.
  */
-import { wordTable } from '../../../lib/base';
-import { kindOf } from './kinds';
+import { wordTable } from '../../../lib/base/index.ts';
+import { kindOf } from './kinds.ts';
 
 /** Letters of types, and what may stand in their place without a cast. */
 const LETTERS: Readonly<Record<string, readonly [type: string, fits: RegExp]>> = wordTable({

@@ -1,14 +1,14 @@
 /** What FROM names: tables, views, queries, and their joins. */
-import { compile } from './compile';
-import { entry, keyOf, type Database, type Row, type Table } from './database';
-import { SqlError } from './errors';
-import { planJoin } from './joins';
-import { parseQuery } from './parser';
-import { familyOf, partsOf } from './families';
-import { planSetFunction } from './set-functions';
-import type { Frame, Plan, Scope, ScopeColumn } from './scope';
-import type { Expression, Source, TableName } from './statements';
-import { systemTable } from './system-tables';
+import { compile } from './compile.ts';
+import { entry, keyOf, type Database, type Row, type Table } from './database.ts';
+import { SqlError } from './errors.ts';
+import { planJoin } from './joins.ts';
+import { parseQuery } from './parser.ts';
+import { familyOf, partsOf } from './families.ts';
+import { planSetFunction } from './set-functions.ts';
+import type { Frame, Plan, Scope, ScopeColumn } from './scope.ts';
+import type { Expression, Source, TableName } from './statements.ts';
+import { systemTable } from './system-tables.ts';
 
 export interface SourcePlan {
   readonly columns: readonly ScopeColumn[];

@@ -1,13 +1,13 @@
 /** Whatever is typed, a statement is carried out or refused; nothing else comes of it. */
-import { fc } from '../../../testing/properties';
+import { fc } from '../../../testing/properties.ts';
 import { expect, test } from 'vitest';
-import { EMPTY_DATABASE, type Database } from './database';
-import { SqlError } from './errors';
-import { execute } from './execute';
-import type { Dialect } from './lexeme';
-import { splitStatements } from './lexer';
-import { parseStatement } from './parser';
-import type { Surroundings } from './work';
+import { EMPTY_DATABASE, type Database } from './database.ts';
+import { SqlError } from './errors.ts';
+import { execute } from './execute.ts';
+import type { Dialect } from './lexeme.ts';
+import { splitStatements } from './lexer.ts';
+import { parseStatement } from './parser.ts';
+import type { Surroundings } from './work.ts';
 
 const WORDS =
   "select insert into update delete from t u where a b = < ( ) , ; * 1 2.5 'x' null not and or in as is " +

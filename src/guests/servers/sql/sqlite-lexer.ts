@@ -1,6 +1,6 @@
 /** The words of SQLite's SQL, as its tokenizer (tokenize.c) reads them. */
-import { lexeme, matchAt, quoteEnd, type Lexeme } from './lexeme';
-import { blobOf } from './sqlite-values';
+import { lexeme, matchAt, quoteEnd, type Lexeme } from './lexeme.ts';
+import { blobOf } from './sqlite-values.ts';
 
 const BLANK = /(?:[ \t\n\f\r]+|--[^\n]*)+/y;
 const NUMBER = /0x[0-9a-f]+|(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?/iy;

@@ -1,8 +1,8 @@
 /** What SQLite alone writes in a statement: types that are only a wish, and its own options. */
-import { notSimulated } from './errors';
-import type { ColumnDefinition, Constraint } from './statements';
-import type { TokenReader } from './token-reader';
-import type { TypeName } from './type-reader';
+import { notSimulated } from './errors.ts';
+import type { ColumnDefinition, Constraint } from './statements.ts';
+import type { TokenReader } from './token-reader.ts';
+import type { TypeName } from './type-reader.ts';
 
 /** Words that a column's constraints begin with, so that they belong to no type. */
 const BEHIND =

@@ -1,13 +1,13 @@
 /** One statement on a database of SQLite: its parameters, its pragmas, and what it comes to. */
-import { EMPTY_DATABASE, entry, keyOf, withEntry, type Database } from './database';
-import { SqlError, notSimulated } from './errors';
-import { execute } from './execute';
-import { tokensOf } from './lexer';
-import { parseStatement } from './parser';
-import type { ResultSet } from './scope';
-import { foreignKeys, tableInfo, textKey } from './sqlite-schema';
-import { sqliteFailure, type SqliteFailure } from './sqlite-words';
-import type { Statement, SqlValue, TableName } from './statements';
+import { EMPTY_DATABASE, entry, keyOf, withEntry, type Database } from './database.ts';
+import { SqlError, notSimulated } from './errors.ts';
+import { execute } from './execute.ts';
+import { tokensOf } from './lexer.ts';
+import { parseStatement } from './parser.ts';
+import type { ResultSet } from './scope.ts';
+import { foreignKeys, tableInfo, textKey } from './sqlite-schema.ts';
+import { sqliteFailure, type SqliteFailure } from './sqlite-words.ts';
+import type { Statement, SqlValue, TableName } from './statements.ts';
 
 export interface SqliteState {
   readonly database: Database;

@@ -1,8 +1,8 @@
 /** What SQLite tells of its tables: `sqlite_master`, and the pragmas that ask for one. */
-import { entry, type Database, type Table } from './database';
-import type { ResultSet } from './scope';
-import type { SqlValue } from './statements';
-import type { Work } from './work';
+import { entry, type Database, type Table } from './database.ts';
+import type { ResultSet } from './scope.ts';
+import type { SqlValue } from './statements.ts';
+import type { Work } from './work.ts';
 
 const columns = (names: string, numbers: string) =>
   names.split(' ').map((name) => ({

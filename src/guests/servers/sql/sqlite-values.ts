@@ -3,9 +3,9 @@
  * Types here are the preference: `bigint` for INTEGER and NUMERIC, `double precision`, `text`,
  * and `unknown` for none.
  */
-import { compareTexts } from './collation';
-import { isNumber, kindOf } from './kinds';
-import type { SqlValue } from './statements';
+import { compareTexts } from './collation.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import type { SqlValue } from './statements.ts';
 
 /** Begins the text that stands for bytes; no text of a program can hold half a pair. */
 const BLOB = '\ud800';

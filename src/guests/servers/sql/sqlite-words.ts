@@ -1,6 +1,6 @@
 /** SQLite's own sentences for what goes wrong, and the class that Python raises. */
-import type { SqlError } from './errors';
-import { functionNamed } from './functions';
+import type { SqlError } from './errors.ts';
+import { functionNamed } from './functions.ts';
 
 export interface SqliteFailure {
   readonly type: 'OperationalError' | 'IntegrityError' | 'NotSupportedError';

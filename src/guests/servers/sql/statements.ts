@@ -1,6 +1,12 @@
 /** Statements and expressions as data. */
-import type { MadeType, Routine } from './database';
-import type { Bounds, ColumnDefinition, Constraint, Partition, TableChange } from './definitions';
+import type { MadeType, Routine } from './database.ts';
+import type {
+  Bounds,
+  ColumnDefinition,
+  Constraint,
+  Partition,
+  TableChange,
+} from './definitions.ts';
 
 export type {
   Action,
@@ -10,7 +16,7 @@ export type {
   Constraint,
   Partition,
   TableChange,
-} from './definitions';
+} from './definitions.ts';
 
 export type SqlValue = string | number | boolean | null;
 

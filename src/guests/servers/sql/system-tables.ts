@@ -1,12 +1,12 @@
 /** Tables that describe the database. */
-import type { Database } from './database';
-import { notSimulated } from './errors';
-import { postgresTable } from './postgres-catalog';
-import type { ResultSet } from './scope';
-import { sqliteTable } from './sqlite-schema';
-import type { SqlValue, TableName } from './statements';
-import type { Work } from './work';
-import type { Cluster } from './cluster';
+import type { Database } from './database.ts';
+import { notSimulated } from './errors.ts';
+import { postgresTable } from './postgres-catalog.ts';
+import type { ResultSet } from './scope.ts';
+import { sqliteTable } from './sqlite-schema.ts';
+import type { SqlValue, TableName } from './statements.ts';
+import type { Work } from './work.ts';
+import type { Cluster } from './cluster.ts';
 
 const texts = (names: string) => names.split(' ').map((name) => ({ name, type: 'text' }));
 

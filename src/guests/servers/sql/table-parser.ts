@@ -1,7 +1,7 @@
 /** CREATE TABLE and ALTER TABLE: columns, constraints, changes. */
-import { notSimulated } from './errors';
-import { readExpression } from './expression-parser';
-import { readQuery } from './query-parser';
+import { notSimulated } from './errors.ts';
+import { readExpression } from './expression-parser.ts';
+import { readQuery } from './query-parser.ts';
 import type {
   Action,
   Bounds,
@@ -13,10 +13,10 @@ import type {
   Of,
   Statement,
   TableChange,
-} from './statements';
-import { readKeyOptions, withRowid } from './sqlite-parser';
-import type { TokenReader } from './token-reader';
-import { readType } from './type-reader';
+} from './statements.ts';
+import { readKeyOptions, withRowid } from './sqlite-parser.ts';
+import type { TokenReader } from './token-reader.ts';
+import { readType } from './type-reader.ts';
 
 type CreateTable = Of<'create-table'>;
 

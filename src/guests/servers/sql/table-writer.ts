@@ -1,8 +1,8 @@
 /** Puts rows into a table and keeps its promises: required columns, checks, keys, rows that it refers to. */
-import { equalityKey } from './collation';
-import { coerce } from './coercion';
-import { comparerOf } from './comparison';
-import { compile } from './compile';
+import { equalityKey } from './collation.ts';
+import { coerce } from './coercion.ts';
+import { comparerOf } from './comparison.ts';
+import { compile } from './compile.ts';
 import {
   entry,
   withTable,
@@ -11,16 +11,16 @@ import {
   type Key,
   type Row,
   type Table,
-} from './database';
-import { SqlError, said } from './errors';
-import { parseExpression } from './parser';
-import { outermost } from './query';
-import type { Frame, Scope, Typed } from './scope';
-import { tableColumns } from './sources';
-import { sqliteKey } from './sqlite-values';
-import type { SqlValue } from './statements';
-import { shownText, textOf } from './text-of';
-import type { Work } from './work';
+} from './database.ts';
+import { SqlError, said } from './errors.ts';
+import { parseExpression } from './parser.ts';
+import { outermost } from './query.ts';
+import type { Frame, Scope, Typed } from './scope.ts';
+import { tableColumns } from './sources.ts';
+import { sqliteKey } from './sqlite-values.ts';
+import type { SqlValue } from './statements.ts';
+import { shownText, textOf } from './text-of.ts';
+import type { Work } from './work.ts';
 
 /** The values of some columns as one text; undefined if one is null, which equals nothing. */
 export function valuesKey(row: Row, places: readonly number[], work: Work): string | undefined {

@@ -1,5 +1,5 @@
 /** Values as PostgreSQL writes them. */
-import type { SqlValue } from './statements';
+import type { SqlValue } from './statements.ts';
 
 export function textOf(value: SqlValue): string {
   if (value === null) return '';

@@ -1,12 +1,12 @@
 /** What is reckoned with dates, times, spans, money and addresses. */
-import { wordTable } from '../../../lib/base';
-import { dateText, instantOf, instantText, later, spanBetween, spanOf, spanText } from './dates';
-import { calculate, postgresScale, rounded } from './decimal';
-import { isNumber, kindOf } from './kinds';
-import type { Operation, Sides } from './operators';
-import { addressNumber, moneyNumber, moneyText } from './other-types';
-import type { SqlValue } from './statements';
-import { textOf } from './text-of';
+import { wordTable } from '../../../lib/base/index.ts';
+import { dateText, instantOf, instantText, later, spanBetween, spanOf, spanText } from './dates.ts';
+import { calculate, postgresScale, rounded } from './decimal.ts';
+import { isNumber, kindOf } from './kinds.ts';
+import type { Operation, Sides } from './operators.ts';
+import { addressNumber, moneyNumber, moneyText } from './other-types.ts';
+import type { SqlValue } from './statements.ts';
+import { textOf } from './text-of.ts';
 
 const DAY_US = 86_400_000_000;
 const us = (value: SqlValue) => instantOf(textOf(value)) ?? 0;

@@ -1,6 +1,6 @@
 /** How far the clocks of well-known places are from UTC, by the rules that have held since 2007. */
-import { wordTable } from '../../../lib/base';
-import { said } from './errors';
+import { wordTable } from '../../../lib/base/index.ts';
+import { said } from './errors.ts';
 
 const HOUR_US = 3_600_000_000;
 type Summer = 'us' | 'eu' | 'none';

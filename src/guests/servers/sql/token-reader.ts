@@ -1,10 +1,10 @@
 /** Goes along the words of a statement. */
-import { Nesting } from '../../../lib/base';
-import { SqlError, notSimulated, type SqlErrorKind } from './errors';
-import { RESERVED, UNREAD, UNREAD_PAIRS } from './keywords';
-import type { Dialect, Token } from './lexeme';
-import { tokensOf } from './lexer';
-import type { Expression, Named, Of, Order, Query, TableName, Window } from './statements';
+import { Nesting } from '../../../lib/base/index.ts';
+import { SqlError, notSimulated, type SqlErrorKind } from './errors.ts';
+import { RESERVED, UNREAD, UNREAD_PAIRS } from './keywords.ts';
+import type { Dialect, Token } from './lexeme.ts';
+import { tokensOf } from './lexer.ts';
+import type { Expression, Named, Of, Order, Query, TableName, Window } from './statements.ts';
 
 /** Levels of parentheses and of what else holds itself. */
 const DEPTH_MAX = 200;

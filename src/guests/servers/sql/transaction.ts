@@ -2,10 +2,10 @@
  * BEGIN, COMMIT, ROLLBACK and savepoints. A transaction works on data of its own, into which comes what others
  * commit meanwhile; at its end the changes go to all.
  */
-import { withSequences, type Database, type Deferred } from './database';
-import { said } from './errors';
-import { merged } from './merge';
-import type { Of } from './statements';
+import { withSequences, type Database, type Deferred } from './database.ts';
+import { said } from './errors.ts';
+import { merged } from './merge.ts';
+import type { Of } from './statements.ts';
 
 interface Savepoint {
   readonly name: string;

@@ -1,14 +1,14 @@
 /** Triggers: functions that are called when rows change. */
-import { compareText } from '../../../lib/go-compat';
-import { compile } from './compile';
-import { entry, keyOf, tableNamed, withTable, type Row, type Table } from './database';
-import { notSimulated, said } from './errors';
-import { parseExpression } from './parser';
-import { outermost } from './query';
-import { runRule, runTrigger } from './routines';
-import { tableColumns } from './sources';
-import type { Of, Trigger } from './statements';
-import type { Notice, Work } from './work';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { compile } from './compile.ts';
+import { entry, keyOf, tableNamed, withTable, type Row, type Table } from './database.ts';
+import { notSimulated, said } from './errors.ts';
+import { parseExpression } from './parser.ts';
+import { outermost } from './query.ts';
+import { runRule, runTrigger } from './routines.ts';
+import { tableColumns } from './sources.ts';
+import type { Of, Trigger } from './statements.ts';
+import type { Notice, Work } from './work.ts';
 
 export function createTrigger(statement: Of<'create-trigger'>, work: Work): void {
   const { table: of, trigger, replaces } = statement;

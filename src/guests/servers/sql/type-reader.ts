@@ -1,8 +1,8 @@
 /** Names of types, as both databases write them. */
-import { wordTable } from '../../../lib/base';
-import { notSimulated } from './errors';
-import { sqliteType } from './sqlite-parser';
-import type { TokenReader } from './token-reader';
+import { wordTable } from '../../../lib/base/index.ts';
+import { notSimulated } from './errors.ts';
+import { sqliteType } from './sqlite-parser.ts';
+import type { TokenReader } from './token-reader.ts';
 
 export interface TypeName {
   /** In PostgreSQL's words. */

@@ -1,13 +1,13 @@
 /** Functions that look through a window: OVER, its partitions, its order and its frame. */
-import { wordTable } from '../../../lib/base';
-import { isAggregate } from './aggregates';
-import { comparerOf } from './comparison';
-import { SqlError, notSimulated, said } from './errors';
-import { operation } from './operators';
-import { groupBy, ordering, type Compile } from './ordering';
-import { overRows, type OverRows } from './compile-aggregate';
-import type { Frame, Scope, Typed } from './scope';
-import type { Bound, Call, Order, SqlValue, Window, WindowFrame } from './statements';
+import { wordTable } from '../../../lib/base/index.ts';
+import { isAggregate } from './aggregates.ts';
+import { comparerOf } from './comparison.ts';
+import { SqlError, notSimulated, said } from './errors.ts';
+import { operation } from './operators.ts';
+import { groupBy, ordering, type Compile } from './ordering.ts';
+import { overRows, type OverRows } from './compile-aggregate.ts';
+import type { Frame, Scope, Typed } from './scope.ts';
+import type { Bound, Call, Order, SqlValue, Window, WindowFrame } from './statements.ts';
 
 /** Functions of a window alone, and how many arguments they take at least and at most. */
 const OWN: Readonly<Record<string, readonly [least: number, most: number]>> = wordTable({

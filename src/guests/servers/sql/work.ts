@@ -1,14 +1,14 @@
 /** What a statement works on while it is carried out, and what it may cost. */
-import { Nesting } from '../../../lib/base';
-import type { AdvisoryLock } from './advisory-locks';
-import type { Collation } from './collation';
-import type { Database, Deferred, ForeignKey } from './database';
-import { SqlError, notSimulated } from './errors';
-import type { Dialect } from './lexeme';
-import type { Cluster } from './cluster';
-import type { Check } from './roles';
-import type { Plan, ResultColumn, ResultSet, Scope } from './scope';
-import type { Call, Statement, SqlValue } from './statements';
+import { Nesting } from '../../../lib/base/index.ts';
+import type { AdvisoryLock } from './advisory-locks.ts';
+import type { Collation } from './collation.ts';
+import type { Database, Deferred, ForeignKey } from './database.ts';
+import { SqlError, notSimulated } from './errors.ts';
+import type { Dialect } from './lexeme.ts';
+import type { Cluster } from './cluster.ts';
+import type { Check } from './roles.ts';
+import type { Plan, ResultColumn, ResultSet, Scope } from './scope.ts';
+import type { Call, Statement, SqlValue } from './statements.ts';
 
 /** What a statement can ask of its surroundings. */
 export interface Surroundings {

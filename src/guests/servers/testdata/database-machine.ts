@@ -1,9 +1,9 @@
 /** A machine on which a database server runs, for tests of its clients. */
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { TestMachine } from '../../../docker/engine/testdata/test-machine';
-import type { Program } from '../../../linux/kernel';
-import { majorOf } from '../postgres/data-directory';
-import { newCluster } from '../sql/cluster';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { TestMachine } from '../../../docker/engine/testdata/test-machine.ts';
+import type { Program } from '../../../linux/kernel/index.ts';
+import { majorOf } from '../postgres/data-directory.ts';
+import { newCluster } from '../sql/cluster.ts';
 
 const SERVER_UID = 999;
 

@@ -4,9 +4,9 @@
  * Known differences: there are no colors, a conflict doesn't list its containers, and versions 3.0 to 3.1.1
  * really log to stderr.
  */
-import { normalName, traefikMajor, type TraefikProblem } from '../../../api';
-import { sys, type Sys } from '../../../linux/kernel';
-import type { Options } from './options';
+import { normalName, traefikMajor, type TraefikProblem } from '../../../api/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import type { Options } from './options.ts';
 
 export interface LogEntry {
   readonly error?: string;

@@ -1,6 +1,6 @@
 /** The flags of traefik, versions 2 and 3, as far as they are simulated. */
-import { pinnedClientOf, traefikMajor, traefikProvider } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
+import { pinnedClientOf, traefikMajor, traefikProvider } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
 
 interface EntryPoint {
   readonly name: string;

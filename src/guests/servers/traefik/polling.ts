@@ -1,10 +1,10 @@
 /** Traefik's background work: polling for containers or tasks, and checking the health of servers. */
-import { SECOND_US, decodeUtf8 } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
-import type { Memory } from '../coroutine';
-import { logError } from './log';
-import { durationOf, type Options } from './options';
-import { findRoutes, type Routes } from './provider';
+import { SECOND_US, decodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import type { Memory } from '../coroutine.ts';
+import { logError } from './log.ts';
+import { durationOf, type Options } from './options.ts';
+import { findRoutes, type Routes } from './provider.ts';
 
 export interface Kept {
   readonly routes: Routes;

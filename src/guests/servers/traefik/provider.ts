@@ -13,13 +13,13 @@ import {
   type EvidenceOf,
   type TraefikConfig,
   type TraefikSetup,
-} from '../../../api';
-import { english } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
-import { reportIgnored } from '../ignored-settings';
-import { entriesFor, type LogEntry } from './log';
-import type { Options } from './options';
-import { listWorkloads, type Instance, type Workload } from './workloads';
+} from '../../../api/index.ts';
+import { english } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import { entriesFor, type LogEntry } from './log.ts';
+import type { Options } from './options.ts';
+import { listWorkloads, type Instance, type Workload } from './workloads.ts';
 
 type Stray = EvidenceOf<'route-ambiguous'>['fact'];
 

@@ -1,6 +1,6 @@
 /** Traefik's static configuration as flags. It comes from only one source: a file, else flags, else variables. */
-import { YamlDocuments, YamlError, type YamlNode } from '../../../lib/go-compat';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { YamlDocuments, YamlError, type YamlNode } from '../../../lib/go-compat/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
 
 export const CONFIG_FILES = ['yml', 'yaml', 'toml'].flatMap((type) => [
   `/etc/traefik/traefik.${type}`,

@@ -6,9 +6,9 @@
  * After `chaos placeholder apps`, it reads its static configuration from any source, and skips with a notice what
  * it lacks. TLS routers take the requests that `chaos traffic` marks as HTTPS.
  */
-import { APP_HEADERS, type TraefikRouter } from '../../../api';
-import { SECOND_US, concatBytes, deepFreeze, encodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { APP_HEADERS, type TraefikRouter } from '../../../api/index.ts';
+import { SECOND_US, concatBytes, deepFreeze, encodeUtf8 } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
 import {
   catchSignals,
   keepsAlive,
@@ -18,15 +18,15 @@ import {
   type HttpResponse,
   type Memory,
   type ServerState,
-} from '../http-server';
-import { UpstreamFault, ask, framed, type Answered, type Exchange } from '../upstream';
-import { logError, logFlagsLoaded, logRemovedOption, logUnknownField } from './log';
-import { API_PORT, hasRemovedOption, optionsOf, unknownField, type Options } from './options';
-import { findRoutes, type Routes } from './provider';
-import { checkServers, isHealthy, keep, keptIn, refresh, reload, type Kept } from './polling';
-import { CONFIG_FILES, staticConfig } from './static-config';
-import { isMatch, recordUnrouted } from './unrouted';
-import { reportIgnored, variablesMatching } from '../ignored-settings';
+} from '../http-server.ts';
+import { UpstreamFault, ask, framed, type Answered, type Exchange } from '../upstream.ts';
+import { logError, logFlagsLoaded, logRemovedOption, logUnknownField } from './log.ts';
+import { API_PORT, hasRemovedOption, optionsOf, unknownField, type Options } from './options.ts';
+import { findRoutes, type Routes } from './provider.ts';
+import { checkServers, isHealthy, keep, keptIn, refresh, reload, type Kept } from './polling.ts';
+import { CONFIG_FILES, staticConfig } from './static-config.ts';
+import { isMatch, recordUnrouted } from './unrouted.ts';
+import { reportIgnored, variablesMatching } from '../ignored-settings.ts';
 
 /** The defaults of `serversTransport`. */
 const TRANSPORT: Exchange = deepFreeze({

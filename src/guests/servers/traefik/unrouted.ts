@@ -5,12 +5,12 @@ import {
   normalName,
   pinnedClientOf,
   type RouteRefusal,
-} from '../../../api';
-import { sys, type Sys } from '../../../linux/kernel';
-import type { HttpRequest } from '../http-server';
-import type { Options } from './options';
-import type { Routes } from './provider';
-import { isVersionError, type Workload } from './workloads';
+} from '../../../api/index.ts';
+import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import type { HttpRequest } from '../http-server.ts';
+import type { Options } from './options.ts';
+import type { Routes } from './provider.ts';
+import { isVersionError, type Workload } from './workloads.ts';
 
 export function isMatch(rule: string, syntax: 2 | 3, request: HttpRequest): boolean {
   const test = TRAEFIK_RULES[syntax](rule);

@@ -1,16 +1,16 @@
 /** The containers or swarm services that Traefik lists through the Engine API. */
-import { decodeGoJson, recordOf } from '../../../lib/base';
+import { decodeGoJson, recordOf } from '../../../lib/base/index.ts';
 import {
   usesVirtualIp,
   type ContainerSummary,
   type Service,
   type Task,
   type TraefikWorkload,
-} from '../../../api';
-import type { Sys } from '../../../linux/kernel';
-import { DOCKER_SOCKET, askDocker } from '../docker-socket';
-import type { LogEntry } from './log';
-import type { Options } from './options';
+} from '../../../api/index.ts';
+import type { Sys } from '../../../linux/kernel/index.ts';
+import { DOCKER_SOCKET, askDocker } from '../docker-socket.ts';
+import type { LogEntry } from './log.ts';
+import type { Options } from './options.ts';
 
 /** A container, a running task or a virtual IP, with its address in each network. */
 export interface Instance {

@@ -2,9 +2,15 @@
  * socat: joins two streams, mostly a port that it listens on and another server. Models socat 1.7 for TCP,
  * sockets of the filesystem as the second address, and the standard streams.
  */
-import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { refuse } from '../../builders/stand-in';
-import { bindAddress } from '../socket-server';
+import {
+  errnoText,
+  SysError,
+  sys,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { refuse } from '../../builders/stand-in.ts';
+import { bindAddress } from '../socket-server.ts';
 
 /** Descriptors to read from and to write to. */
 type End = readonly [from: number, to: number];

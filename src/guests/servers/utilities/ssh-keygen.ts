@@ -11,11 +11,17 @@ import {
   encodeUtf8,
   toBase64,
   toHex,
-} from '../../../lib/base';
-import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { bytesOf, newKey } from '../../../lib/pki';
-import { err, optionsOf, out, refuse } from '../../builders/stand-in';
-import { findUser } from '../gosu';
+} from '../../../lib/base/index.ts';
+import {
+  errnoText,
+  SysError,
+  sys,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { bytesOf, newKey } from '../../../lib/pki/index.ts';
+import { err, optionsOf, out, refuse } from '../../builders/stand-in.ts';
+import { findUser } from '../gosu.ts';
 
 const number = (value: number) => bytesOf(BigInt(value), 4);
 function field(value: string | Uint8Array): Uint8Array {

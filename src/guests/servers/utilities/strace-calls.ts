@@ -4,14 +4,14 @@
  *
  * Knowingly different: there are no addresses, and structures show only what the kernel has of them.
  */
-import { encodeUtf8 } from '../../../lib/base';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
 import type {
   FileStat,
   OpenFlags,
   SocketAddress,
   Syscall,
   WaitStatus,
-} from '../../../linux/kernel';
+} from '../../../linux/kernel/index.ts';
 
 export interface CallText {
   readonly name: string;

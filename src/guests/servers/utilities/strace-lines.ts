@@ -1,7 +1,7 @@
 /** Makes strace's lines of what the kernel tells a tracer, and counts the calls (`syscall.c`). */
-import { errnoText, type Errno, type TraceEvent } from '../../../linux/kernel';
-import { textsOf, type CallText } from './strace-calls';
-import type { Counts } from './strace-summary';
+import { errnoText, type Errno, type TraceEvent } from '../../../linux/kernel/index.ts';
+import { textsOf, type CallText } from './strace-calls.ts';
+import type { Counts } from './strace-summary.ts';
 
 export interface Wishes {
   readonly follows: boolean;

@@ -1,5 +1,5 @@
 /** The table of `strace -c` (`count.c`). */
-import { compareText } from '../../../lib/go-compat';
+import { compareText } from '../../../lib/go-compat/index.ts';
 
 export interface Count {
   calls: number;

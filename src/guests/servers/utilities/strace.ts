@@ -11,12 +11,12 @@ import {
   sys,
   type ProcessStart,
   type Sys,
-} from '../../../linux/kernel';
-import { err, refuse } from '../../builders/stand-in';
-import { which } from '../which';
-import { callsNamed } from './strace-calls';
-import { Lines, type Seen, type Wishes } from './strace-lines';
-import { ORDERS, summaryText } from './strace-summary';
+} from '../../../linux/kernel/index.ts';
+import { err, refuse } from '../../builders/stand-in.ts';
+import { which } from '../which.ts';
+import { callsNamed } from './strace-calls.ts';
+import { Lines, type Seen, type Wishes } from './strace-lines.ts';
+import { ORDERS, summaryText } from './strace-summary.ts';
 
 const FEWER =
   "strace: these system calls come from Drydock's kernel. Real programs make more (brk, mmap, library loading),\n" +

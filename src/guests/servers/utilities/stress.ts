@@ -2,9 +2,15 @@
  * stress: workers that use processors and memory, for lessons about limits. Models stress 1.0.4 `stress.c`.
  * Knowingly different: no load on disks; the lines of `--verbose` are left out.
  */
-import { SECOND_US, wordTable } from '../../../lib/base';
-import { signalNumber, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { optionsOf, refuse } from '../../builders/stand-in';
+import { SECOND_US, wordTable } from '../../../lib/base/index.ts';
+import {
+  signalNumber,
+  SysError,
+  sys,
+  type ProcessStart,
+  type Sys,
+} from '../../../linux/kernel/index.ts';
+import { optionsOf, refuse } from '../../builders/stand-in.ts';
 
 interface Hog {
   readonly bytes: number;

@@ -1,5 +1,5 @@
 /** supervisord.conf and the files that it includes. Models Supervisor 4.2 `options.py`. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
 
 export type Section = Readonly<Record<string, string>>;
 

@@ -2,8 +2,8 @@
  * supervisord: several programs in one container, started again when they end. Models Supervisor 4.2 `process.py`.
  * Knowingly different: no supervisorctl, groups, events or several processes of one program; logs are not rotated.
  */
-import { SECOND_US } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
 import {
   SysError,
   sys,
@@ -11,11 +11,11 @@ import {
   type Signal,
   type Sys,
   type WaitStatus,
-} from '../../../linux/kernel';
-import { optionsOf, refuse } from '../../builders/stand-in';
-import { catchSignals } from '../http-server';
-import { which } from '../which';
-import { readSettings, variablesOf, wordsOf, type Section } from './supervisor-settings';
+} from '../../../linux/kernel/index.ts';
+import { optionsOf, refuse } from '../../builders/stand-in.ts';
+import { catchSignals } from '../http-server.ts';
+import { which } from '../which.ts';
+import { readSettings, variablesOf, wordsOf, type Section } from './supervisor-settings.ts';
 
 const PLACES = ['supervisord.conf', '/etc/supervisord.conf', '/etc/supervisor/supervisord.conf'];
 const AS_ROOT =

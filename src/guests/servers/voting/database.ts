@@ -1,5 +1,5 @@
 /** Where the voting application keeps its votes. */
-import type { Target } from '../postgres/connection';
+import type { Target } from '../postgres/connection.ts';
 
 export const DATABASE: Target = {
   host: 'db',

@@ -3,9 +3,9 @@
  *
  * Knowingly different: it counts when it is asked, and the page does not change by itself.
  */
-import { encodeUtf8, SECOND_US } from '../../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { node } from '../../javascript';
+import { encodeUtf8, SECOND_US } from '../../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { node } from '../../javascript/index.ts';
 import {
   NODE_HOOKS,
   catchSignals,
@@ -15,10 +15,10 @@ import {
   type HttpRequest,
   type HttpResponse,
   type ServerState,
-} from '../http-server';
-import { ask, connectTo } from '../postgres/connection';
-import { DATABASE } from './database';
-import { resultPage } from './pages';
+} from '../http-server.ts';
+import { ask, connectTo } from '../postgres/connection.ts';
+import { DATABASE } from './database.ts';
+import { resultPage } from './pages.ts';
 
 export function* votingResult(start: ProcessStart): Sys<number> {
   if (start.argv[1] !== 'server.js') return yield* node(start);

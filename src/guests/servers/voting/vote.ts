@@ -2,7 +2,7 @@
  * The front end of Docker's example voting application: a page with two buttons; a vote goes into a list
  * of redis. It runs under gunicorn, whose words its log has.
  */
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
 import {
   SysError,
   sys,
@@ -10,8 +10,8 @@ import {
   type Sys,
   isUnresolved,
   errnoText,
-} from '../../../linux/kernel';
-import { dial } from '../dial';
+} from '../../../linux/kernel/index.ts';
+import { dial } from '../dial.ts';
 import {
   catchSignals,
   httpDate,
@@ -20,10 +20,10 @@ import {
   type HttpRequest,
   type HttpResponse,
   type ServerState,
-} from '../http-server';
-import { askRedis } from '../redis/client';
-import { packed } from '../socket-server';
-import { votePage } from './pages';
+} from '../http-server.ts';
+import { askRedis } from '../redis/client.ts';
+import { packed } from '../socket-server.ts';
+import { votePage } from './pages.ts';
 
 interface Options {
   readonly a: string;

@@ -4,12 +4,12 @@
  *
  * Knowingly different: it looks once a second, not ten times.
  */
-import { SECOND_US } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { ask, connectTo } from '../postgres/connection';
-import { unpacked } from '../socket-server';
-import { askRedis, bulkText } from '../redis/client';
-import { DATABASE } from './database';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { ask, connectTo } from '../postgres/connection.ts';
+import { unpacked } from '../socket-server.ts';
+import { askRedis, bulkText } from '../redis/client.ts';
+import { DATABASE } from './database.ts';
 
 const TABLE =
   'CREATE TABLE IF NOT EXISTS votes (id VARCHAR(255) NOT NULL UNIQUE, vote VARCHAR(255) NOT NULL)';

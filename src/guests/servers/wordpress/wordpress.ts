@@ -4,9 +4,9 @@
  *
  * Everything else of WordPress says that it is not simulated.
  */
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { fileEnv } from '../file-env';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { fileEnv } from '../file-env.ts';
 import {
   PREFORK_HOOKS,
   catchSignals,
@@ -17,11 +17,11 @@ import {
   type HttpRequest,
   type HttpResponse,
   type ServerState,
-} from '../http-server';
-import { nameRemark, writeRemark } from '../apache/logs';
-import { open, run, socketFor } from '../mysql/connection';
-import { which } from '../which';
-import { ALREADY, INSTALL, INSTALLED, NO_DATABASE, blogPage } from './pages';
+} from '../http-server.ts';
+import { nameRemark, writeRemark } from '../apache/logs.ts';
+import { open, run, socketFor } from '../mysql/connection.ts';
+import { which } from '../which.ts';
+import { ALREADY, INSTALL, INSTALLED, NO_DATABASE, blogPage } from './pages.ts';
 
 type Env = ProcessStart['env'];
 

@@ -1,10 +1,10 @@
 /** Terminals in free play, which report the advice about each typed line. */
-import { inlineMachines } from '../../../bin/labs/inline-machines';
-import { InlineCluster } from '../../../host/inline';
-import { SECOND_US } from '../../../lib/base';
-import { commandFacts } from '../../../model';
-import { adviceOn, type Advice } from '../advise';
-import { fixFor, type AdvisedFix } from '../goal-fix';
+import { inlineMachines } from '../../../bin/labs/inline-machines.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { adviceOn, type Advice } from '../advise.ts';
+import { fixFor, type AdvisedFix } from '../goal-fix.ts';
 
 /** Advice as "KIND | COMMAND", or '' for none. A command for another node than node1 starts with its name. */
 export function summaryOf(advice: Advice | undefined, fix: AdvisedFix | undefined): string {

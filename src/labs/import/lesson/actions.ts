@@ -2,19 +2,19 @@
  * Writes a lesson's commands and files into its lab, with the commands that the lesson only assumes.
  * Untranslated: its messages are for lab authors.
  */
-import { isDockerLine, lessonCommands } from '../../commands/lesson-words';
-import { highlightsOf, type LineRange } from '../../lab/document';
-import { shellName } from '../../lab/lab';
-import type { LabText } from '../lab-text';
-import type { Segment } from './commands';
-import { Values } from './directives';
-import { Hosts } from './hosts';
-import { asCode } from './markup';
-import type { CommandsPiece, FilePiece, Piece } from './pieces';
-import { Places, type Placed } from './places';
-import { codeInfo } from './prose';
-import { givenNames, isTemplate } from './templates';
-import { Workplace, type Addition, type LessonHome } from './workplace';
+import { isDockerLine, lessonCommands } from '../../commands/lesson-words.ts';
+import { highlightsOf, type LineRange } from '../../lab/document.ts';
+import { shellName } from '../../lab/lab.ts';
+import type { LabText } from '../lab-text.ts';
+import type { Segment } from './commands.ts';
+import { Values } from './directives.ts';
+import { Hosts } from './hosts.ts';
+import { asCode } from './markup.ts';
+import type { CommandsPiece, FilePiece, Piece } from './pieces.ts';
+import { Places, type Placed } from './places.ts';
+import { codeInfo } from './prose.ts';
+import { givenNames, isTemplate } from './templates.ts';
+import { Workplace, type Addition, type LessonHome } from './workplace.ts';
 
 const PUSHES_TO_HUB = /^(?:docker|podman) (?:image )?push [^\s.:/]+\//;
 const PODMAN = String.raw`printf '#!/bin/sh\nexec docker "$@"\n' > /usr/local/bin/podman

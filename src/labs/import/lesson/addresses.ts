@@ -1,5 +1,5 @@
 /** Paths between a lesson's files. They are relative to the lesson's folder. */
-import { plainPath } from '../../format/paths';
+import { plainPath } from '../../format/paths.ts';
 
 /** In the order in which a folder's address tries them. */
 export const INDEX_PAGES = ['README.md', 'readme.md', 'index.md', '_index.md', 'index.mdx'];

@@ -1,8 +1,8 @@
 /** A page's notes, tabs and folded parts. A lab has them between a `::: KIND Label` line and a `:::` line. */
-import type { MarkdownNode } from '../../format/markdown-nodes';
-import { splitMarkdown, type Prose } from '../../format/markdown-split';
-import type { BoxKind } from '../../lab/document';
-import type { LabText } from '../lab-text';
+import type { MarkdownNode } from '../../format/markdown-nodes.ts';
+import { splitMarkdown, type Prose } from '../../format/markdown-split.ts';
+import type { BoxKind } from '../../lab/document.ts';
+import type { LabText } from '../lab-text.ts';
 
 export interface Box {
   readonly kind: BoxKind;

@@ -2,7 +2,7 @@
  * Finds the commands in a lesson's code block, and separates them from prompts, comments and printed output.
  * Untranslated: it has only patterns and program names.
  */
-import { indentOf, outdented } from './markup';
+import { indentOf, outdented } from './markup.ts';
 
 export interface Segment {
   readonly isCommand: boolean;

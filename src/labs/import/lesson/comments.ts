@@ -1,6 +1,6 @@
 /** The comments of template languages, which a site generator removes before anyone sees the page. */
-import { nearest } from '../../../lib/base';
-import { fenceAfter, type OpeningFence } from '../../format/fences';
+import { nearest } from '../../../lib/base/index.ts';
+import { fenceAfter, type OpeningFence } from '../../format/fences.ts';
 
 export const RAW = /\{%-? *(end)?raw *-?%\}/g;
 /** A Flask or Django template has Liquid's syntax. */

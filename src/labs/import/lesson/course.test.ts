@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { filesWanted, importLab } from '..';
-import { parseLab } from '../../format/read-lab';
-import { headingsOf, pagesOfLesson } from '../../lab/document';
-import type { Lab } from '../../lab/lab';
+import { filesWanted, importLab } from '../index.ts';
+import { parseLab } from '../../format/read-lab.ts';
+import { headingsOf, pagesOfLesson } from '../../lab/document.ts';
+import type { Lab } from '../../lab/lab.ts';
 
 type Files = Record<string, string>;
 const fence = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\`\n`;

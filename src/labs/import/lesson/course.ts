@@ -2,13 +2,13 @@
  * A lesson's files, read as its site reads them: its pages in order, with their includes.
  * Untranslated: its messages are for lab authors.
  */
-import { isMarkdown } from '../../format/paths';
-import { COURSE_MAX, plainPage, tooLong } from '../limits';
-import { LessonFiles, publishedPages } from './hidden';
-import { Includes, type Expanded } from './includes';
-import { contentsOf, isSummary, type Entry } from './order';
-import { pageOf } from './pages';
-import { Pictures } from './pictures';
+import { isMarkdown } from '../../format/paths.ts';
+import { COURSE_MAX, plainPage, tooLong } from '../limits.ts';
+import { LessonFiles, publishedPages } from './hidden.ts';
+import { Includes, type Expanded } from './includes.ts';
+import { contentsOf, isSummary, type Entry } from './order.ts';
+import { pageOf } from './pages.ts';
+import { Pictures } from './pictures.ts';
 
 /** A chapter's name is its title, or the file of the page that opens it. */
 export interface CoursePage extends Expanded, Pick<Entry, 'file' | 'chapters'> {

@@ -3,9 +3,9 @@
  * prose also describes containers and nodes. An author settles other cases with a comment.
  * Untranslated: it has only patterns.
  */
-import { promptAfter } from '../../commands/prompts';
-import { withoutFences } from '../../format/fences';
-import { sentencesOf } from './instructions';
+import { promptAfter } from '../../commands/prompts.ts';
+import { withoutFences } from '../../format/fences.ts';
+import { sentencesOf } from './instructions.ts';
 
 export interface Cues {
   /** The host as the lesson names it. */

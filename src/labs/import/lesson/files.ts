@@ -1,5 +1,5 @@
 /** The name of the file that a lesson's code block shows in full. Writing an excerpt would destroy the file. */
-import { conventionalName, NAMES } from '../shown-file';
+import { conventionalName, NAMES } from '../shown-file.ts';
 
 export interface CodeBlock {
   readonly language: string;

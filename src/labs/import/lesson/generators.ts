@@ -2,12 +2,12 @@
  * The site generators, each with its configuration files and its rules for the pages that it doesn't publish.
  * Untranslated: its messages are for lab authors.
  */
-import { folderOf, nameOf, pageAt, pathFrom } from './addresses';
-import { isIgnored, matchesGlob, withFolders } from './globs';
-import { whyHugoHides, type Heads } from './hugo';
-import { summaryEntries } from './order';
-import { flagOf, listOf, readSettings, settingsIn, textsOf, timeOf } from './settings';
-import type { Settings } from './settings';
+import { folderOf, nameOf, pageAt, pathFrom } from './addresses.ts';
+import { isIgnored, matchesGlob, withFolders } from './globs.ts';
+import { whyHugoHides, type Heads } from './hugo.ts';
+import { summaryEntries } from './order.ts';
+import { flagOf, listOf, readSettings, settingsIn, textsOf, timeOf } from './settings.ts';
+import type { Settings } from './settings.ts';
 
 export interface SitePage {
   /** Its path in the site's folder of pages. */

@@ -2,15 +2,15 @@
  * A course's repository without what its site hides: pages, template comments, and the files that only those use.
  * Untranslated: its messages are for lab authors.
  */
-import { encodeUtf8 } from '../../../lib/base';
-import { decodeTextFile } from '../../files';
-import { isMarkdown } from '../../format/paths';
-import { folderOf, nameOf } from './addresses';
-import { hiddenPages, NOT_IN_SITE, STANDARD_FILE } from './hidden';
-import { isHugoPage } from './hugo';
-import { publishedText } from './pages';
-import { isPicture } from './pictures';
-import { includedBy, referredToBy } from './references';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { decodeTextFile } from '../../files/index.ts';
+import { isMarkdown } from '../../format/paths.ts';
+import { folderOf, nameOf } from './addresses.ts';
+import { hiddenPages, NOT_IN_SITE, STANDARD_FILE } from './hidden.ts';
+import { isHugoPage } from './hugo.ts';
+import { publishedText } from './pages.ts';
+import { isPicture } from './pictures.ts';
+import { includedBy, referredToBy } from './references.ts';
 
 /** Docker finds these without being told their names. */
 const FOUND_BY_DOCKER = /^(Dockerfile|(docker-)?compose\.ya?ml|\.env|\.dockerignore)$/;

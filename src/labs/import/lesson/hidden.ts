@@ -2,17 +2,24 @@
  * The pages of a course that its own site generator doesn't publish. They may hold the answers.
  * Untranslated: its messages are for lab authors.
  */
-import { isMarkdown } from '../../format/paths';
-import { isPost } from '../posts';
-import { folderOf, isIndex, nameOf } from './addresses';
-import { textWithoutTemplateComments } from './comments';
-import { bookOf, siteOf, whyPartial, whyPostWaits, type Site, type SitePage } from './generators';
-import { withFolders } from './globs';
-import { whyHugoHides, whyNotBuilt } from './hugo';
-import { isSummary, summaryEntries } from './order';
-import { hasLabSyntax } from './pages';
-import { includedBy } from './references';
-import { flagOf, frontMatterIn, orgSettingsIn, type Settings } from './settings';
+import { isMarkdown } from '../../format/paths.ts';
+import { isPost } from '../posts.ts';
+import { folderOf, isIndex, nameOf } from './addresses.ts';
+import { textWithoutTemplateComments } from './comments.ts';
+import {
+  bookOf,
+  siteOf,
+  whyPartial,
+  whyPostWaits,
+  type Site,
+  type SitePage,
+} from './generators.ts';
+import { withFolders } from './globs.ts';
+import { whyHugoHides, whyNotBuilt } from './hugo.ts';
+import { isSummary, summaryEntries } from './order.ts';
+import { hasLabSyntax } from './pages.ts';
+import { includedBy } from './references.ts';
+import { flagOf, frontMatterIn, orgSettingsIn, type Settings } from './settings.ts';
 
 /** The reason for a file that isn't part of its site, such as the README beside `docs`. */
 export const NOT_IN_SITE = "it is outside the site's folder of pages";

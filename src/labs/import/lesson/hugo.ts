@@ -2,10 +2,10 @@
  * Hugo's rules for the pages that it doesn't publish.
  * Untranslated: its messages are for lab authors.
  */
-import { isMarkdown } from '../../format/paths';
-import { nameOf } from './addresses';
-import { matchesGlob, withFolders } from './globs';
-import { flagOf, listOf, settingsIn, textsOf, timeOf, type Settings } from './settings';
+import { isMarkdown } from '../../format/paths.ts';
+import { nameOf } from './addresses.ts';
+import { matchesGlob, withFolders } from './globs.ts';
+import { flagOf, listOf, settingsIn, textsOf, timeOf, type Settings } from './settings.ts';
 
 /** The front matter of a page, by its path in the site's folder of pages. */
 export type Heads = (path: string) => Settings | undefined;

@@ -1,5 +1,5 @@
 /** The ways in which site generators include one file in another. */
-import { folderOf, isOutside, pathFrom } from './addresses';
+import { folderOf, isOutside, pathFrom } from './addresses.ts';
 
 export interface Include {
   /** The file, and perhaps `:FIRST:LAST` or `:PART`. Empty for a line that only frames other includes. */

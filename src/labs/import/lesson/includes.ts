@@ -3,16 +3,16 @@
  * in code blocks. None of it may reach a terminal or a file.
  * Untranslated: its messages are for lab authors.
  */
-import { fenceAfter, openingFence, type OpeningFence } from '../../format/fences';
-import { isMarkdown } from '../../format/paths';
-import type { LabSource } from '../../lab/lab';
-import { COURSE_MAX, plainPage, tooLong } from '../limits';
-import { fenceFor } from '../markdown';
-import { IS_TEMPLATE, nearMissesIn, RAW, withoutTemplateComments } from './comments';
-import { includesIn, pathsOfInclude, type Include } from './include-forms';
-import { attributeOf, indentOf } from './markup';
-import { pageOf, type Page } from './pages';
-import { unknownMarkupIn } from './unknown-markup';
+import { fenceAfter, openingFence, type OpeningFence } from '../../format/fences.ts';
+import { isMarkdown } from '../../format/paths.ts';
+import type { LabSource } from '../../lab/lab.ts';
+import { COURSE_MAX, plainPage, tooLong } from '../limits.ts';
+import { fenceFor } from '../markdown.ts';
+import { IS_TEMPLATE, nearMissesIn, RAW, withoutTemplateComments } from './comments.ts';
+import { includesIn, pathsOfInclude, type Include } from './include-forms.ts';
+import { attributeOf, indentOf } from './markup.ts';
+import { pageOf, type Page } from './pages.ts';
+import { unknownMarkupIn } from './unknown-markup.ts';
 
 export interface Expanded {
   readonly lines: string[];

@@ -2,7 +2,7 @@
  * Instructions that an English lesson gives in a sentence instead of a code block.
  * Untranslated: it has only patterns.
  */
-import { startsWithProgram } from './commands';
+import { startsWithProgram } from './commands.ts';
 
 const ORDER =
   /\b(?:run|running|with|using|use|then|type|execute)(?: the| a)? `((?:docker|podman|apt-get|apt) [^`\n]+)`/gi;

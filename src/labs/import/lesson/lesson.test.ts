@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { importLab } from '..';
-import { parseLab } from '../../format/read-lab';
-import { textOf, type Lab } from '../../lab/lab';
+import { importLab } from '../index.ts';
+import { parseLab } from '../../format/read-lab.ts';
+import { textOf, type Lab } from '../../lab/lab.ts';
 
 const golden = (name: string) => readFileSync(`e2e/golden/${name}`, 'utf8');
 const WEEK = golden('lesson-1/week3.md');

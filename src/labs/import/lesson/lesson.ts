@@ -2,20 +2,20 @@
  * Importer for lessons in ordinary Markdown (docs/own-course.md). Several pages become one lab.
  * Untranslated: its messages are for lab authors.
  */
-import { readCollection } from '../../format/collection';
-import { isMarkdown } from '../../format/paths';
-import { stepTitleOf } from '../../lab/document';
-import type { LessonHeading } from '../../lab/lab';
-import { LabText, type Imported } from '../lab-text';
-import { Actions } from './actions';
-import { OpenBoxes } from './boxes';
-import { textWithoutTemplateComments } from './comments';
-import { readCourse, type Course, type CoursePage } from './course';
-import { placeOf, plainName } from './includes';
-import { hasSiteMarkup } from './markup';
-import { piecesOfPage, type Piece } from './pieces';
-import { codeInfo, PageProse } from './prose';
-import type { LessonHome } from './workplace';
+import { readCollection } from '../../format/collection.ts';
+import { isMarkdown } from '../../format/paths.ts';
+import { stepTitleOf } from '../../lab/document.ts';
+import type { LessonHeading } from '../../lab/lab.ts';
+import { LabText, type Imported } from '../lab-text.ts';
+import { Actions } from './actions.ts';
+import { OpenBoxes } from './boxes.ts';
+import { textWithoutTemplateComments } from './comments.ts';
+import { readCourse, type Course, type CoursePage } from './course.ts';
+import { placeOf, plainName } from './includes.ts';
+import { hasSiteMarkup } from './markup.ts';
+import { piecesOfPage, type Piece } from './pieces.ts';
+import { codeInfo, PageProse } from './prose.ts';
+import type { LessonHome } from './workplace.ts';
 
 const ENGINE = '29';
 

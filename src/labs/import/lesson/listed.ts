@@ -2,10 +2,10 @@
  * The pages of a course on a web server. A server can't list a folder, so only the navigation finds them.
  * Untranslated: its messages are for lab authors.
  */
-import { isMarkdown } from '../../format/paths';
-import { INDEX_PAGES, mayBePage, nameOf } from './addresses';
-import { FOLDER_NAVS, folderListing, isSummary, NAV_FILES, siteListing } from './order';
-import { hasLabSyntax } from './pages';
+import { isMarkdown } from '../../format/paths.ts';
+import { INDEX_PAGES, mayBePage, nameOf } from './addresses.ts';
+import { FOLDER_NAVS, folderListing, isSummary, NAV_FILES, siteListing } from './order.ts';
+import { hasLabSyntax } from './pages.ts';
 
 /** Resolves to undefined if there is no such file. */
 type Read = (path: string) => Promise<string | undefined>;

@@ -1,5 +1,5 @@
 /** The numbers of a lesson's list items. Authors often write "1." for each, and leave the counting to Markdown. */
-import type { Container, MarkdownNode } from '../../format/markdown-nodes';
+import type { Container, MarkdownNode } from '../../format/markdown-nodes.ts';
 
 const NUMBER = /^([ \t>]*)(\d+)(?=[.)])/;
 

@@ -2,11 +2,11 @@
  * The markup of site generators (Hugo, Jekyll, Docusaurus, Starlight, MkDocs, remark), reduced to Markdown.
  * Untranslated: it has only patterns.
  */
-import { fenceAfter, type OpeningFence } from '../../format/fences';
-import type { BoxKind } from '../../lab/document';
-import { withoutTags } from '../lab-text';
-import { fenceFor } from '../markdown';
-import type { Box } from './boxes';
+import { fenceAfter, type OpeningFence } from '../../format/fences.ts';
+import type { BoxKind } from '../../lab/document.ts';
+import { withoutTags } from '../lab-text.ts';
+import { fenceFor } from '../markdown.ts';
+import type { Box } from './boxes.ts';
 
 const COMPONENTS = 'Tabs?|TabItem|Steps?|Aside|Card|CardGrid|CodeGroup|Note|Tip|Warning|details';
 /** A line that opens or closes a tab, a note or a similar container. */

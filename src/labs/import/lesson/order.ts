@@ -3,9 +3,9 @@
  * Untranslated: its messages are for lab authors.
  */
 import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
-import { folderOf, isIndex, mayBePage, nameOf, pageAt, pathFrom } from './addresses';
-import { pageOf, type Page } from './pages';
-import { readSettings, textsOf } from './settings';
+import { folderOf, isIndex, mayBePage, nameOf, pageAt, pathFrom } from './addresses.ts';
+import { pageOf, type Page } from './pages.ts';
+import { readSettings, textsOf } from './settings.ts';
 
 /** A page's entry in the course's contents. */
 export interface Entry {

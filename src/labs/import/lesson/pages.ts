@@ -1,9 +1,9 @@
 /** The pages of a Markdown lesson: telling them from labs, and their front matter. */
-import { settingValue } from '../../format/setting-value';
-import { namesOf } from '../../format/vocabulary';
-import { fenceInfos } from '../markdown';
-import { textWithoutTemplateComments, withoutTemplateComments } from './comments';
-import { JSON_FRONT_MATTER } from './settings';
+import { settingValue } from '../../format/setting-value.ts';
+import { namesOf } from '../../format/vocabulary.ts';
+import { fenceInfos } from '../markdown.ts';
+import { textWithoutTemplateComments, withoutTemplateComments } from './comments.ts';
+import { JSON_FRONT_MATTER } from './settings.ts';
 
 export interface Page {
   readonly file: string;

@@ -2,11 +2,11 @@
  * The pictures that a lesson shows. The lab holds them as data URLs, so that it stays one file.
  * Untranslated: its messages are for lab authors.
  */
-import { toBase64 } from '../../../lib/base';
-import { decodeTextFile } from '../../files';
-import { IMAGE_DATA } from '../../lab/document';
-import type { LabText } from '../lab-text';
-import { urlOf } from './addresses';
+import { toBase64 } from '../../../lib/base/index.ts';
+import { decodeTextFile } from '../../files/index.ts';
+import { IMAGE_DATA } from '../../lab/document.ts';
+import type { LabText } from '../lab-text.ts';
+import { urlOf } from './addresses.ts';
 
 const TYPES = /\.(png|jpe?g|gif|webp|avif|svg)$/i;
 const INLINE = /data:image\/[\w+]+;base64,[\w+/=]+/g;

@@ -2,18 +2,18 @@
  * A lesson's page, split into headings, prose and the blocks that may hold commands or a file.
  * Untranslated: its messages are for lab authors.
  */
-import type { MarkdownNode } from '../../format/markdown-nodes';
-import type { Prose } from '../../format/markdown-split';
-import { nodesOf } from '../markdown';
-import { splitWithBoxes, type BoxPiece } from './boxes';
-import { segmentsOf, startsWithProgram, statementsOf, type Segment } from './commands';
-import { directivesIn, withMore, withoutDirectives, type Directives } from './directives';
-import { fileShown, fileUsed, type CodeBlock } from './files';
-import { placeOf, type Expanded } from './includes';
-import { commandsOrdered, isListedOrder } from './instructions';
-import { withItemNumbers } from './lists';
-import { indentOf, outdented, plainInline, withoutContainers } from './markup';
-import { isWindowsCommand, linesForWindows, WindowsParts } from './windows';
+import type { MarkdownNode } from '../../format/markdown-nodes.ts';
+import type { Prose } from '../../format/markdown-split.ts';
+import { nodesOf } from '../markdown.ts';
+import { splitWithBoxes, type BoxPiece } from './boxes.ts';
+import { segmentsOf, startsWithProgram, statementsOf, type Segment } from './commands.ts';
+import { directivesIn, withMore, withoutDirectives, type Directives } from './directives.ts';
+import { fileShown, fileUsed, type CodeBlock } from './files.ts';
+import { placeOf, type Expanded } from './includes.ts';
+import { commandsOrdered, isListedOrder } from './instructions.ts';
+import { withItemNumbers } from './lists.ts';
+import { indentOf, outdented, plainInline, withoutContainers } from './markup.ts';
+import { isWindowsCommand, linesForWindows, WindowsParts } from './windows.ts';
 
 export interface FilePiece {
   readonly kind: 'file';

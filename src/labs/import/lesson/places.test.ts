@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { importLab, type LessonHome } from '..';
-import { RandomStream } from '../../../lib/base';
-import { parseLab } from '../../format/read-lab';
-import { shellName, type LabCommand } from '../../lab/lab';
-import { isNested, missingAt, openersOf, type Missing } from '../../lab/place';
+import { importLab, type LessonHome } from '../index.ts';
+import { RandomStream } from '../../../lib/base/index.ts';
+import { parseLab } from '../../format/read-lab.ts';
+import { shellName, type LabCommand } from '../../lab/lab.ts';
+import { isNested, missingAt, openersOf, type Missing } from '../../lab/place.ts';
 
 /** A paragraph that starts with `$` is a code block, with `;` between its lines and without that first `$`. */
 function labOf(paragraphs: readonly string[], home?: LessonHome) {

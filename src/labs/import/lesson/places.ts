@@ -3,8 +3,8 @@
  * that an earlier command opened. An author's comment decides first, then the prompt, then the prose.
  * Untranslated: its messages are for lab authors.
  */
-import { mayHoldTerminal } from '../../commands/endless';
-import { isDockerLine } from '../../commands/lesson-words';
+import { mayHoldTerminal } from '../../commands/endless.ts';
+import { isDockerLine } from '../../commands/lesson-words.ts';
 import {
   endsPromptOf,
   leavesPrompt,
@@ -12,13 +12,13 @@ import {
   promptOpenedBy,
   startsShell,
   type Opened,
-} from '../../commands/prompts';
-import { shellName, type LabCommand, type LabShell } from '../../lab/lab';
-import { isStatement, startsWithProgram, type Segment } from './commands';
-import { readCues, type Cues } from './cues';
-import type { Directives } from './directives';
-import { joinsSwarm, type Hosts } from './hosts';
-import type { Piece } from './pieces';
+} from '../../commands/prompts.ts';
+import { shellName, type LabCommand, type LabShell } from '../../lab/lab.ts';
+import { isStatement, startsWithProgram, type Segment } from './commands.ts';
+import { readCues, type Cues } from './cues.ts';
+import type { Directives } from './directives.ts';
+import { joinsSwarm, type Hosts } from './hosts.ts';
+import type { Piece } from './pieces.ts';
 
 export interface Placed extends Pick<LabCommand, 'node' | 'slot' | 'text' | 'place' | 'isUnsure'> {
   readonly opens?: Opened | undefined;

@@ -1,9 +1,9 @@
 /** A lesson's prose as a lab keeps it: with its tables, keys, pictures, and the links that lead somewhere. */
-import { KEPT_TAGS } from '../../lab/document';
-import { rewritten } from '../markdown';
-import { folderOf, isIndex, pageAt, pathFrom } from './addresses';
-import { asCode, attributeOf, capitalized, plainInline } from './markup';
-import type { Pictures } from './pictures';
+import { KEPT_TAGS } from '../../lab/document.ts';
+import { rewritten } from '../markdown.ts';
+import { folderOf, isIndex, pageAt, pathFrom } from './addresses.ts';
+import { asCode, attributeOf, capitalized, plainInline } from './markup.ts';
+import type { Pictures } from './pictures.ts';
 
 const KEPT_TAG = new RegExp(String.raw`<(/?(?:${KEPT_TAGS.join('|')}))(?:[\s/][^<>]*)?>`, 'gi');
 const DEFINITION = /^ {0,3}\[([^[\]^]+)\]: *<?([^\s<>]+)/;

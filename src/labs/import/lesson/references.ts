@@ -1,6 +1,6 @@
 /** The files that a page includes, shows or links to. */
-import { folderOf, pathFrom } from './addresses';
-import { includesIn, pathsOfInclude } from './include-forms';
+import { folderOf, pathFrom } from './addresses.ts';
+import { includesIn, pathsOfInclude } from './include-forms.ts';
 
 /** The address in a link, a link's definition, an attribute, a script's import or a Liquid filter. */
 const ADDRESS =

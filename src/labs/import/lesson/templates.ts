@@ -1,5 +1,5 @@
 /** Detection of templates: commands with a part that the learner has to replace, such as `docker stop <id>`. */
-import { unquoted } from './commands';
+import { unquoted } from './commands.ts';
 
 const PLACEHOLDERS = [
   /<\p{L}(?:[\p{L}\d_ ./:|'-]{0,60}[\p{L}\d])?>/u,

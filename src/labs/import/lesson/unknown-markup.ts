@@ -1,5 +1,5 @@
 /** The markup of a site's own theme or plugins, which a lesson lists under "Not imported". */
-import { isContainer } from './markup';
+import { isContainer } from './markup.ts';
 
 /** Each has the markup's name as its group, and the form in which it is listed. */
 const FORMS: readonly (readonly [RegExp, string])[] = [

@@ -2,9 +2,9 @@
  * The variants of a lesson's commands for Windows shells, which the nodes don't have.
  * Untranslated: it has only patterns.
  */
-import type { MarkdownNode } from '../../format/markdown-nodes';
-import type { Box } from './boxes';
-import type { CodeBlock } from './files';
+import type { MarkdownNode } from '../../format/markdown-nodes.ts';
+import type { Box } from './boxes.ts';
+import type { CodeBlock } from './files.ts';
 
 const WINDOWS = /\b(?:windows|powershell|command prompt|cmd\.exe|git bash)\b/i;
 const OTHERS = /linux|wsl|unix|ubuntu|\bmac|\b(?:not|except|other than|unless|non)\b|n't/i;

@@ -2,13 +2,13 @@
  * The files and folders that a lesson works in, and the commands that it leaves out to get there.
  * Untranslated: its messages are for lab authors.
  */
-import { singleQuote } from '../../../lib/base';
-import { plainPath } from '../../format/paths';
-import { pathIn } from '../folders';
-import type { LabText } from '../lab-text';
-import { folderOf } from './addresses';
-import { folderEntered } from './instructions';
-import type { FilePiece } from './pieces';
+import { singleQuote } from '../../../lib/base/index.ts';
+import { plainPath } from '../../format/paths.ts';
+import { pathIn } from '../folders.ts';
+import type { LabText } from '../lab-text.ts';
+import { folderOf } from './addresses.ts';
+import { folderEntered } from './instructions.ts';
+import type { FilePiece } from './pieces.ts';
 
 /** The place of a lesson's pages: a repository such as `github.com/owner/name`, and a folder in it. */
 export interface LessonHome {

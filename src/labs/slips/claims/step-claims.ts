@@ -2,16 +2,16 @@
  * A test of each claim that the guide makes about a step: its troubles, differences and notes.
  * Untranslated: the strings are commands.
  */
-import { sumOfCounts } from '../../../api';
-import type { CommandFacts } from '../../../model';
-import { objectOf, type LabObject, type ObjectId } from '../../effects/object-id';
-import type { Difference, Trouble } from '../../guide/difference';
-import type { Note } from '../../guide/note-words';
-import type { Consequence } from '../../guide/observation';
-import type { Deed, Setting } from '../../guide/words';
-import type { LabCommand } from '../../lab/lab';
-import { hasFailed, hasWorked, mentions, NO_CLAIM, textOfCommand, wrote } from './witness';
-import type { Claim, Claims } from './witness';
+import { sumOfCounts } from '../../../api/index.ts';
+import type { CommandFacts } from '../../../model/index.ts';
+import { objectOf, type LabObject, type ObjectId } from '../../effects/object-id.ts';
+import type { Difference, Trouble } from '../../guide/difference.ts';
+import type { Note } from '../../guide/note-words.ts';
+import type { Consequence } from '../../guide/observation.ts';
+import type { Deed, Setting } from '../../guide/words.ts';
+import type { LabCommand } from '../../lab/lab.ts';
+import { hasFailed, hasWorked, mentions, NO_CLAIM, textOfCommand, wrote } from './witness.ts';
+import type { Claim, Claims } from './witness.ts';
 
 /** The object isn't as the step needs it. A command that neither names nor changes it did it no harm. */
 export const troubleClaim: Claim<Trouble> = async (trouble, { now, before, commands, latest }) => {

@@ -2,9 +2,9 @@
  * A test of each tip's claim. A tip that says "that" or "you" about a command must mean the latest one.
  * Untranslated: the strings are commands.
  */
-import type { Tip } from '../../advice/tips';
-import { hasFailed, hasWorked, mentions, textOfCommand, wrote } from './witness';
-import type { Claim, Claims, Witness } from './witness';
+import type { Tip } from '../../advice/tips.ts';
+import { hasFailed, hasWorked, mentions, textOfCommand, wrote } from './witness.ts';
+import type { Claim, Claims, Witness } from './witness.ts';
 
 const typed = ({ latest }: Witness) => textOfCommand(latest);
 const isRunning = ({ latest }: Witness) => latest.status === undefined;

@@ -3,13 +3,13 @@
  * copy of the cluster. Nothing in this folder calls the code that chooses a message, or it would share its faults.
  * Untranslated: the strings are commands.
  */
-import { SECOND_US, singleQuote, type Message } from '../../../lib/base';
-import type { CommandFacts } from '../../../model';
-import { leaderOf, type LabView } from '../../../sim/conditions';
-import type { LabCluster } from '../../authoring/verify';
-import { scriptCommand } from '../../checks/script';
-import type { LabObject } from '../../effects/object-id';
-import type { Check, LabStep } from '../../lab/lab';
+import { SECOND_US, singleQuote, type Message } from '../../../lib/base/index.ts';
+import type { CommandFacts } from '../../../model/index.ts';
+import { leaderOf, type LabView } from '../../../sim/conditions/index.ts';
+import type { LabCluster } from '../../authoring/verify.ts';
+import { scriptCommand } from '../../checks/script.ts';
+import type { LabObject } from '../../effects/object-id.ts';
+import type { Check, LabStep } from '../../lab/lab.ts';
 
 export class Inspector {
   constructor(

@@ -1,5 +1,5 @@
 /** The bzip2 decompressor, for a single stream or several concatenated ones. */
-import { NO_BYTES } from '../bytes';
+import { NO_BYTES } from '../bytes.ts';
 import {
   BLOCK_MAGIC,
   crcOfBlocks,
@@ -9,10 +9,10 @@ import {
   LENGTH_MAX,
   RUN_A,
   RUN_B,
-} from './bzip2-format';
-import { Growing } from './growing';
-import { PackingError } from './packing-error';
-import { InputEnded, unpackAll, Unpacker } from './unpacker';
+} from './bzip2-format.ts';
+import { Growing } from './growing.ts';
+import { PackingError } from './packing-error.ts';
+import { InputEnded, unpackAll, Unpacker } from './unpacker.ts';
 
 const broken = () => new PackingError('data integrity error');
 

@@ -2,10 +2,18 @@
  * The bzip2 compressor. Its output is byte-identical to that of bzip2 1.0, except for input that is periodic
  * from start to end.
  */
-import { NO_BYTES } from '../bytes';
-import { codeLengths, codesOf } from './bzip2-code-lengths';
-import { BLOCK_MAGIC, crcOfBlocks, crcWith, END_MAGIC, GROUP, RUN_A, RUN_B } from './bzip2-format';
-import { sortedRotations } from './rotations';
+import { NO_BYTES } from '../bytes.ts';
+import { codeLengths, codesOf } from './bzip2-code-lengths.ts';
+import {
+  BLOCK_MAGIC,
+  crcOfBlocks,
+  crcWith,
+  END_MAGIC,
+  GROUP,
+  RUN_A,
+  RUN_B,
+} from './bzip2-format.ts';
+import { sortedRotations } from './rotations.ts';
 
 /** Maximum Huffman code length that this compressor writes, in bits. Decompressors accept longer codes. */
 const CODE_MAX = 17;

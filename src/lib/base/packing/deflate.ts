@@ -1,7 +1,7 @@
 /** gzip, zlib and raw deflate compression as a stream. fflate does the deflating. */
 import { Deflate, deflateSync } from 'fflate';
-import { NO_BYTES, concatBytes, encodeUtf8 } from '../bytes';
-import { Trailer, type Wrapper } from './gzip-format';
+import { NO_BYTES, concatBytes, encodeUtf8 } from '../bytes.ts';
+import { Trailer, type Wrapper } from './gzip-format.ts';
 
 /** `marksLevel`: whether to record compression level 1 or 9 in the XFL byte, as GNU gzip does. */
 function headerOf(

@@ -1,8 +1,8 @@
 /** Git bundles (`gitformat-bundle`): references, and a packfile with their objects (`gitformat-pack`). */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { inflateSync } from 'fflate';
-import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../bytes';
-import { PackingError } from './packing-error';
+import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../bytes.ts';
+import { PackingError } from './packing-error.ts';
 
 export interface GitObject {
   readonly type: 'commit' | 'tree' | 'blob' | 'tag';

@@ -1,5 +1,5 @@
 /** A growable byte buffer with a size limit, since a small file can decompress to more than fits in memory. */
-import { PackingError } from './packing-error';
+import { PackingError } from './packing-error.ts';
 
 export class TooLarge extends PackingError {
   constructor() {

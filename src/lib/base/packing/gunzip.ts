@@ -3,9 +3,9 @@
  *
  * Known difference: data after the last member is ignored without a warning.
  */
-import { Inflater } from './inflate';
-import { PackingError, type Damage } from './packing-error';
-import { unpackAll } from './unpacker';
+import { Inflater } from './inflate.ts';
+import { PackingError, type Damage } from './packing-error.ts';
+import { unpackAll } from './unpacker.ts';
 
 const MESSAGES: Readonly<Record<Damage, string>> = {
   format: 'not in gzip format',

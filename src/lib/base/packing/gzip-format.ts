@@ -1,6 +1,6 @@
 /** The parts of the gzip and zlib formats that compression and decompression share. */
-import { NO_BYTES } from '../bytes';
-import { adler32, crc32 } from './checks';
+import { NO_BYTES } from '../bytes.ts';
+import { adler32, crc32 } from './checks.ts';
 
 /** The header and trailer around deflated data. `raw` has neither. */
 export type Wrapper = 'gzip' | 'zlib' | 'raw';

@@ -4,10 +4,10 @@
  * Known differences: the checksums of a gzip header and of a stored block's length are not verified.
  */
 import { FlateErrorCode, Inflate, type FlateError } from 'fflate';
-import { NO_BYTES, concatBytes } from '../bytes';
-import { isGzip, Trailer, type Wrapper } from './gzip-format';
-import { PackingError } from './packing-error';
-import { InputEnded, Unpacker } from './unpacker';
+import { NO_BYTES, concatBytes } from '../bytes.ts';
+import { isGzip, Trailer, type Wrapper } from './gzip-format.ts';
+import { PackingError } from './packing-error.ts';
+import { InputEnded, Unpacker } from './unpacker.ts';
 
 /** fflate's private fields, which are the only way to learn where a stream ends. */
 interface Internals {

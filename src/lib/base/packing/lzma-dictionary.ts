@@ -1,6 +1,6 @@
 /** The LZMA decoder's latest output, which matches copy from. */
-import { CLONE } from '../clone';
-import { Growing } from './growing';
+import { CLONE } from '../clone.ts';
+import { Growing } from './growing.ts';
 
 export class Dictionary {
   /** The number of bytes since the dictionary was reset. */

@@ -15,10 +15,10 @@ import {
   xz,
   XzPacking,
   type Unpacker,
-} from '.';
-import { concatBytes } from '../bytes';
-import { deepClone } from '../clone';
-import REAL from './testdata/real.json';
+} from './index.ts';
+import { concatBytes } from '../bytes.ts';
+import { deepClone } from '../clone.ts';
+import REAL from './testdata/real.json' with { type: 'json' };
 
 /** Files created by bzip2 1.0.8 and XZ Utils 5.4. */
 const bytes = (base64: string) => Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));

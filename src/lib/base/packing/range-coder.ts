@@ -2,9 +2,9 @@
  * LZMA's range coder, an arithmetic coder in which likely bits take less space than unlikely ones.
  * Probabilities are out of 2048 and adapt after each bit.
  */
-import type { BitCoder } from './lzma-model';
-import { Growing } from './growing';
-import { PackingError } from './packing-error';
+import type { BitCoder } from './lzma-model.ts';
+import { Growing } from './growing.ts';
+import { PackingError } from './packing-error.ts';
 
 const ODDS_BITS = 11;
 const SPEED = 5;

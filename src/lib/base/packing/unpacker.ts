@@ -1,7 +1,7 @@
 /** The base of the decompressors, which take their input in chunks and can be cloned between any two calls. */
-import { NO_BYTES, concatBytes } from '../bytes';
-import { Growing } from './growing';
-import { PackingError } from './packing-error';
+import { NO_BYTES, concatBytes } from '../bytes.ts';
+import { Growing } from './growing.ts';
+import { PackingError } from './packing-error.ts';
 
 export class InputEnded extends PackingError {
   override readonly kind = 'truncated';

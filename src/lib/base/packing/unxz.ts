@@ -3,14 +3,14 @@
  *
  * Known differences: SHA-256 checks are not verified, and architecture-specific (BCJ) filters are rejected.
  */
-import { NO_BYTES } from '../bytes';
-import { crc32, crc64 } from './checks';
-import type { Growing } from './growing';
-import { Dictionary } from './lzma-dictionary';
-import { LzmaModel } from './lzma-model';
-import { PackingError } from './packing-error';
-import { RangeReader } from './range-coder';
-import { InputEnded, unpackAll, Unpacker } from './unpacker';
+import { NO_BYTES } from '../bytes.ts';
+import { crc32, crc64 } from './checks.ts';
+import type { Growing } from './growing.ts';
+import { Dictionary } from './lzma-dictionary.ts';
+import { LzmaModel } from './lzma-model.ts';
+import { PackingError } from './packing-error.ts';
+import { RangeReader } from './range-coder.ts';
+import { InputEnded, unpackAll, Unpacker } from './unpacker.ts';
 import {
   CHECK_LENGTHS,
   CRC32,
@@ -24,7 +24,7 @@ import {
   padded,
   PLAIN,
   PLAIN_AND_FORGET,
-} from './xz-format';
+} from './xz-format.ts';
 
 /** The code of 256 MiB, four times the dictionary of `xz -9`. Matches from further back count as corrupt. */
 const DICTIONARY_CODE_MAX = 32;

@@ -3,10 +3,10 @@
  *
  * Known difference: it searches for matches less thoroughly than xz, so files are slightly larger.
  */
-import { concatBytes } from '../bytes';
-import { crc32, crc64 } from './checks';
-import { LENGTH_MAX, LzmaModel } from './lzma-model';
-import { RangeWriter } from './range-coder';
+import { concatBytes } from '../bytes.ts';
+import { crc32, crc64 } from './checks.ts';
+import { LENGTH_MAX, LzmaModel } from './lzma-model.ts';
+import { RangeWriter } from './range-coder.ts';
 import {
   CRC64,
   END_MAGIC,
@@ -16,7 +16,7 @@ import {
   padded,
   PLAIN,
   PLAIN_AND_FORGET,
-} from './xz-format';
+} from './xz-format.ts';
 
 const SETTINGS = { before: 3, letterPosition: 0, position: 2 };
 const SETTINGS_BYTE = (SETTINGS.position * 5 + SETTINGS.letterPosition) * 9 + SETTINGS.before;

@@ -1,3 +1,3 @@
-export { LinearRegExp } from './linear';
-export { portable } from './syntax';
-export { EndlessMatch } from './endless-match';
+export { LinearRegExp } from './linear.ts';
+export { portable } from './syntax.ts';
+export { EndlessMatch } from './endless-match.ts';

@@ -4,10 +4,10 @@
  * leftmost-longest rules. It works wherever a RegExp does, because `replace`, `matchAll` and `split` call its
  * `exec`. When little backtracking is possible, it delegates to the faster native matcher.
  */
-import { power } from '../elementary';
-import { compileProgram, varies, countPaths, type Program, type PathCount } from './program';
-import { Matcher, Search } from './search';
-import { SyntaxReader, portable, type Node } from './syntax';
+import { power } from '../elementary.ts';
+import { compileProgram, varies, countPaths, type Program, type PathCount } from './program.ts';
+import { Matcher, Search } from './search.ts';
+import { SyntaxReader, portable, type Node } from './syntax.ts';
 
 /** JavaScript's built-in RegExp is used only if the estimated number of backtracking paths is at most this. */
 const PATHS_MAX = 10_000;

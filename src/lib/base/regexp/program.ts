@@ -2,8 +2,8 @@
  * Compiler from a regular expression's syntax tree to matcher instructions, after Thompson and Pike. Also
  * estimates how many paths a backtracking matcher may have to try.
  */
-import { EndlessMatch } from './endless-match';
-import type { Edge, Node } from './syntax';
+import { EndlessMatch } from './endless-match.ts';
+import type { Edge, Node } from './syntax.ts';
 
 /**
  * An instruction. All have the same fields, so that the JIT can optimize the matcher loop as monomorphic

@@ -1,6 +1,6 @@
 /** Patterns with catastrophic backtracking, and patterns on which our matcher and the native one must agree. */
 import { expect, test } from 'vitest';
-import { EndlessMatch, LinearRegExp } from '.';
+import { EndlessMatch, LinearRegExp } from './index.ts';
 
 const LONG = 'a'.repeat(5000);
 

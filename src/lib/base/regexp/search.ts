@@ -3,8 +3,8 @@
  * branch and text position doesn't depend on how the matcher got there. So no such pair is tried twice, and
  * the time is bounded by the length of the text times the length of the pattern.
  */
-import { EndlessMatch } from './endless-match';
-import type { Program, Step } from './program';
+import { EndlessMatch } from './endless-match.ts';
+import type { Program, Step } from './program.ts';
 
 /** Maximum number of backtracking branches that one search may try, which takes about one second. */
 const EFFORT_MAX = 1 << 26;

@@ -2,7 +2,7 @@
  * Regular expression parser. It reads JavaScript syntax that `new RegExp` has already accepted, so there are
  * no syntax errors to handle. Character classes stay as source text for the native matcher to evaluate.
  */
-import { Nesting } from '../nesting';
+import { Nesting } from '../nesting.ts';
 
 export type Node =
   /** A single character or character class: `a`, `.`, `\d`, `[^a-z]`. */

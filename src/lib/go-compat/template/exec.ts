@@ -2,13 +2,13 @@
  * Template execution (text/template/exec.go of Go 1.19), with Go's error messages: what failed, the line and
  * byte offset, and the template fragment.
  */
-import { goQuote } from '../quote';
-import { Nesting, encodeUtf8 } from '../../base';
-import { FunctionError, rangeItems, type TemplateFunction } from './functions';
-import type { Command, Operand, Pipe, Statement, TemplateNode } from './nodes';
-import { nodeText } from './nodes';
-import { TemplateError, type ParsedTemplate } from './parser';
-import { NO_FIELD, isGoObject, isMap, isTrue, printValue, typeName } from './values';
+import { goQuote } from '../quote.ts';
+import { Nesting, encodeUtf8 } from '../../base/index.ts';
+import { FunctionError, rangeItems, type TemplateFunction } from './functions.ts';
+import type { Command, Operand, Pipe, Statement, TemplateNode } from './nodes.ts';
+import { nodeText } from './nodes.ts';
+import { TemplateError, type ParsedTemplate } from './parser.ts';
+import { NO_FIELD, isGoObject, isMap, isTrue, printValue, typeName } from './values.ts';
 
 /** Limits on a template's output and iterations: our own guard against runaway input. */
 const STEPS_MAX = 1_000_000;

@@ -2,9 +2,9 @@
  * Template functions: Go's built-ins and those that the Docker CLI adds (docker/cli: templates/templates.go).
  * A function throws a plain Error with Go's message, and exec.ts adds the location.
  */
-import { wordTable } from '../../base';
-import { compareText } from '../strings';
-import { sprintf } from './printf';
+import { wordTable } from '../../base/index.ts';
+import { compareText } from '../strings.ts';
+import { sprintf } from './printf.ts';
 import {
   GoDuration,
   KEY_TYPE,
@@ -16,7 +16,7 @@ import {
   sortedKeys,
   toJsonText,
   typeName,
-} from './values';
+} from './values.ts';
 
 export type TemplateFunction = (...args: readonly unknown[]) => unknown;
 

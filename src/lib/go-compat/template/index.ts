@@ -2,12 +2,12 @@
  * Go's text/template with the Docker CLI's functions, as used by `--format` and `inspect -f`. `new
  * Template(text)` parses and `run` executes; both throw a TemplateError with Go's message.
  */
-import { execute } from './exec';
-import { FUNCTION_NAMES, FUNCTIONS, HEADER_FUNCTIONS, type TemplateFunction } from './functions';
-import { TemplateError, parseTree, type ParsedTemplate } from './parser';
+import { execute } from './exec.ts';
+import { FUNCTION_NAMES, FUNCTIONS, HEADER_FUNCTIONS, type TemplateFunction } from './functions.ts';
+import { TemplateError, parseTree, type ParsedTemplate } from './parser.ts';
 
-export { joinElements } from './functions';
-export { sprintf } from './printf';
+export { joinElements } from './functions.ts';
+export { sprintf } from './printf.ts';
 export {
   GoDuration,
   GoFileMode,
@@ -21,8 +21,8 @@ export {
   isMap,
   sortedKeys,
   type GoObject,
-} from './values';
-export { FunctionError } from './functions';
+} from './values.ts';
+export { FunctionError } from './functions.ts';
 export { TemplateError };
 export type TemplateFunctions = Readonly<Record<string, TemplateFunction>>;
 

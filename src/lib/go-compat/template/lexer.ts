@@ -2,7 +2,7 @@
  * Lexer for Go templates (text/template/parse/lex.go of Go 1.19). The whole text is tokenized in one pass. An
  * error becomes a final token of kind 'error', which the parser reports when it reaches it.
  */
-import { goQuote } from '../quote';
+import { goQuote } from '../quote.ts';
 
 export type TokenKind =
   | 'text'

@@ -2,7 +2,7 @@
  * The syntax tree of a Go template, and the formatting of nodes in error messages ("at <.Names>"). Names
  * follow text/template/parse/node.go.
  */
-import { goQuote } from '../quote';
+import { goQuote } from '../quote.ts';
 
 export interface Pipe {
   readonly kind: 'pipe';

@@ -2,12 +2,12 @@
  * Parser for Go templates, with Go's error messages (text/template/parse/parse.go of Go 1.19). Uses recursive
  * descent, limited to a depth that is safe for the host's stack.
  */
-import { Nesting } from '../../base';
-import { parseFloat64, parseInteger } from '../numbers';
-import { goQuote, goUnquote } from '../quote';
-import { lex, type Token, type TokenKind } from './lexer';
-import type { Command, Operand, Pipe, Statement } from './nodes';
-import { nodeText } from './nodes';
+import { Nesting } from '../../base/index.ts';
+import { parseFloat64, parseInteger } from '../numbers.ts';
+import { goQuote, goUnquote } from '../quote.ts';
+import { lex, type Token, type TokenKind } from './lexer.ts';
+import type { Command, Operand, Pipe, Statement } from './nodes.ts';
+import { nodeText } from './nodes.ts';
 
 /** Parsing or executing failed; the message is Go's. */
 export class TemplateError extends Error {

@@ -2,9 +2,9 @@
  * The Go fmt verbs that command-line templates use: %v %s %d %q %t %x %X %o %b %c %f %e %g %T %U, with flags,
  * width and precision. Format errors print as they do in Go (`%!d(string=x)`).
  */
-import { formatFloat, formatSignificant } from '../numbers';
-import { goQuote, goQuoteRune } from '../quote';
-import { decodeUtf8, toRadix } from '../../base';
+import { formatFloat, formatSignificant } from '../numbers.ts';
+import { goQuote, goQuoteRune } from '../quote.ts';
+import { decodeUtf8, toRadix } from '../../base/index.ts';
 import {
   isGoObject,
   isMap,
@@ -13,7 +13,7 @@ import {
   typeName,
   GoDuration,
   GoFileMode,
-} from './values';
+} from './values.ts';
 
 interface Verb {
   readonly flags: string;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { GoDuration, GoTime, NO_FIELD, Template, TemplateError, type GoObject } from '.';
+import { GoDuration, GoTime, NO_FIELD, Template, TemplateError, type GoObject } from './index.ts';
 
 function check(text: string, data: unknown, expected: string, strict = false) {
   let got: string;

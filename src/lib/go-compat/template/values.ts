@@ -4,11 +4,11 @@
  * `GoFileMode` represent those types, and a Uint8Array represents `[]byte`. undefined is a missing value
  * (`<no value>`), and null is nil.
  */
-import { toBase64 } from '../../base';
-import { formatDuration } from '../duration';
-import { escapeHtml, goJsonString } from '../json-text';
-import { formatFloat } from '../numbers';
-import { compareText } from '../strings';
+import { toBase64 } from '../../base/index.ts';
+import { formatDuration } from '../duration.ts';
+import { escapeHtml, goJsonString } from '../json-text.ts';
+import { formatFloat } from '../numbers.ts';
+import { compareText } from '../strings.ts';
 
 /** A struct or an object with methods. `get` returns NO_FIELD for an unknown name. */
 export interface GoObject {

@@ -2,12 +2,12 @@
  * Decoding of nodes into untyped values (go-yaml v3, decode.go), including merges, aliases and duplicate
  * keys.
  */
-import { NO_BYTES, Nesting, decodeUtf8, fromBase64 } from '../../base';
-import { goQuote } from '../quote';
-import { YamlError } from './cursor';
-import type { YamlNode } from './nodes';
-import { GoDate, GoFloat, resolveScalar, type YamlScalarValue } from './resolve';
-import { YAML_DEPTH_MAX, YAML_TOO_DEEP } from './scanner';
+import { NO_BYTES, Nesting, decodeUtf8, fromBase64 } from '../../base/index.ts';
+import { goQuote } from '../quote.ts';
+import { YamlError } from './cursor.ts';
+import type { YamlNode } from './nodes.ts';
+import { GoDate, GoFloat, resolveScalar, type YamlScalarValue } from './resolve.ts';
+import { YAML_DEPTH_MAX, YAML_TOO_DEEP } from './scanner.ts';
 
 /** A decoded YAML value. A mapping is a plain object, or a Map if any of its keys is not a string. */
 export type YamlData = YamlScalarValue | YamlData[] | YamlDict | Map<YamlScalarValue, YamlData>;

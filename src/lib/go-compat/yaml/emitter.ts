@@ -1,7 +1,7 @@
 /** YAML output that matches go-yaml v3 and v4 (encode.go and libyaml's emitter). */
-import { encodeUtf8, wordTable } from '../../base';
-import type { GoOutput } from '../output';
-import { GoDate, GoFloat, resolveScalar } from './resolve';
+import { encodeUtf8, wordTable } from '../../base/index.ts';
+import type { GoOutput } from '../output.ts';
+import { GoDate, GoFloat, resolveScalar } from './resolve.ts';
 
 const KEY_BYTES_MAX = 128;
 const LINE_WIDTH = 80;

@@ -1,7 +1,7 @@
 /** Parser that turns YAML documents into node trees (libyaml's parser under go-yaml v3's `Node`). */
-import { Nesting } from '../../base';
-import { YamlError, type Mark } from './cursor';
-import { resolveScalar } from './resolve';
+import { Nesting } from '../../base/index.ts';
+import { YamlError, type Mark } from './cursor.ts';
+import { resolveScalar } from './resolve.ts';
 import {
   Scanner,
   YAML_DEPTH_MAX,
@@ -9,7 +9,7 @@ import {
   type ScalarStyle,
   type Token,
   type TokenType,
-} from './scanner';
+} from './scanner.ts';
 
 export interface YamlNode {
   readonly kind: 'scalar' | 'mapping' | 'sequence' | 'alias';

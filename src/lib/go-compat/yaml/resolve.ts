@@ -1,5 +1,5 @@
 /** Resolution of plain scalars in go-yaml v3 (resolve.go), and the Go values that have no JavaScript type. */
-import { formatFloat, parseFloat64 } from '../numbers';
+import { formatFloat, parseFloat64 } from '../numbers.ts';
 
 /** A floating-point number: `1.0` is not the integer 1. */
 export class GoFloat {

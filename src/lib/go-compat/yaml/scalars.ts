@@ -1,6 +1,6 @@
 /** Scanning of the four YAML scalar styles (libyaml's scanner): quoted, plain, literal and folded. */
-import { wordTable } from '../../base';
-import { Cursor, END, isBlank, isBlankOrEnd, isBreak, type Mark } from './cursor';
+import { wordTable } from '../../base/index.ts';
+import { Cursor, END, isBlank, isBlankOrEnd, isBreak, type Mark } from './cursor.ts';
 
 /** Whitespace within a scalar: spaces on one line are kept, and line breaks are folded. */
 class Gap {

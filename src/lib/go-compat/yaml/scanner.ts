@@ -2,8 +2,8 @@
  * The YAML tokenizer (libyaml's scanner, as in go-yaml v3). A key is recognized only at its colon, so tokens
  * are queued until it is certain that no token has to be inserted before them.
  */
-import { Cursor, END, YamlError, isBlankOrEnd, isBreak, type Mark } from './cursor';
-import { scanBlock, scanPlain, scanQuoted } from './scalars';
+import { Cursor, END, YamlError, isBlankOrEnd, isBreak, type Mark } from './cursor.ts';
+import { scanBlock, scanPlain, scanQuoted } from './scalars.ts';
 
 export type TokenType =
   | 'stream-start'

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeUtf8, deepClone, encodeUtf8, omittedIn, sizeStub } from '../../../lib/base';
-import { FileContent } from './content';
+import { decodeUtf8, deepClone, encodeUtf8, omittedIn, sizeStub } from '../../../lib/base/index.ts';
+import { FileContent } from './content.ts';
 
 const textOf = (content: FileContent) => decodeUtf8(content.read(0, content.size));
 

@@ -11,8 +11,8 @@ import {
   STUB_BYTES_MAX,
   omittedIn,
   type CopyValue,
-} from '../../../lib/base';
-import { SysError } from '../syscalls';
+} from '../../../lib/base/index.ts';
+import { SysError } from '../syscalls.ts';
 
 /** Chunks smaller than this are merged with the next append. */
 const PIECE_BYTES = 4096;

@@ -1,15 +1,15 @@
 /**
  * Character devices of /dev that need no hardware (`drivers/char/mem.c`, `random.c`, `tty_io.c`).
  */
-import { NO_BYTES } from '../../../lib/base';
-import type { Kernel } from '../kernel';
-import type { Inode } from './filesystem';
-import type { OpenFile, Readiness } from '../open-file';
-import type { Process } from '../process';
-import { SysError } from '../syscalls';
-import type { FileStat } from '../syscalls';
-import { PTS_MAJOR, type TerminalRegistry } from '../terminal/terminal';
-import { WaitQueue } from '../wait-queue';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import type { Kernel } from '../kernel.ts';
+import type { Inode } from './filesystem.ts';
+import type { OpenFile, Readiness } from '../open-file.ts';
+import type { Process } from '../process.ts';
+import { SysError } from '../syscalls.ts';
+import type { FileStat } from '../syscalls.ts';
+import { PTS_MAJOR, type TerminalRegistry } from '../terminal/terminal.ts';
+import { WaitQueue } from '../wait-queue.ts';
 
 export type DeviceName = 'null' | 'zero' | 'full' | 'random' | 'urandom';
 

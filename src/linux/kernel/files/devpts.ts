@@ -1,9 +1,9 @@
 /** The pseudo-terminal filesystem, /dev/pts (`fs/devpts/inode.c`). */
-import { NO_BYTES } from '../../../lib/base';
-import { SysError } from '../syscalls';
-import type { DirEntry, FileStat, FileType } from '../syscalls';
-import { PTS_MAJOR, type TerminalRegistry, terminalStat } from '../terminal/terminal';
-import type { FileSystem, Inode } from './filesystem';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import { SysError } from '../syscalls.ts';
+import type { DirEntry, FileStat, FileType } from '../syscalls.ts';
+import { PTS_MAJOR, type TerminalRegistry, terminalStat } from '../terminal/terminal.ts';
+import type { FileSystem, Inode } from './filesystem.ts';
 
 class DevPtsInode implements Inode {
   constructor(

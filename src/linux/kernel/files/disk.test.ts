@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Runtime } from '../../../lib/base';
-import { WallClock } from '../wall-clock';
-import { Disk, STORED_BYTES_MAX } from './disk';
-import { MemoryFileSystem } from './memory';
+import { Runtime } from '../../../lib/base/index.ts';
+import { WallClock } from '../wall-clock.ts';
+import { Disk, STORED_BYTES_MAX } from './disk.ts';
+import { MemoryFileSystem } from './memory.ts';
 
 test("a disk is full at the page's memory limit, regardless of its nominal size", () => {
   const disk = new Disk(40e9);

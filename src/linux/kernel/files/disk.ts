@@ -1,5 +1,5 @@
 /** A node's disk: the space that its filesystems share, and the disk-full fault. */
-import { SysError } from '../syscalls';
+import { SysError } from '../syscalls.ts';
 
 /** Limit on a node's stored file data, since a browser tab has less memory than a node has disk space. */
 export const STORED_BYTES_MAX = 2 ** 30;

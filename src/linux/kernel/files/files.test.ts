@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { decodeUtf8 } from '../../../lib/base';
-import { Bench } from '../harness';
-import { listenUnix } from '../host-files';
-import * as sys from '../sys';
-import { SysError, type Sys } from '../syscalls';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { Bench } from '../harness.ts';
+import { listenUnix } from '../host-files.ts';
+import * as sys from '../sys.ts';
+import { SysError, type Sys } from '../syscalls.ts';
 
 /** Runs a body as a process and returns its result, or the errno that it failed with. */
 function run<T>(body: () => Sys<T>, bench = new Bench({}), uid = 0): T | string {

@@ -7,12 +7,12 @@
  * paths and read-only mounts; a filesystem only maintains its tree. Names are single components, never '.' or
  * '..'. All errors are thrown as `SysError`.
  */
-import type { Description } from '../descriptors';
-import type { Process } from '../process';
-import type { OpenFile } from '../open-file';
-import type { DirEntry, FileStat, FileType, OpenFlags } from '../syscalls';
-import type { WaitQueue } from '../wait-queue';
-import type { FileContent } from './content';
+import type { Description } from '../descriptors.ts';
+import type { Process } from '../process.ts';
+import type { OpenFile } from '../open-file.ts';
+import type { DirEntry, FileStat, FileType, OpenFlags } from '../syscalls.ts';
+import type { WaitQueue } from '../wait-queue.ts';
+import type { FileContent } from './content.ts';
 
 /**
  * A file, directory or other filesystem node. The same file must always be returned as the same object,

@@ -3,16 +3,16 @@
  * the engine's union filesystem. Directories list entries in creation order. Reads don't update the access
  * time (noatime).
  */
-import { NO_BYTES, oncePer } from '../../../lib/base';
-import { SysError } from '../syscalls';
-import type { DirEntry, FileStat, FileType } from '../syscalls';
-import type { WaitQueue } from '../wait-queue';
-import type { WallClock } from '../wall-clock';
-import { FileContent } from './content';
-import type { Disk } from './disk';
-import type { Attributes, FileSystem, Inode, NewInode } from './filesystem';
-import type { TmpfsPages } from './tmpfs-pages';
-import { Watches } from './watches';
+import { NO_BYTES, oncePer } from '../../../lib/base/index.ts';
+import { SysError } from '../syscalls.ts';
+import type { DirEntry, FileStat, FileType } from '../syscalls.ts';
+import type { WaitQueue } from '../wait-queue.ts';
+import type { WallClock } from '../wall-clock.ts';
+import { FileContent } from './content.ts';
+import type { Disk } from './disk.ts';
+import type { Attributes, FileSystem, Inode, NewInode } from './filesystem.ts';
+import type { TmpfsPages } from './tmpfs-pages.ts';
+import { Watches } from './watches.ts';
 
 /**
  * A directory's reported size is one block on ext4. On tmpfs and mqueue, it is a fixed size per entry, including

@@ -2,9 +2,9 @@
  * Mounts and mount namespaces: which filesystem is visible at which path. Models `struct mount` and
  * `mnt_namespace`. Propagation is always private, as Docker sets it for containers.
  */
-import { assert } from '../../../lib/base';
-import { SysError } from '../syscalls';
-import type { FileSystem, Inode } from './filesystem';
+import { assert } from '../../../lib/base/index.ts';
+import { SysError } from '../syscalls.ts';
+import type { FileSystem, Inode } from './filesystem.ts';
 
 /** An inode as seen through a mount (`struct path`). */
 export interface VfsPath {

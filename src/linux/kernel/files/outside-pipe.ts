@@ -2,12 +2,12 @@
  * Pipes with the daemon, rather than a process, at the other end. The daemon collects a container's output
  * and feeds it a client's input (containerd-shim's FIFOs in real Docker).
  */
-import { NO_BYTES } from '../../../lib/base';
-import type { OpenFile, Readiness } from '../open-file';
-import { SysError } from '../syscalls';
-import type { FileStat } from '../syscalls';
-import { WaitQueue } from '../wait-queue';
-import { ByteQueue } from './pipe';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import type { OpenFile, Readiness } from '../open-file.ts';
+import { SysError } from '../syscalls.ts';
+import type { FileStat } from '../syscalls.ts';
+import { WaitQueue } from '../wait-queue.ts';
+import { ByteQueue } from './pipe.ts';
 
 /** The daemon's end of a pipe that a process writes to. */
 export interface OutputListener {

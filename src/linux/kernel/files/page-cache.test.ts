@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
-import { Runtime, SECOND_US, decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { WallClock } from '../wall-clock';
-import { MemoryFileSystem } from './memory';
-import { PageCache } from './page-cache';
+import { Runtime, SECOND_US, decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { WallClock } from '../wall-clock.ts';
+import { MemoryFileSystem } from './memory.ts';
+import { PageCache } from './page-cache.ts';
 
 let runtime: Runtime;
 let fs: MemoryFileSystem;

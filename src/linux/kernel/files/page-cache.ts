@@ -2,10 +2,10 @@
  * Unsynced writes. Files change at once, so this keeps their earlier contents, which a power cut can bring back.
  * Unlike on Linux, names are durable at once, and only descriptors opened with `cached` leave anything unsynced.
  */
-import { SECOND_US, deepClone, type Runtime } from '../../../lib/base';
-import { attempt } from '../attempt';
-import type { FileContent } from './content';
-import type { Inode } from './filesystem';
+import { SECOND_US, deepClone, type Runtime } from '../../../lib/base/index.ts';
+import { attempt } from '../attempt.ts';
+import type { FileContent } from './content.ts';
+import type { Inode } from './filesystem.ts';
 
 /** `vm.dirty_expire_centisecs`: the kernel writes older data back by itself. */
 const EXPIRY_US = 30 * SECOND_US;

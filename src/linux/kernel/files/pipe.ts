@@ -2,11 +2,11 @@
  * Pipes and FIFOs: a 64 KiB buffer between writer and reader (`fs/pipe.c`). Writes of up to 4096 bytes are
  * atomic (PIPE_BUF).
  */
-import { NO_BYTES } from '../../../lib/base';
-import type { OpenFile, Readiness } from '../open-file';
-import { SysError } from '../syscalls';
-import type { FileStat } from '../syscalls';
-import { WaitQueue } from '../wait-queue';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import type { OpenFile, Readiness } from '../open-file.ts';
+import { SysError } from '../syscalls.ts';
+import type { FileStat } from '../syscalls.ts';
+import { WaitQueue } from '../wait-queue.ts';
 
 export const PIPE_BYTES = 65536;
 const ATOMIC_BYTES = 4096;

@@ -1,15 +1,15 @@
 /** Descriptors of regular files and directories: an inode and an offset. */
-import { NO_BYTES } from '../../../lib/base';
-import { attempt } from '../attempt';
-import { UNCONFINED, limitOf, type Confinement } from '../confinement';
-import type { OpenFile, Readiness } from '../open-file';
-import { SysError } from '../syscalls';
-import type { FileStat, OpenFlags } from '../syscalls';
-import { WaitQueue } from '../wait-queue';
-import type { Inode } from './filesystem';
-import type { MountNamespace, VfsPath } from './mounts';
-import type { PageCache } from './page-cache';
-import { pathOf } from './walk';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import { attempt } from '../attempt.ts';
+import { UNCONFINED, limitOf, type Confinement } from '../confinement.ts';
+import type { OpenFile, Readiness } from '../open-file.ts';
+import { SysError } from '../syscalls.ts';
+import type { FileStat, OpenFlags } from '../syscalls.ts';
+import { WaitQueue } from '../wait-queue.ts';
+import type { Inode } from './filesystem.ts';
+import type { MountNamespace, VfsPath } from './mounts.ts';
+import type { PageCache } from './page-cache.ts';
+import { pathOf } from './walk.ts';
 
 /** Where a file was opened, so its path can be reported on demand. */
 export interface OpenedAt {

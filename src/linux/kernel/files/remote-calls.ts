@@ -3,9 +3,9 @@
  * so a system call that needs a reply is aborted and restarted when the reply arrives. Its earlier requests
  * are then served from a cache.
  */
-import type { Kernel } from '../kernel';
-import { SysError, type Syscall } from '../syscalls';
-import { WaitQueue } from '../wait-queue';
+import type { Kernel } from '../kernel.ts';
+import { SysError, type Syscall } from '../syscalls.ts';
+import { WaitQueue } from '../wait-queue.ts';
 
 /**
  * Thrown to abort a system call that needs a remote reply. The process is already on the reply's wait queue,

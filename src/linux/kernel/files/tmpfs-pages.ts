@@ -2,10 +2,10 @@
  * The memory that files in a tmpfs take (`mm/shmem.c`). Unlike the page cache of a disk, it can't be reclaimed, so
  * it counts toward the cgroup of the process that wrote it. Only the writes of containers are counted.
  */
-import type { Cgroup } from '../cgroup';
-import type { Kernel } from '../kernel';
-import { checkMemory } from '../oom';
-import type { Inode } from './filesystem';
+import type { Cgroup } from '../cgroup.ts';
+import type { Kernel } from '../kernel.ts';
+import { checkMemory } from '../oom.ts';
+import type { Inode } from './filesystem.ts';
 
 export class TmpfsPages {
   private charges: Map<Inode, Map<Cgroup, number>> | undefined;

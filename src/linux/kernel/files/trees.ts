@@ -1,6 +1,6 @@
 /** Operations the daemon performs on whole directory trees, without system calls and at any depth. */
-import { descend, down, type Descent } from '../../../lib/base';
-import type { Inode } from './filesystem';
+import { descend, down, type Descent } from '../../../lib/base/index.ts';
+import type { Inode } from './filesystem.ts';
 
 /** `rm -rf` for one directory entry. */
 export function removeTree(dir: Inode, name: string): void {

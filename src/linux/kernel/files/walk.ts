@@ -2,13 +2,13 @@
  * Path resolution: components, '.', '..', symlinks, mounts, search permission. Models `fs/namei.c`, including
  * its limits: 40 symlinks, 255 bytes per name and 4096 per path.
  */
-import { memoized } from '../../../lib/base';
-import { capable } from '../capabilities';
-import type { Description } from '../descriptors';
-import type { Credentials } from '../process';
-import { SysError } from '../syscalls';
-import type { FileStat } from '../syscalls';
-import { type MountNamespace, type Mount, type VfsPath, sameVfsPath } from './mounts';
+import { memoized } from '../../../lib/base/index.ts';
+import { capable } from '../capabilities.ts';
+import type { Description } from '../descriptors.ts';
+import type { Credentials } from '../process.ts';
+import { SysError } from '../syscalls.ts';
+import type { FileStat } from '../syscalls.ts';
+import { type MountNamespace, type Mount, type VfsPath, sameVfsPath } from './mounts.ts';
 
 const LINKS_MAX = 40;
 export const NAME_BYTES_MAX = 255;

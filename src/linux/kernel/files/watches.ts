@@ -1,5 +1,5 @@
 /** Watchers waiting for writes to the files of one filesystem (inotify's IN_MODIFY). */
-import { WaitQueue } from '../wait-queue';
+import { WaitQueue } from '../wait-queue.ts';
 
 export class Watches {
   private queues: Map<object, WaitQueue> | undefined;

@@ -1,7 +1,7 @@
 /** IPv4 arithmetic. Addresses and prefixes are strings at every API boundary and 32-bit numbers internally. */
 
-import { memoized } from '../../../lib/base';
-import { formatPrefix6, parseAddress6, parseCidr6, prefixHas6 } from './ipv6';
+import { memoized } from '../../../lib/base/index.ts';
+import { formatPrefix6, parseAddress6, parseCidr6, prefixHas6 } from './ipv6.ts';
 
 const ZERO = '0'.charCodeAt(0);
 

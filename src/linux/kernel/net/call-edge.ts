@@ -1,7 +1,7 @@
 /** The totals of the calls from one container to one name and port. Its size doesn't depend on their number. */
-import { BADGE_US, HANDFUL, TRAVEL_US, WAITING_US, isFailedCall } from '../../../api';
-import type { CallEdge, CallFailures, CallLife, CallRecord, Dial } from '../../../api';
-import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
+import { BADGE_US, HANDFUL, TRAVEL_US, WAITING_US, isFailedCall } from '../../../api/index.ts';
+import type { CallEdge, CallFailures, CallLife, CallRecord, Dial } from '../../../api/index.ts';
+import { MILLISECOND_US, SECOND_US } from '../../../lib/base/index.ts';
 
 /** The number of whole seconds that the rate is taken over. */
 const SECONDS = 4;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nameOfCall } from './call-labels';
+import { nameOfCall } from './call-labels.ts';
 
 const nameOf = (text: string) => nameOfCall(Uint8Array.from(text, (each) => each.charCodeAt(0)));
 

@@ -1,5 +1,5 @@
 /** The name of a request, from its first bytes. It leaves out arguments, which may be secret. */
-import type { CallRecord } from '../../../api';
+import type { CallRecord } from '../../../api/index.ts';
 
 export type CallName = Pick<CallRecord, 'label' | 'kind'>;
 

@@ -1,8 +1,8 @@
 /** A node's record of calls: the open ones, the latest ended ones, and totals. Nothing here affects a run. */
-import { CALLS_MAX } from '../../../api';
-import type { CallEdge, CallLogScreen, CallRecord, Dial } from '../../../api';
-import type { FailedRequest, ServedRecord } from '../../../api';
-import { EdgeMeter } from './call-edge';
+import { CALLS_MAX } from '../../../api/index.ts';
+import type { CallEdge, CallLogScreen, CallRecord, Dial } from '../../../api/index.ts';
+import type { FailedRequest, ServedRecord } from '../../../api/index.ts';
+import { EdgeMeter } from './call-edge.ts';
 
 const EDGES_MAX = 256;
 

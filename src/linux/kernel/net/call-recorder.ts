@@ -1,10 +1,10 @@
 /** The calls on one connection, or the failure of one lookup, on the client's side. */
-import type { CallOutcome, CallRecord, Dial, FailedRequest } from '../../../api';
-import { MILLISECOND_US, type Runtime, type Witness } from '../../../lib/base';
-import type { CallOrigin } from '../strands';
-import type { EdgeMeter } from './call-edge';
-import { nameOfCall, statusOf, type CallName } from './call-labels';
-import type { CallLog, Served, Writable } from './call-log';
+import type { CallOutcome, CallRecord, Dial, FailedRequest } from '../../../api/index.ts';
+import { MILLISECOND_US, type Runtime, type Witness } from '../../../lib/base/index.ts';
+import type { CallOrigin } from '../strands.ts';
+import type { EdgeMeter } from './call-edge.ts';
+import { nameOfCall, statusOf, type CallName } from './call-labels.ts';
+import type { CallLog, Served, Writable } from './call-log.ts';
 
 /** A message that follows this soon on the opening of its connection is the reason for that connection. */
 const PROMPT_US = 250 * MILLISECOND_US;

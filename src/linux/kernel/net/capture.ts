@@ -5,19 +5,19 @@
  * Differs: it sees only the first packet of a connection and the answer to it, pings, and gossip. All of a
  * packet's sightings on one node have the same time.
  */
-import type { Endpoints, NamespaceVisit } from '../../../api';
-import type { OpenFile, Readiness } from '../open-file';
-import { SysError, type FileStat } from '../syscalls';
-import { WaitQueue } from '../wait-queue';
-import type { Denial } from './filter-table';
-import type { NetInterface, NetNamespace } from './namespace';
-import type { Peer } from './packet-filter';
-import type { Verdict } from './path';
-import { EPHEMERAL_PORT, ESP_BYTES, SYN_BYTES, VXLAN_BYTES } from './segment';
-import { endpointsOf, reversed, type Packet, type Segment } from './segment';
-import { socketStat } from './socket-file';
-import type { NetworkStack } from './stack';
-import type { Track, TrackEnd } from './track';
+import type { Endpoints, NamespaceVisit } from '../../../api/index.ts';
+import type { OpenFile, Readiness } from '../open-file.ts';
+import { SysError, type FileStat } from '../syscalls.ts';
+import { WaitQueue } from '../wait-queue.ts';
+import type { Denial } from './filter-table.ts';
+import type { NetInterface, NetNamespace } from './namespace.ts';
+import type { Peer } from './packet-filter.ts';
+import type { Verdict } from './path.ts';
+import { EPHEMERAL_PORT, ESP_BYTES, SYN_BYTES, VXLAN_BYTES } from './segment.ts';
+import { endpointsOf, reversed, type Packet, type Segment } from './segment.ts';
+import { socketStat } from './socket-file.ts';
+import type { NetworkStack } from './stack.ts';
+import type { Track, TrackEnd } from './track.ts';
 
 type FrameContent =
   /** `flow` identifies the connection, also across NAT. */

@@ -1,5 +1,5 @@
 /** The latest connections of the user's commands, and whether each still waits. Nothing here affects a run. */
-import type { CommandCall, FailureReason, RequestOutcome } from '../../../api';
+import type { CommandCall, FailureReason, RequestOutcome } from '../../../api/index.ts';
 
 const MAX_CALLS = 32;
 

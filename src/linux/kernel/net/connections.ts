@@ -2,31 +2,37 @@
  * All connections of one node: connection attempts, the conntrack table, and segments between sockets and
  * over the LAN. Models the transport layer together with conntrack; path.ts does the routing.
  */
-import { assert, english, SECOND_US } from '../../../lib/base';
-import type { Runtime, Wakeable } from '../../../lib/base';
-import type { Envelope } from '../../../api';
-import type { ConnectRequest, SocketOwner } from '../network-calls';
-import { ClientWatcher, ServerWatcher, errorStatus, recordOverflow, recordStop } from './failures';
-import type { CallLog } from './call-log';
-import type { Captures } from './capture';
-import { CommandCalls } from './command-calls';
-import { noteRouted, noteSegment } from './flows'; // deferred
-import { hasLostDestination, hasTimedOut, isStillForwarded } from './forwarding'; // deferred
-import type { Internet } from './internet';
-import type { ListenSocket } from './listen-socket';
-import type { NetNamespace } from './namespace';
-import type { Netem, Outgoing } from './netem';
-import { senderOf } from './netem'; // deferred
-import type { Peer } from './packet-filter';
-import type { PathHost, Verdict } from './path';
-import { HOP_US, walkArrived, walkOutput, walkToService } from './path'; // deferred
-import { lacksMasquerade } from './nat';
-import { PendingConnect, type ConnectHost } from './pending-connect'; // deferred
-import { copyPacket, HEADER_BYTES, VXLAN_BYTES } from './segment';
-import type { NetPayload, Packet, Segment } from './segment';
-import { SiteConnection } from './site'; // deferred
-import { StreamSocket, type SegmentCarrier } from './stream-socket'; // deferred
-import { TrackTable, type Track, type TrackEnd } from './track';
+import { assert, english, SECOND_US } from '../../../lib/base/index.ts';
+import type { Runtime, Wakeable } from '../../../lib/base/index.ts';
+import type { Envelope } from '../../../api/index.ts';
+import type { ConnectRequest, SocketOwner } from '../network-calls.ts';
+import {
+  ClientWatcher,
+  ServerWatcher,
+  errorStatus,
+  recordOverflow,
+  recordStop,
+} from './failures.ts';
+import type { CallLog } from './call-log.ts';
+import type { Captures } from './capture.ts';
+import { CommandCalls } from './command-calls.ts';
+import { noteRouted, noteSegment } from './flows.ts'; // deferred
+import { hasLostDestination, hasTimedOut, isStillForwarded } from './forwarding.ts'; // deferred
+import type { Internet } from './internet.ts';
+import type { ListenSocket } from './listen-socket.ts';
+import type { NetNamespace } from './namespace.ts';
+import type { Netem, Outgoing } from './netem.ts';
+import { senderOf } from './netem.ts'; // deferred
+import type { Peer } from './packet-filter.ts';
+import type { PathHost, Verdict } from './path.ts';
+import { HOP_US, walkArrived, walkOutput, walkToService } from './path.ts'; // deferred
+import { lacksMasquerade } from './nat.ts';
+import { PendingConnect, type ConnectHost } from './pending-connect.ts'; // deferred
+import { copyPacket, HEADER_BYTES, VXLAN_BYTES } from './segment.ts';
+import type { NetPayload, Packet, Segment } from './segment.ts';
+import { SiteConnection } from './site.ts'; // deferred
+import { StreamSocket, type SegmentCarrier } from './stream-socket.ts'; // deferred
+import { TrackTable, type Track, type TrackEnd } from './track.ts';
 
 /** The interface for traffic leaving the node, which forwards it to the simulated LAN. */
 export interface LanPort {

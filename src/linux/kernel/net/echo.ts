@@ -2,17 +2,17 @@
  * Echo requests (ping). The namespace that owns the address replies, across bridges, overlays and the LAN.
  * The LAN's router replies too.
  */
-import type { Witness } from '../../../lib/base';
-import { ClientWatcher } from './failures';
-import { noteRouted } from './flows'; // deferred
-import { NEIGHBOUR_TIMEOUT_US } from './pending-connect'; // deferred
-import type { PendingCall, PingRequest } from '../network-calls';
-import type { ConnectionHost, Connections } from './connections';
-import type { NetNamespace } from './namespace';
-import { HOP_US, walkArrived, walkOutput } from './path'; // deferred
-import { lacksMasquerade } from './nat';
-import { PendingAnswer } from './pending-answer'; // deferred
-import type { NetPayload, Packet } from './segment';
+import type { Witness } from '../../../lib/base/index.ts';
+import { ClientWatcher } from './failures.ts';
+import { noteRouted } from './flows.ts'; // deferred
+import { NEIGHBOUR_TIMEOUT_US } from './pending-connect.ts'; // deferred
+import type { PendingCall, PingRequest } from '../network-calls.ts';
+import type { ConnectionHost, Connections } from './connections.ts';
+import type { NetNamespace } from './namespace.ts';
+import { HOP_US, walkArrived, walkOutput } from './path.ts'; // deferred
+import { lacksMasquerade } from './nat.ts';
+import { PendingAnswer } from './pending-answer.ts'; // deferred
+import type { NetPayload, Packet } from './segment.ts';
 
 export interface EchoAnswer {
   readonly roundTripUs: number;

@@ -1,5 +1,5 @@
 /** The network stack's evidence: failed requests, and where they went wrong. Nothing here affects a run. */
-import { recordEvidence } from '../../../api';
+import { recordEvidence } from '../../../api/index.ts';
 import type {
   Dial,
   DropCause,
@@ -8,21 +8,21 @@ import type {
   RequestOutcome,
   SandboxXray,
   Stop,
-} from '../../../api';
-import { decodeUtf8, oncePer, type Runtime, type Witness } from '../../../lib/base';
-import type { LoadMeter } from '../load-meter';
-import type { Process } from '../process';
-import { originOf, takeRequest, type CallOrigin } from '../strands';
-import type { Errno } from '../syscalls';
-import { reasonOf, type CommandCalls } from './command-calls';
-import { nameOfCall, statusOf } from './call-labels'; // deferred
-import type { CallLog, Served } from './call-log';
-import { CallRecorder } from './call-recorder'; // deferred
-import type { ListenSocket } from './listen-socket';
-import type { NetNamespace } from './namespace';
-import { GIVE_UP_US } from './pending-connect'; // deferred
-import type { Packet } from './segment';
-import type { Track } from './track';
+} from '../../../api/index.ts';
+import { decodeUtf8, oncePer, type Runtime, type Witness } from '../../../lib/base/index.ts';
+import type { LoadMeter } from '../load-meter.ts';
+import type { Process } from '../process.ts';
+import { originOf, takeRequest, type CallOrigin } from '../strands.ts';
+import type { Errno } from '../syscalls.ts';
+import { reasonOf, type CommandCalls } from './command-calls.ts';
+import { nameOfCall, statusOf } from './call-labels.ts'; // deferred
+import type { CallLog, Served } from './call-log.ts';
+import { CallRecorder } from './call-recorder.ts'; // deferred
+import type { ListenSocket } from './listen-socket.ts';
+import type { NetNamespace } from './namespace.ts';
+import { GIVE_UP_US } from './pending-connect.ts'; // deferred
+import type { Packet } from './segment.ts';
+import type { Track } from './track.ts';
 
 const MAX_REMEMBERED = 32;
 

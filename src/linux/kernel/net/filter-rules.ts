@@ -3,8 +3,8 @@
  * `firewall_linux.go`), in the order and format of `iptables -S`. It is derived from the bridges and
  * published ports.
  */
-import type { NetInterface, NetNamespace } from './namespace';
-import type { NatRule } from './nat';
+import type { NetInterface, NetNamespace } from './namespace.ts';
+import type { NatRule } from './nat.ts';
 
 type Publish = Extract<NatRule, { kind: 'publish' }>;
 

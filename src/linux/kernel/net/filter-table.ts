@@ -2,11 +2,17 @@
  * The iptables filter or nat table of a network namespace, with Docker's rules and the user's. A namespace gets
  * one when its rules are first changed. Until then, path.ts applies Docker's rules directly and counts nothing.
  */
-import { SECOND_US, wordTable } from '../../../lib/base';
-import { printFilterRules } from './filter-rules';
-import type { NetNamespace } from './namespace';
-import { printNatRules } from './nat';
-import { matchesRule, optionValue, ruleOptions, type Header, type RuleOption } from './rule-match';
+import { SECOND_US, wordTable } from '../../../lib/base/index.ts';
+import { printFilterRules } from './filter-rules.ts';
+import type { NetNamespace } from './namespace.ts';
+import { printNatRules } from './nat.ts';
+import {
+  matchesRule,
+  optionValue,
+  ruleOptions,
+  type Header,
+  type RuleOption,
+} from './rule-match.ts';
 
 interface Counters {
   packets: number;

@@ -2,9 +2,9 @@
  * The line that a LOG rule writes for a packet (`net/netfilter/nf_log_syslog.c`). Differs: the TTL, the IP ID and
  * the TCP window are typical values, and there is no PHYSIN field.
  */
-import { dockerMac } from './addresses';
-import type { Header } from './rule-match';
-import type { NetworkStack } from './stack';
+import { dockerMac } from './addresses.ts';
+import type { Header } from './rule-match.ts';
+import type { NetworkStack } from './stack.ts';
 
 const IP_BYTES = 20;
 /** The size of a TCP segment without data. */

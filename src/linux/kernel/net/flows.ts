@@ -5,15 +5,15 @@
  * Differs: a connection is established once the server has answered, and the counters count the simulator's
  * segments, which are fewer than real packets.
  */
-import { SECOND_US, wordTable } from '../../../lib/base';
-import type { Endpoints } from '../../../api';
-import type { ConnectionHost } from './connections';
-import type { NetNamespace } from './namespace';
-import type { IpvsCounters } from './nat';
-import type { PathHost, Verdict } from './path';
-import { SYN_BYTES, TCP_BYTES, endpointsOf, reversed } from './segment';
-import type { Packet, Segment } from './segment';
-import type { Flow, FlowState, Track, TrackTable } from './track';
+import { SECOND_US, wordTable } from '../../../lib/base/index.ts';
+import type { Endpoints } from '../../../api/index.ts';
+import type { ConnectionHost } from './connections.ts';
+import type { NetNamespace } from './namespace.ts';
+import type { IpvsCounters } from './nat.ts';
+import type { PathHost, Verdict } from './path.ts';
+import { SYN_BYTES, TCP_BYTES, endpointsOf, reversed } from './segment.ts';
+import type { Packet, Segment } from './segment.ts';
+import type { Flow, FlowState, Track, TrackTable } from './track.ts';
 
 export interface ConntrackEntry {
   readonly protocol: 'tcp' | 'udp' | 'icmp';

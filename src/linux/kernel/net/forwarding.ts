@@ -1,8 +1,8 @@
 /** The checks that a node repeats for the later segments of a connection that it forwards or balances. */
-import { SECOND_US } from '../../../lib/base';
-import { recordStop } from './failures';
-import { isForwarded, type PathHost } from './path';
-import type { Track } from './track';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { recordStop } from './failures.ts';
+import { isForwarded, type PathHost } from './path.ts';
+import type { Track } from './track.ts';
 
 export function isStillForwarded(on: PathHost, { packet }: Track, toServer: boolean): boolean {
   const { forwarded, balanced } = packet;

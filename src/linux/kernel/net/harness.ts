@@ -2,14 +2,20 @@
  * Test harness: a few network stacks sharing one wire and one clock. Not part of the product, whose LAN is in
  * sim/.
  */
-import { Runtime, decodeUtf8, deepClone, encodeUtf8, type Wakeable } from '../../../lib/base';
-import type { Envelope } from '../../../api';
-import { attempt } from '../attempt';
-import type { OpenFile } from '../open-file';
-import type { PendingCall } from '../network-calls';
-import type { LanPort } from './connections';
-import { NetworkStack } from './stack';
-import { SysError } from '../syscalls';
+import {
+  Runtime,
+  decodeUtf8,
+  deepClone,
+  encodeUtf8,
+  type Wakeable,
+} from '../../../lib/base/index.ts';
+import type { Envelope } from '../../../api/index.ts';
+import { attempt } from '../attempt.ts';
+import type { OpenFile } from '../open-file.ts';
+import type { PendingCall } from '../network-calls.ts';
+import type { LanPort } from './connections.ts';
+import { NetworkStack } from './stack.ts';
+import { SysError } from '../syscalls.ts';
 
 /** The latency of the test network that connects the stacks. */
 export const WIRE_US = 200;

@@ -1,19 +1,26 @@
-export * from './addresses';
-export * from './ipv6';
-export { INTERNET, isPublicName } from './internet';
-export type { LanPort } from './connections';
-export type { ListenSocket } from './listen-socket';
-export type { NameAnswer, NameServer, RecordType } from './names';
-export { nameServersOf } from './names';
-export { NetNamespace } from './namespace';
-export type { NetInterface } from './namespace';
-export { IpvsService } from './nat';
-export type { IpvsCounters, TransportProtocol } from './nat';
-export { NetworkStack } from './stack';
-export type { StreamSocket } from './stream-socket';
-export { copyChains, JUMPS_MAX, mergeRules, newChain, newRule, RATE_UNITS } from './filter-table';
-export type { Denial, FilterChain, FilterRule } from './filter-table';
-export type { Frame, Sighting } from './capture';
-export type { ConntrackEntry, IpvsConnection, NetFlows } from './flows';
-export { optionValue, type Header, type RuleOption } from './rule-match';
-export { EPHEMERAL_PORT, ESP_BYTES, VXLAN_BYTES } from './segment';
+export * from './addresses.ts';
+export * from './ipv6.ts';
+export { INTERNET, isPublicName } from './internet.ts';
+export type { LanPort } from './connections.ts';
+export type { ListenSocket } from './listen-socket.ts';
+export type { NameAnswer, NameServer, RecordType } from './names.ts';
+export { nameServersOf } from './names.ts';
+export { NetNamespace } from './namespace.ts';
+export type { NetInterface } from './namespace.ts';
+export { IpvsService } from './nat.ts';
+export type { IpvsCounters, TransportProtocol } from './nat.ts';
+export { NetworkStack } from './stack.ts';
+export type { StreamSocket } from './stream-socket.ts';
+export {
+  copyChains,
+  JUMPS_MAX,
+  mergeRules,
+  newChain,
+  newRule,
+  RATE_UNITS,
+} from './filter-table.ts';
+export type { Denial, FilterChain, FilterRule } from './filter-table.ts';
+export type { Frame, Sighting } from './capture.ts';
+export type { ConntrackEntry, IpvsConnection, NetFlows } from './flows.ts';
+export { optionValue, type Header, type RuleOption } from './rule-match.ts';
+export { EPHEMERAL_PORT, ESP_BYTES, VXLAN_BYTES } from './segment.ts';

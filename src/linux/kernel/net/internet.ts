@@ -5,8 +5,8 @@
  * Known differences: besides pings, the hosts serve only one small page over plain HTTP (site.ts). Docker Hub is
  * reachable by the Docker engine, but not by other programs.
  */
-import type { Runtime } from '../../../lib/base';
-import type { NameAnswer, NameServer, RecordType } from './names';
+import type { Runtime } from '../../../lib/base/index.ts';
+import type { NameAnswer, NameServer, RecordType } from './names.ts';
 
 /**
  * Simulated Internet hosts: name, IP address, round-trip time in milliseconds, and the TTL of a reply when it

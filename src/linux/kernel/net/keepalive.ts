@@ -1,7 +1,12 @@
 /** TCP keepalive (`tcp_keepalive_timer`): probes an idle connection, and ends it if the peer stays silent. */
-import { SECOND_US, type Runtime, type TimerHandle, type Wakeable } from '../../../lib/base';
-import { NETWORK_SETTINGS } from '../proc/network-settings';
-import type { StreamSocket } from './stream-socket';
+import {
+  SECOND_US,
+  type Runtime,
+  type TimerHandle,
+  type Wakeable,
+} from '../../../lib/base/index.ts';
+import { NETWORK_SETTINGS } from '../proc/network-settings.ts';
+import type { StreamSocket } from './stream-socket.ts';
 
 /** A socket's overrides of the `net.ipv4.tcp_keepalive_*` sysctls. Times are in seconds; 0 keeps the sysctl. */
 export type KeepaliveOptions = { readonly [name in 'time' | 'intvl' | 'probes']?: number };

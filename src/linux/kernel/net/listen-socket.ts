@@ -3,14 +3,14 @@
  * UDP sockets are listeners here too: each peer's datagrams arrive as a separate connection, and datagram
  * boundaries are not preserved.
  */
-import { Listener } from '../listener';
-import type { AcceptedFile } from '../open-file';
-import type { FileStat, SocketAddress } from '../syscalls';
-import type { SocketOwner } from '../network-calls';
-import type { KeepaliveOptions } from './keepalive';
-import type { NetNamespace } from './namespace';
-import { socketStat } from './socket-file';
-import type { StreamSocket } from './stream-socket';
+import { Listener } from '../listener.ts';
+import type { AcceptedFile } from '../open-file.ts';
+import type { FileStat, SocketAddress } from '../syscalls.ts';
+import type { SocketOwner } from '../network-calls.ts';
+import type { KeepaliveOptions } from './keepalive.ts';
+import type { NetNamespace } from './namespace.ts';
+import { socketStat } from './socket-file.ts';
+import type { StreamSocket } from './stream-socket.ts';
 
 /** The default of net.core.somaxconn, which caps every backlog. */
 const SOMAXCONN = 4096;

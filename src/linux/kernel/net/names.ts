@@ -3,7 +3,7 @@
  * namespace may have its own server at 127.0.0.11 (Docker's embedded DNS). Queries to any other server are
  * answered from the list of simulated Internet hosts in internet.ts.
  */
-import { memoized } from '../../../lib/base';
+import { memoized } from '../../../lib/base/index.ts';
 
 export type RecordType = 'A' | 'AAAA' | 'PTR';
 

@@ -3,15 +3,15 @@
  * `struct net` at the connection level. Differences: IPv6 exists only where an address was assigned, and a bridge
  * finds a destination by checking the addresses of the interfaces attached to it, instead of by MAC learning.
  */
-import { SharedMap } from '../../../lib/base';
-import type { NetworkNamespace } from '../network-calls';
-import { cidrHas, isLoopback, parseAddress, parseSubnet, prefixHas } from './addresses';
-import { isInstalled, type IpvsService, type MarkRule, type NatRule } from './nat';
-import { NamespaceHistory } from './failures';
-import type { FilterTable } from './filter-table';
-import type { ListenSocket } from './listen-socket';
-import type { NameServer } from './names';
-import type { StreamSocket } from './stream-socket';
+import { SharedMap } from '../../../lib/base/index.ts';
+import type { NetworkNamespace } from '../network-calls.ts';
+import { cidrHas, isLoopback, parseAddress, parseSubnet, prefixHas } from './addresses.ts';
+import { isInstalled, type IpvsService, type MarkRule, type NatRule } from './nat.ts';
+import { NamespaceHistory } from './failures.ts';
+import type { FilterTable } from './filter-table.ts';
+import type { ListenSocket } from './listen-socket.ts';
+import type { NameServer } from './names.ts';
+import type { StreamSocket } from './stream-socket.ts';
 
 export type InterfaceKind = 'loopback' | 'ethernet' | 'bridge' | 'veth' | 'vxlan' | 'macvlan';
 

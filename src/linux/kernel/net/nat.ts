@@ -3,9 +3,9 @@
  * only what Docker writes, not a general rule language; `printNatRules` prints them as `iptables -t nat -S`
  * would.
  */
-import { recordStop } from './failures';
-import type { PathHost } from './path';
-import type { Packet } from './segment';
+import { recordStop } from './failures.ts';
+import type { PathHost } from './path.ts';
+import type { Packet } from './segment.ts';
 
 export type TransportProtocol = 'tcp' | 'udp';
 

@@ -2,12 +2,12 @@
  * The delay of what containers send, like `tc qdisc add dev eth0 root netem delay` in each of them. Differences
  * from Linux: `tc` doesn't show it, jitter never reorders, and the resets of closed ports aren't delayed.
  */
-import { isPartOf, type WorkloadDelay, type WorkloadNames } from '../../../api';
-import type { Runtime, Wakeable } from '../../../lib/base';
-import type { NetNamespace } from './namespace';
-import type { PendingConnect } from './pending-connect';
-import type { Segment } from './segment';
-import type { Track } from './track';
+import { isPartOf, type WorkloadDelay, type WorkloadNames } from '../../../api/index.ts';
+import type { Runtime, Wakeable } from '../../../lib/base/index.ts';
+import type { NetNamespace } from './namespace.ts';
+import type { PendingConnect } from './pending-connect.ts';
+import type { Segment } from './segment.ts';
+import type { Track } from './track.ts';
 
 /** A connection's first packet, or a later segment. */
 export type Outgoing =

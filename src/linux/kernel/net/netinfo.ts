@@ -1,8 +1,8 @@
 /** A network namespace's state as shown by `ip`, `ss`, `iptables` and `ipvsadm`. */
-import type { NetInfo } from '../syscalls';
-import { dockerMac, parseAddress } from './addresses';
-import type { NetNamespace, Route } from './namespace';
-import { printMarkRule, printNatRules } from './nat';
+import type { NetInfo } from '../syscalls.ts';
+import { dockerMac, parseAddress } from './addresses.ts';
+import type { NetNamespace, Route } from './namespace.ts';
+import { printMarkRule, printNatRules } from './nat.ts';
 
 /** Supplies the node's LAN neighbors (ARP entries), which the network stack tracks instead of a namespace. */
 export interface NeighbourSource {

@@ -4,17 +4,17 @@
  *
  * Differs: senders adapt to their own node's MTU at once, without losing a packet to path MTU discovery.
  */
-import { recordEvidence, type DropCause } from '../../../api';
-import { english } from '../../../lib/base';
-import { recordStop } from './failures';
-import type { Denial, Hook, RuleHost } from './filter-table';
-import { firewallLine } from './firewall-log';
-import type { NetNamespace } from './namespace';
-import type { Header } from './rule-match';
-import { EPHEMERAL_PORT, ESP_BYTES, SYN_BYTES, TCP_BYTES, VXLAN_BYTES } from './segment';
-import type { Packet, Segment } from './segment';
-import type { NetworkStack } from './stack';
-import type { Track, TrackEnd } from './track';
+import { recordEvidence, type DropCause } from '../../../api/index.ts';
+import { english } from '../../../lib/base/index.ts';
+import { recordStop } from './failures.ts';
+import type { Denial, Hook, RuleHost } from './filter-table.ts';
+import { firewallLine } from './firewall-log.ts';
+import type { NetNamespace } from './namespace.ts';
+import type { Header } from './rule-match.ts';
+import { EPHEMERAL_PORT, ESP_BYTES, SYN_BYTES, TCP_BYTES, VXLAN_BYTES } from './segment.ts';
+import type { Packet, Segment } from './segment.ts';
+import type { NetworkStack } from './stack.ts';
+import type { Track, TrackEnd } from './track.ts';
 
 const REPORTED_MAX = 256;
 

@@ -5,16 +5,16 @@
  * remembers the path (conntrack). The routing mesh rules are installed by
  * `docker/engine/network/mesh-services.ts`.
  */
-import { assert, type Runtime } from '../../../lib/base';
-import type { HopStep } from '../../../api';
-import { isLoopback, parseAddress, parseSubnet, prefixHas } from './addresses';
-import { listeningOf, recordStop, tcpListeners } from './failures';
-import type { Denial } from './filter-table';
-import type { ListenSocket } from './listen-socket';
-import type { NatRule } from './nat';
-import type { NetInterface, NetNamespace, Route } from './namespace';
-import type { PacketFilter } from './packet-filter';
-import type { Packet } from './segment';
+import { assert, type Runtime } from '../../../lib/base/index.ts';
+import type { HopStep } from '../../../api/index.ts';
+import { isLoopback, parseAddress, parseSubnet, prefixHas } from './addresses.ts';
+import { listeningOf, recordStop, tcpListeners } from './failures.ts';
+import type { Denial } from './filter-table.ts';
+import type { ListenSocket } from './listen-socket.ts';
+import type { NatRule } from './nat.ts';
+import type { NetInterface, NetNamespace, Route } from './namespace.ts';
+import type { PacketFilter } from './packet-filter.ts';
+import type { Packet } from './segment.ts';
 
 /** Latency added by each namespace or bridge on the path. */
 export const HOP_US = 12;

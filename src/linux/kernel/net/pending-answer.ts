@@ -1,9 +1,9 @@
 /** Pending system calls for pings and DNS lookups, which complete at a known time or when a reply arrives. */
-import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
-import type { PendingCall } from '../network-calls';
-import { SysError, type Errno } from '../syscalls';
-import { WaitQueue } from '../wait-queue';
-import type { ClientWatcher } from './failures';
+import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base/index.ts';
+import type { PendingCall } from '../network-calls.ts';
+import { SysError, type Errno } from '../syscalls.ts';
+import { WaitQueue } from '../wait-queue.ts';
+import type { ClientWatcher } from './failures.ts';
 
 export class PendingAnswer<R> implements PendingCall<R>, Wakeable {
   readonly waitQueue = new WaitQueue();

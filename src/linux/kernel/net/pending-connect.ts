@@ -3,14 +3,14 @@
  * gives up as Linux does (tcp_syn_retries 6: 127 s), or after three seconds if no host answers ARP at that
  * LAN address.
  */
-import { SECOND_US } from '../../../lib/base';
-import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
-import type { ConnectRequest, PendingCall, SocketOwner } from '../network-calls';
-import { SysError, type Errno, type SocketAddress } from '../syscalls';
-import { WaitQueue } from '../wait-queue';
-import type { ClientWatcher } from './failures';
-import type { NetNamespace } from './namespace';
-import type { StreamSocket } from './stream-socket';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base/index.ts';
+import type { ConnectRequest, PendingCall, SocketOwner } from '../network-calls.ts';
+import { SysError, type Errno, type SocketAddress } from '../syscalls.ts';
+import { WaitQueue } from '../wait-queue.ts';
+import type { ClientWatcher } from './failures.ts';
+import type { NetNamespace } from './namespace.ts';
+import type { StreamSocket } from './stream-socket.ts';
 
 export const CONNECT_TIMEOUT_US = 127 * SECOND_US;
 /** The time until ARP resolution fails: three requests, a second apart. */

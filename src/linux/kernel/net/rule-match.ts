@@ -1,5 +1,5 @@
 /** iptables rules in the canonical form that `iptables -S` prints, and their matching against packets. */
-import { cidrHas, parseAddress } from './addresses';
+import { cidrHas, parseAddress } from './addresses.ts';
 
 /** The properties of a packet that a rule can match. */
 export interface Header {

@@ -1,7 +1,7 @@
 /** Shorter names for the packet types in api/net-wire.ts, the sizes of packet headers, and copies of packets. */
-import type { Endpoints, NetPacket } from '../../../api';
+import type { Endpoints, NetPacket } from '../../../api/index.ts';
 
-export type { NetPacket as Packet, NetPayload, Segment } from '../../../api';
+export type { NetPacket as Packet, NetPayload, Segment } from '../../../api/index.ts';
 
 /** Combined size of the Ethernet, IP and TCP headers, in bytes. */
 export const HEADER_BYTES = 66;

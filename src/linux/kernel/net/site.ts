@@ -2,8 +2,8 @@
  * A placeholder website for checking a node's Internet access: one small page of our own, over plain HTTP.
  * The real site's content is not simulated, and the page says so.
  */
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import type { Segment } from './segment';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import type { Segment } from './segment.ts';
 
 /** Hosts that respond with a redirect. */
 const MOVED: ReadonlyMap<string, string> = new Map([

@@ -1,5 +1,5 @@
 /** File behavior shared by connected and listening sockets. */
-import type { FileStat } from '../syscalls';
+import type { FileStat } from '../syscalls.ts';
 
 /** Returns the result of `fstat` for a socket. */
 export function socketStat(inode: number): FileStat {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { deepClone } from '../../../lib/base';
-import { OWNER, WIRE_US, Wire, connectNow, outcome, readText, writeText } from './harness';
+import { deepClone } from '../../../lib/base/index.ts';
+import { OWNER, WIRE_US, Wire, connectNow, outcome, readText, writeText } from './harness.ts';
 
 function pair() {
   const wire = new Wire();

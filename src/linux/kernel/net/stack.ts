@@ -5,8 +5,13 @@
  * Differences from Linux: it simulates whole connections and messages, not packets; IPv6 works only on
  * loopback and bridges; beyond the LAN's router there are only the few hosts in internet.ts.
  */
-import { english, type Witness, type Runtime } from '../../../lib/base';
-import { recordEvidence, type SandboxXray, type HopRecord, type HopStep } from '../../../api';
+import { english, type Witness, type Runtime } from '../../../lib/base/index.ts';
+import {
+  recordEvidence,
+  type SandboxXray,
+  type HopRecord,
+  type HopStep,
+} from '../../../api/index.ts';
 import type {
   ConnectRequest,
   NetworkCalls,
@@ -16,10 +21,10 @@ import type {
   PingRequest,
   ResolveRequest,
   SocketOwner,
-} from '../network-calls';
-import type { KernelLog } from '../kernel-log';
-import type { StreamSocket } from './stream-socket';
-import { SysError, type NetInfo, type SocketAddress } from '../syscalls';
+} from '../network-calls.ts';
+import type { KernelLog } from '../kernel-log.ts';
+import type { StreamSocket } from './stream-socket.ts';
+import { SysError, type NetInfo, type SocketAddress } from '../syscalls.ts';
 import {
   dockerMac,
   formatPrefix,
@@ -27,31 +32,31 @@ import {
   parseAddress,
   parseCidr,
   subnetOf,
-} from './addresses';
-import type { CaptureRequest, CaptureSocket } from './capture';
-import { Captures } from './capture'; // deferred
-import { Connections, type ConnectionHost, type LanPort } from './connections';
-import { Echoes } from './echo';
-import { ClientWatcher, listeningOf, recordStop, sandboxXray } from './failures';
-import type { FilterChain } from './filter-table';
-import { copyChains, FilterTable } from './filter-table'; // deferred
-import type { NetFlows } from './flows';
-import { describeFlows } from './flows'; // deferred
-import { ListenSocket } from './listen-socket';
-import { nameServersOf, searchHosts, searchListOf } from './names';
-import type { RecordType } from './names';
-import { formatAddress6, parseAddress6 } from './ipv6';
-import { isPublicName, type Internet } from './internet';
-import { dnsOutage, failureOf } from './upstream-dns'; // deferred
-import { describeNamespace } from './netinfo';
-import { NetNamespace, type BridgePolicy, type NetInterface } from './namespace';
-import type { NetemHost } from './netem';
-import { Netem } from './netem'; // deferred
-import { PacketFilter } from './packet-filter'; // deferred
-import { PendingAnswer } from './pending-answer'; // deferred
-import type { NetPayload } from './segment';
-import { CallLog } from './call-log';
-import { addAddressTo, deleteAddress } from './added-addresses';
+} from './addresses.ts';
+import type { CaptureRequest, CaptureSocket } from './capture.ts';
+import { Captures } from './capture.ts'; // deferred
+import { Connections, type ConnectionHost, type LanPort } from './connections.ts';
+import { Echoes } from './echo.ts';
+import { ClientWatcher, listeningOf, recordStop, sandboxXray } from './failures.ts';
+import type { FilterChain } from './filter-table.ts';
+import { copyChains, FilterTable } from './filter-table.ts'; // deferred
+import type { NetFlows } from './flows.ts';
+import { describeFlows } from './flows.ts'; // deferred
+import { ListenSocket } from './listen-socket.ts';
+import { nameServersOf, searchHosts, searchListOf } from './names.ts';
+import type { RecordType } from './names.ts';
+import { formatAddress6, parseAddress6 } from './ipv6.ts';
+import { isPublicName, type Internet } from './internet.ts';
+import { dnsOutage, failureOf } from './upstream-dns.ts'; // deferred
+import { describeNamespace } from './netinfo.ts';
+import { NetNamespace, type BridgePolicy, type NetInterface } from './namespace.ts';
+import type { NetemHost } from './netem.ts';
+import { Netem } from './netem.ts'; // deferred
+import { PacketFilter } from './packet-filter.ts'; // deferred
+import { PendingAnswer } from './pending-answer.ts'; // deferred
+import type { NetPayload } from './segment.ts';
+import { CallLog } from './call-log.ts';
+import { addAddressTo, deleteAddress } from './added-addresses.ts';
 
 export interface StackOptions {
   readonly runtime: Runtime;

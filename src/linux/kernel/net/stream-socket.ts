@@ -4,18 +4,18 @@
  * be lost, duplicated or reordered, segments are acknowledged and retransmitted with exponential backoff.
  * Within one node nothing is lost, so both are skipped.
  */
-import { MILLISECOND_US, NO_BYTES, SECOND_US, concatBytes } from '../../../lib/base';
-import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
-import type { OpenFile, Readiness } from '../open-file';
-import { SysError, type Errno, type FileStat, type SocketAddress } from '../syscalls';
-import type { SocketOwner } from '../network-calls';
-import type { Process } from '../process';
-import { WaitQueue } from '../wait-queue';
-import type { SocketWatcher } from './failures';
-import { Keepalive, type KeepaliveOptions } from './keepalive';
-import type { NetNamespace } from './namespace';
-import type { Segment } from './segment';
-import { socketStat } from './socket-file';
+import { MILLISECOND_US, NO_BYTES, SECOND_US, concatBytes } from '../../../lib/base/index.ts';
+import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base/index.ts';
+import type { OpenFile, Readiness } from '../open-file.ts';
+import { SysError, type Errno, type FileStat, type SocketAddress } from '../syscalls.ts';
+import type { SocketOwner } from '../network-calls.ts';
+import type { Process } from '../process.ts';
+import { WaitQueue } from '../wait-queue.ts';
+import type { SocketWatcher } from './failures.ts';
+import { Keepalive, type KeepaliveOptions } from './keepalive.ts';
+import type { NetNamespace } from './namespace.ts';
+import type { Segment } from './segment.ts';
+import { socketStat } from './socket-file.ts';
 
 /** Size of a stream socket's send buffer, and also of its receive buffer. */
 export const BUFFER_BYTES = 65536;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SECOND_US } from '../../../lib/base';
-import { TrackTable, type Track } from './track';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { TrackTable, type Track } from './track.ts';
 
 const trackOf = (flow: string, leg = 1) =>
   ({ key: TrackTable.key(flow, leg), flow, leg, packet: {}, client: { kind: 'lan' } }) as Track;

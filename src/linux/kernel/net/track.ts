@@ -2,12 +2,12 @@
  * The conntrack table: the connections passing through this node, and where each direction leads. The first
  * packet creates an entry; later segments skip the rules.
  */
-import { SECOND_US } from '../../../lib/base';
-import type { ListenSocket } from './listen-socket';
-import type { PendingConnect } from './pending-connect';
-import type { Packet } from './segment';
-import type { SiteConnection } from './site';
-import type { StreamSocket } from './stream-socket';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { ListenSocket } from './listen-socket.ts';
+import type { PendingConnect } from './pending-connect.ts';
+import type { Packet } from './segment.ts';
+import type { SiteConnection } from './site.ts';
+import type { StreamSocket } from './stream-socket.ts';
 
 /**
  * The next destination, as seen from this node, of the segments that travel in one direction of a connection.

@@ -1,13 +1,13 @@
 /** The reachability of the DNS servers that resolve Internet names. */
-import { SECOND_US, english } from '../../../lib/base';
-import type { DnsQuery, Errno } from '../syscalls';
-import { isLoopback } from './addresses';
-import type { Dial } from '../../../api';
-import type { NetNamespace } from './namespace';
-import { lacksMasquerade } from './nat';
-import { walkOutput } from './path';
-import { EPHEMERAL_PORT, type Packet } from './segment';
-import type { NetworkStack } from './stack';
+import { SECOND_US, english } from '../../../lib/base/index.ts';
+import type { DnsQuery, Errno } from '../syscalls.ts';
+import { isLoopback } from './addresses.ts';
+import type { Dial } from '../../../api/index.ts';
+import type { NetNamespace } from './namespace.ts';
+import { lacksMasquerade } from './nat.ts';
+import { walkOutput } from './path.ts';
+import { EPHEMERAL_PORT, type Packet } from './segment.ts';
+import type { NetworkStack } from './stack.ts';
 
 /** The resolver's default timeout (`RES_TIMEOUT`). */
 const TIMEOUT_US = 5 * SECOND_US;

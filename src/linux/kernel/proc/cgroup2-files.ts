@@ -2,11 +2,11 @@
  * The files of a cgroup in cgroup v2, as in e2e/recordings/cgroup2. There is no swap, and the page cache,
  * disk I/O and pressure aren't counted. The memory statistics list only their main counters.
  */
-import { checkMemory } from '../oom';
-import { logarithm, power, wordTable } from '../../../lib/base';
-import { CPU_PERIOD_US, type Cgroup, type CgroupLimits } from '../cgroup';
-import type { Kernel } from '../kernel';
-import { SysError } from '../syscalls';
+import { checkMemory } from '../oom.ts';
+import { logarithm, power, wordTable } from '../../../lib/base/index.ts';
+import { CPU_PERIOD_US, type Cgroup, type CgroupLimits } from '../cgroup.ts';
+import type { Kernel } from '../kernel.ts';
+import { SysError } from '../syscalls.ts';
 
 interface File {
   readonly read: (group: Cgroup, kernel: Kernel) => string | number;

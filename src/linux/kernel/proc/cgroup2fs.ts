@@ -2,12 +2,12 @@
  * The cgroup v2 filesystem (`kernel/cgroup/cgroup.c`): one hierarchy, with a directory per cgroup. Root can create
  * cgroups, move processes and write limits. Unlike in Linux, every controller is enabled in every cgroup.
  */
-import { english } from '../../../lib/base';
-import type { Cgroup } from '../cgroup';
-import type { Kernel } from '../kernel';
-import { SysError, type DirEntry } from '../syscalls';
-import { FILES, fileNames, modeOf } from './cgroup2-files'; // deferred
-import type { TreeNode, TreeSource } from './generated-tree';
+import { english } from '../../../lib/base/index.ts';
+import type { Cgroup } from '../cgroup.ts';
+import type { Kernel } from '../kernel.ts';
+import { SysError, type DirEntry } from '../syscalls.ts';
+import { FILES, fileNames, modeOf } from './cgroup2-files.ts'; // deferred
+import type { TreeNode, TreeSource } from './generated-tree.ts';
 
 type Node = TreeNode<Cgroup>;
 

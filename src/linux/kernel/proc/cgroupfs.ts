@@ -3,13 +3,13 @@
  * cgroup, with files for members, limits and counters. All hierarchies show the same cgroup tree, as Docker
  * arranges it. Writing limits by hand is not modeled; the engine sets them.
  */
-import { wordTable } from '../../../lib/base';
-import { CPU_PERIOD_US, type Cgroup } from '../cgroup';
-import type { Kernel } from '../kernel';
-import { SysError } from '../syscalls';
-import type { DirEntry } from '../syscalls';
-import { Cgroup2Source } from './cgroup2fs';
-import { GeneratedTree, type TreeNode, type TreeSource } from './generated-tree';
+import { wordTable } from '../../../lib/base/index.ts';
+import { CPU_PERIOD_US, type Cgroup } from '../cgroup.ts';
+import type { Kernel } from '../kernel.ts';
+import { SysError } from '../syscalls.ts';
+import type { DirEntry } from '../syscalls.ts';
+import { Cgroup2Source } from './cgroup2fs.ts';
+import { GeneratedTree, type TreeNode, type TreeSource } from './generated-tree.ts';
 
 /**
  * The cgroup that a file or directory belongs to; undefined for the top directory, which only lists the

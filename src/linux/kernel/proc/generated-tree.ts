@@ -2,13 +2,13 @@
  * A filesystem whose files are generated on read; the common base of procfs and cgroupfs. A `TreeSource`
  * supplies the tree. Its files can't be created, removed or renamed.
  */
-import { NO_BYTES, encodeUtf8 } from '../../../lib/base';
-import type { FileSystem, Inode, MagicTarget, NewInode } from '../files/filesystem';
-import { GeneratedFile } from '../files/regular-file';
-import type { OpenFile } from '../open-file';
-import { SysError } from '../syscalls';
-import type { DirEntry, FileStat, FileType } from '../syscalls';
-import type { WallClock } from '../wall-clock';
+import { NO_BYTES, encodeUtf8 } from '../../../lib/base/index.ts';
+import type { FileSystem, Inode, MagicTarget, NewInode } from '../files/filesystem.ts';
+import { GeneratedFile } from '../files/regular-file.ts';
+import type { OpenFile } from '../open-file.ts';
+import { SysError } from '../syscalls.ts';
+import type { DirEntry, FileStat, FileType } from '../syscalls.ts';
+import type { WallClock } from '../wall-clock.ts';
 
 /** One file or directory in the tree. Sources store their own data in `data` instead of subclassing. */
 export class TreeNode<D> implements Inode {

@@ -1,10 +1,10 @@
 /** Contents of the system-wide files in /proc (`fs/proc/meminfo.c`, `uptime.c`, ...). */
-import { SECOND_US, wordTable } from '../../../lib/base';
-import type { Kernel } from '../kernel';
-import type { PidNamespace } from '../namespaces';
-import { UNAME } from '../uname';
-import { NETWORK_FILES, networkText } from './network-files';
-import { SYSCTLS, readSysctl } from './sysctl';
+import { SECOND_US, wordTable } from '../../../lib/base/index.ts';
+import type { Kernel } from '../kernel.ts';
+import type { PidNamespace } from '../namespaces.ts';
+import { UNAME } from '../uname.ts';
+import { NETWORK_FILES, networkText } from './network-files.ts';
+import { SYSCTLS, readSysctl } from './sysctl.ts';
 
 /** Memory used by the kernel itself and by daemons that are not simulated as processes. */
 const SYSTEM_MEMORY_BYTES = 210 << 20;

@@ -3,10 +3,10 @@
  * (`net/core/net-procfs.c`, `net/ipv4/fib_trie.c`, `arp.c`, `tcp_ipv4.c`). Addresses appear in host byte
  * order, so they read backward.
  */
-import { wordTable } from '../../../lib/base';
-import type { Kernel } from '../kernel';
-import { parseAddress6 } from '../net/ipv6';
-import type { NetInfo, SocketAddress } from '../syscalls';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { Kernel } from '../kernel.ts';
+import { parseAddress6 } from '../net/ipv6.ts';
+import type { NetInfo, SocketAddress } from '../syscalls.ts';
 
 /** Route flags in /proc/net/route (RTF_UP and RTF_GATEWAY). */
 const ROUTE_UP = 1;

@@ -1,16 +1,16 @@
 /** Text of the files in /proc/PID (`fs/proc/array.c`, `base.c`, `namespaces.c`). */
-import { isWithin } from '../cgroup';
-import { wordTable } from '../../../lib/base';
-import { CAPABILITIES, capabilityMask } from '../capabilities';
-import { limitsText } from '../confinement';
-import type { Kernel } from '../kernel';
-import type { PidNamespace } from '../namespaces';
-import { VIRTUAL_FACTOR } from '../oom';
-import type { Process } from '../process';
-import { signalNumber } from '../signals';
-import type { Signal } from '../syscalls';
-import { PTS_MAJOR } from '../terminal/terminal';
-import { CONTROLLERS } from './cgroupfs';
+import { isWithin } from '../cgroup.ts';
+import { wordTable } from '../../../lib/base/index.ts';
+import { CAPABILITIES, capabilityMask } from '../capabilities.ts';
+import { limitsText } from '../confinement.ts';
+import type { Kernel } from '../kernel.ts';
+import type { PidNamespace } from '../namespaces.ts';
+import { VIRTUAL_FACTOR } from '../oom.ts';
+import type { Process } from '../process.ts';
+import { signalNumber } from '../signals.ts';
+import type { Signal } from '../syscalls.ts';
+import { PTS_MAJOR } from '../terminal/terminal.ts';
+import { CONTROLLERS } from './cgroupfs.ts';
 
 export const PROCESS_FILES: readonly string[] = [
   'cgroup',

@@ -2,20 +2,20 @@
  * /proc for one PID namespace (`fs/proc`): its processes under their namespace PIDs, and the node's state.
  * This file defines the tree; the contents come from machine-files.ts and process-files.ts.
  */
-import { wordTable } from '../../../lib/base';
-import { attempt } from '../attempt';
-import { SysError } from '../syscalls';
-import type { DirEntry, FileType } from '../syscalls';
-import type { MagicTarget } from '../files/filesystem';
-import { behindLinks } from '../files/walk';
-import { RegularFile } from '../files/regular-file';
-import type { Kernel } from '../kernel';
-import type { PidNamespace } from '../namespaces';
-import type { Process } from '../process';
-import { GeneratedTree, type TreeNode, type TreeSource } from './generated-tree';
-import { MACHINE_FILES, machineText } from './machine-files';
-import { writeSysctl } from './sysctl';
-import { NAMESPACE_LINKS, PROCESS_FILES, namespaceLink, processText } from './process-files';
+import { wordTable } from '../../../lib/base/index.ts';
+import { attempt } from '../attempt.ts';
+import { SysError } from '../syscalls.ts';
+import type { DirEntry, FileType } from '../syscalls.ts';
+import type { MagicTarget } from '../files/filesystem.ts';
+import { behindLinks } from '../files/walk.ts';
+import { RegularFile } from '../files/regular-file.ts';
+import type { Kernel } from '../kernel.ts';
+import type { PidNamespace } from '../namespaces.ts';
+import type { Process } from '../process.ts';
+import { GeneratedTree, type TreeNode, type TreeSource } from './generated-tree.ts';
+import { MACHINE_FILES, machineText } from './machine-files.ts';
+import { writeSysctl } from './sysctl.ts';
+import { NAMESPACE_LINKS, PROCESS_FILES, namespaceLink, processText } from './process-files.ts';
 
 /** The process that a /proc entry belongs to; undefined for system-wide files. */
 type Owner = Process | undefined;

@@ -2,13 +2,13 @@
  * The sysctls in /proc/sys (`kernel/sysctl.c`, `ipc/ipc_sysctl.c`, `net/core/sysctl_net_core.c`): their
  * names, their defaults, and which are namespaced. Few have any effect here.
  */
-import { english, wordTable } from '../../../lib/base';
-import type { Kernel } from '../kernel';
-import type { Namespaces } from '../namespaces';
-import type { NetworkNamespace } from '../network-calls';
-import { SysError } from '../syscalls';
-import { UNAME } from '../uname';
-import { NETWORK_SETTINGS as NETWORK } from './network-settings';
+import { english, wordTable } from '../../../lib/base/index.ts';
+import type { Kernel } from '../kernel.ts';
+import type { Namespaces } from '../namespaces.ts';
+import type { NetworkNamespace } from '../network-calls.ts';
+import { SysError } from '../syscalls.ts';
+import { UNAME } from '../uname.ts';
+import { NETWORK_SETTINGS as NETWORK } from './network-settings.ts';
 
 /** The sysctls that apply to the whole node. */
 const MACHINE: Readonly<Record<string, string>> = wordTable({

@@ -2,11 +2,11 @@
  * The commonly inspected parts of /sys: network interfaces (`net/core/net-sysfs.c`) and CPUs. The interfaces
  * are those of the reader's network namespace.
  */
-import { memoized } from '../../../lib/base';
-import type { Kernel } from '../kernel';
-import { SysError } from '../syscalls';
-import type { DirEntry, NetInfo } from '../syscalls';
-import { GeneratedTree, type TreeNode, type TreeSource } from './generated-tree';
+import { memoized } from '../../../lib/base/index.ts';
+import type { Kernel } from '../kernel.ts';
+import { SysError } from '../syscalls.ts';
+import type { DirEntry, NetInfo } from '../syscalls.ts';
+import { GeneratedTree, type TreeNode, type TreeSource } from './generated-tree.ts';
 
 type Node = TreeNode<undefined>;
 type Link = NetInfo['interfaces'][number];

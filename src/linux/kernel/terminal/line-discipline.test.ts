@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { COOKED, LineDiscipline } from './line-discipline';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { COOKED, LineDiscipline } from './line-discipline.ts';
 
 const RAW = { ...COOKED, icanon: false };
 const NOBODY = { show: () => undefined, raise: () => undefined };

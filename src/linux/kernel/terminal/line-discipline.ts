@@ -3,8 +3,8 @@
  * Models `drivers/tty/n_tty.c` with the settings of a login (IUTF8, ECHOE, ECHOCTL, ECHOKE, IEXTEN). Flow
  * control with ^S and ^Q is not modeled.
  */
-import { concatBytes } from '../../../lib/base';
-import type { Signal, Termios } from '../syscalls';
+import { concatBytes } from '../../../lib/base/index.ts';
+import type { Signal, Termios } from '../syscalls.ts';
 
 export const COOKED: Termios = Object.freeze({
   icanon: true,

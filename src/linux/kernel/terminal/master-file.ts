@@ -1,16 +1,16 @@
 /** The master end of a pseudo-terminal when a process such as sshd holds it (`drivers/tty/pty.c`). */
-import { NO_BYTES } from '../../../lib/base';
-import { ByteQueue } from '../files/pipe';
-import type { Kernel } from '../kernel';
-import type { OpenFile, Readiness } from '../open-file';
-import type { FileStat } from '../syscalls';
-import { WaitQueue } from '../wait-queue';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import { ByteQueue } from '../files/pipe.ts';
+import type { Kernel } from '../kernel.ts';
+import type { OpenFile, Readiness } from '../open-file.ts';
+import type { FileStat } from '../syscalls.ts';
+import { WaitQueue } from '../wait-queue.ts';
 import {
   terminalStat,
   type Terminal,
   type TerminalListener,
   type TerminalRegistry,
-} from './terminal';
+} from './terminal.ts';
 
 /** Limit on terminal output that the master hasn't read yet. Writers never block, so any excess is dropped. */
 const UNREAD_MAX = 4 << 20;

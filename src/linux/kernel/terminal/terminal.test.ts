@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { decodeUtf8 } from '../../../lib/base';
-import { Bench } from '../harness';
-import * as sys from '../sys';
-import { SysError, type Program, type Sys } from '../syscalls';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { Bench } from '../harness.ts';
+import * as sys from '../sys.ts';
+import { SysError, type Program, type Sys } from '../syscalls.ts';
 
 /** Reads and reports lines until EOF. */
 function* lines(): Sys<number> {

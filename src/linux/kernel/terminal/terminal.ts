@@ -3,14 +3,14 @@
  * client's connection); its other end is the files that processes hold. Models `drivers/tty/pty.c` and the
  * job control in `tty_jobctrl.c`.
  */
-import { NO_BYTES, encodeUtf8 } from '../../../lib/base';
-import type { OpenFile, Readiness } from '../open-file';
-import type { Kernel } from '../kernel';
-import type { Process, ProcessGroup, Session } from '../process';
-import { SysError } from '../syscalls';
-import type { FileStat, Signal, Termios } from '../syscalls';
-import { WaitQueue } from '../wait-queue';
-import { LineDiscipline, type LineDriver } from './line-discipline';
+import { NO_BYTES, encodeUtf8 } from '../../../lib/base/index.ts';
+import type { OpenFile, Readiness } from '../open-file.ts';
+import type { Kernel } from '../kernel.ts';
+import type { Process, ProcessGroup, Session } from '../process.ts';
+import { SysError } from '../syscalls.ts';
+import type { FileStat, Signal, Termios } from '../syscalls.ts';
+import { WaitQueue } from '../wait-queue.ts';
+import { LineDiscipline, type LineDriver } from './line-discipline.ts';
 
 /** Major number of pseudo-terminals (UNIX98_PTY_SLAVE_MAJOR). */
 export const PTS_MAJOR = 136;

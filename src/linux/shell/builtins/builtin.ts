@@ -1,7 +1,7 @@
 /** The builtin interface, and error messages shared by builtins. */
-import type { Sys } from '../../kernel';
-import type { Assign, Dialect, Word } from '../syntax';
-import type { Shell } from '../exec/shell';
+import type { Sys } from '../../kernel/index.ts';
+import type { Assign, Dialect, Word } from '../syntax/index.ts';
+import type { Shell } from '../exec/shell.ts';
 
 export interface Builtin {
   readonly name: string;

@@ -2,14 +2,14 @@
  * The `compgen` and `complete` builtins. `complete` accepts rules but never applies them. Models bash
  * `complete.def`.
  */
-import { wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { glob, listDirectory } from '../exec/glob';
-import { countsBytes } from '../exec/locale';
-import type { Shell } from '../exec/shell';
-import { invalidOption, type Builtin } from './builtin';
-import { keywordsOf } from './lookup';
-import { append } from '../lists';
+import { wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { glob, listDirectory } from '../exec/glob.ts';
+import { countsBytes } from '../exec/locale.ts';
+import type { Shell } from '../exec/shell.ts';
+import { invalidOption, type Builtin } from './builtin.ts';
+import { keywordsOf } from './lookup.ts';
+import { append } from '../lists.ts';
 
 const USAGE =
   'compgen [-abcdefgjksuv] [-o option] [-A action] [-G globpat] [-W wordlist] [-F function] [-C command] [-X filterpat] [-P prefix] [-S suffix] [word]';

@@ -1,14 +1,14 @@
 /** Control flow builtins: eval, source, exec, exit, break, return, shift, true, ... */
-import { sys, SysError, type Sys } from '../../kernel';
-import { isInFunction } from '../exec/call-stack';
-import { reportExecError } from '../exec/complaints';
-import { FunctionReturn, LoopJump, ShellExit } from '../exec/control';
-import { readScript } from '../exec/read-files';
-import type { Shell } from '../exec/shell';
-import { runPseudoTrap } from '../exec/traps';
-import { childFds, locate, refuseBinary } from '../exec/spawning';
-import { evaluate, ArithmeticFault } from '../exec/arithmetic';
-import { invalidOption, type Builtin } from './builtin';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { isInFunction } from '../exec/call-stack.ts';
+import { reportExecError } from '../exec/complaints.ts';
+import { FunctionReturn, LoopJump, ShellExit } from '../exec/control.ts';
+import { readScript } from '../exec/read-files.ts';
+import type { Shell } from '../exec/shell.ts';
+import { runPseudoTrap } from '../exec/traps.ts';
+import { childFds, locate, refuseBinary } from '../exec/spawning.ts';
+import { evaluate, ArithmeticFault } from '../exec/arithmetic.ts';
+import { invalidOption, type Builtin } from './builtin.ts';
 
 function* evalText(sh: Shell, argv: readonly string[]): Sys<number> {
   const text = argv.slice(argv[1] === '--' ? 2 : 1).join(' ');

@@ -3,8 +3,8 @@
  * numbers into an 80-bit `long double`, while dash and BusyBox use a `double`, so `%.2f` of 2.005 can round
  * differently. Models glibc's `vfprintf` for %e, %f and %g.
  */
-import { writeFloat64 } from '../../../lib/base';
-import { checkedLength } from '../memory';
+import { writeFloat64 } from '../../../lib/base/index.ts';
+import { checkedLength } from '../memory.ts';
 
 /** A non-negative number as a fraction. */
 export interface Fraction {

@@ -1,17 +1,17 @@
 /** export, readonly, local, declare, unset. Models bash `setattr.def`, `declare.def` and ash `var.c`. */
-import { sys, type Sys } from '../../kernel';
-import { isAssign, printFunction, type Assign, type Word } from '../syntax';
-import { isInFunction } from '../exec/call-stack';
-import { evaluate } from '../exec/arithmetic';
-import { assignArray } from '../exec/assign';
-import { countsBytes } from '../exec/locale';
-import { doubleQuote, quoteAsh } from '../exec/quoting';
-import { exportFunction, removeFunction } from '../exec/exported-functions';
-import type { Shell } from '../exec/shell';
-import { trace, traceAssign } from '../exec/tracing';
-import type { Variable } from '../exec/variables';
-import { invalidOption, NAME, parseShortOptions, type Builtin } from './builtin';
-import { listAll } from './options';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { isAssign, printFunction, type Assign, type Word } from '../syntax/index.ts';
+import { isInFunction } from '../exec/call-stack.ts';
+import { evaluate } from '../exec/arithmetic.ts';
+import { assignArray } from '../exec/assign.ts';
+import { countsBytes } from '../exec/locale.ts';
+import { doubleQuote, quoteAsh } from '../exec/quoting.ts';
+import { exportFunction, removeFunction } from '../exec/exported-functions.ts';
+import type { Shell } from '../exec/shell.ts';
+import { trace, traceAssign } from '../exec/tracing.ts';
+import type { Variable } from '../exec/variables.ts';
+import { invalidOption, NAME, parseShortOptions, type Builtin } from './builtin.ts';
+import { listAll } from './options.ts';
 
 function flagsOf(variable: Variable): string {
   const letters =

@@ -1,8 +1,8 @@
 /** cd, pwd, pushd, popd, dirs, umask. Models bash `cd.def`, `pushd.def` and ash `cd.c`. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { isDirectory } from '../exec/glob';
-import type { Shell } from '../exec/shell';
-import { invalidOption, parseShortOptions, type Builtin } from './builtin';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { isDirectory } from '../exec/glob.ts';
+import type { Shell } from '../exec/shell.ts';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin.ts';
 
 /** Joins and normalizes a path lexically. */
 export function normalizePath(base: string, path: string): string {

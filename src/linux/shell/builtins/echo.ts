@@ -1,7 +1,7 @@
 /** Output of `echo`. Models bash `echo.def`, coreutils `echo.c`, BusyBox `echo.c` and dash. */
 
-import { wordTable } from '../../../lib/base';
-import { rawByte, unicodeEscape } from '../raw-bytes';
+import { wordTable } from '../../../lib/base/index.ts';
+import { rawByte, unicodeEscape } from '../raw-bytes.ts';
 
 /**
  * The `echo` implementations. dash accepts only -n; the others accept -n, -e and -E. Only dash and `xpg`

@@ -1,20 +1,20 @@
 /** Table of builtins by dialect. Models bash `builtins/*.def` and ash `builtintab`. */
-import type { Shell } from '../exec/shell';
-import type { Builtin } from './builtin';
-import { COMPLETION_BUILTINS } from './completions';
-import { CONTROL_BUILTINS } from './control';
-import { DECLARE_BUILTINS } from './declare';
-import { DIRECTORY_BUILTINS } from './directory';
-import { JOB_BUILTINS } from './job-control';
-import { LIMIT_BUILTINS } from './limits';
-import { LOOKUP_BUILTINS } from './lookup';
-import { NAMING_BUILTINS } from './naming';
-import { OPTION_BUILTINS } from './options';
-import { READ_BUILTINS } from './reading';
-import { TEXT_BUILTINS } from './text';
-import { TRAP_BUILTINS } from './trap';
+import type { Shell } from '../exec/shell.ts';
+import type { Builtin } from './builtin.ts';
+import { COMPLETION_BUILTINS } from './completions.ts';
+import { CONTROL_BUILTINS } from './control.ts';
+import { DECLARE_BUILTINS } from './declare.ts';
+import { DIRECTORY_BUILTINS } from './directory.ts';
+import { JOB_BUILTINS } from './job-control.ts';
+import { LIMIT_BUILTINS } from './limits.ts';
+import { LOOKUP_BUILTINS } from './lookup.ts';
+import { NAMING_BUILTINS } from './naming.ts';
+import { OPTION_BUILTINS } from './options.ts';
+import { READ_BUILTINS } from './reading.ts';
+import { TEXT_BUILTINS } from './text.ts';
+import { TRAP_BUILTINS } from './trap.ts';
 
-export type { Builtin } from './builtin';
+export type { Builtin } from './builtin.ts';
 
 const TABLE: ReadonlyMap<string, Builtin> = new Map(
   [

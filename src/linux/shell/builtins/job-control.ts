@@ -1,5 +1,5 @@
 /** jobs, fg, bg, kill, wait, disown. Models bash `jobs.def`, `kill.def`, `wait.def` and ash `jobs.c`. */
-import { signalNumber, sys, SysError, type Sys } from '../../kernel';
+import { signalNumber, sys, SysError, type Sys } from '../../kernel/index.ts';
 import {
   currentJobs,
   findJob,
@@ -16,8 +16,8 @@ import {
   sweepJobs,
   waitForeground,
   waitForJob,
-} from '../exec/jobs';
-import type { Job, Shell } from '../exec/shell';
+} from '../exec/jobs.ts';
+import type { Job, Shell } from '../exec/shell.ts';
 import {
   reap,
   recordResult,
@@ -26,8 +26,8 @@ import {
   signalNameByNumber,
   SIGNAL_NAMES,
   takeSignals,
-} from '../exec/waiting';
-import { invalidOption, parseShortOptions, type Builtin } from './builtin';
+} from '../exec/waiting.ts';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin.ts';
 
 function* reportJobError(sh: Shell, spec: string): Sys<void> {
   yield* sh.complain(sh.dialect === 'dash' ? `No such job: ${spec}` : `${spec}: no such job`);

@@ -1,7 +1,7 @@
 /** ulimit. Models bash `ulimit.def`, dash `miscbltin.c` and BusyBox `shell_common.c`. */
-import { errnoText, sys, SysError, type ResourceName, type Sys } from '../../kernel';
-import type { Shell } from '../exec/shell';
-import { invalidOption, type Builtin } from './builtin';
+import { errnoText, sys, SysError, type ResourceName, type Sys } from '../../kernel/index.ts';
+import type { Shell } from '../exec/shell.ts';
+import { invalidOption, type Builtin } from './builtin.ts';
 
 interface Row {
   readonly letter: string;

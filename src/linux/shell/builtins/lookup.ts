@@ -1,13 +1,13 @@
 /** Command lookup builtins: type, command, builtin, enable. Models bash `type.def`, ash `exec.c`. */
-import { shortHelp } from '../../../lib/base';
-import { deeper, sys, type Sys } from '../../kernel';
-import { printFunction } from '../syntax';
-import { quoteAsh, singleQuote } from '../exec/quoting';
-import { callStack } from '../exec/call-stack';
-import { remember, rememberedPath } from '../exec/remembered';
-import type { Shell } from '../exec/shell';
-import { locate } from '../exec/spawning';
-import { invalidOption, parseShortOptions, type Builtin } from './builtin';
+import { shortHelp } from '../../../lib/base/index.ts';
+import { deeper, sys, type Sys } from '../../kernel/index.ts';
+import { printFunction } from '../syntax/index.ts';
+import { quoteAsh, singleQuote } from '../exec/quoting.ts';
+import { callStack } from '../exec/call-stack.ts';
+import { remember, rememberedPath } from '../exec/remembered.ts';
+import type { Shell } from '../exec/shell.ts';
+import { locate } from '../exec/spawning.ts';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin.ts';
 
 const KEYWORDS_BASH = [
   'if',

@@ -1,16 +1,16 @@
 /** hash, alias, unalias. Models bash `hash.def`, `alias.def` and ash `exec.c`, `alias.c`. */
-import { sys, type Sys } from '../../kernel';
-import { quoteAsh, singleQuote } from '../exec/quoting';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { quoteAsh, singleQuote } from '../exec/quoting.ts';
 import {
   ALIAS_CHAINS,
   COMMAND_CHAINS,
   inChainOrder,
   remember,
   rememberedPath,
-} from '../exec/remembered';
-import type { Shell } from '../exec/shell';
-import { locate } from '../exec/spawning';
-import { invalidOption, parseShortOptions, type Builtin } from './builtin';
+} from '../exec/remembered.ts';
+import type { Shell } from '../exec/shell.ts';
+import { locate } from '../exec/spawning.ts';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin.ts';
 
 function* listRemembered(sh: Shell, reusable: boolean): Sys<number> {
   rememberedPath(sh, '');

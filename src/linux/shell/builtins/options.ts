@@ -1,12 +1,12 @@
 /** set, shopt, getopts, history. Models bash `set.def`, `shopt.def`, `getopts.def` and ash `options.c`. */
-import { wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { countsBytes } from '../exec/locale';
-import { quoteAsh, quoteIfNeeded } from '../exec/quoting';
-import type { OptionName, Shell } from '../exec/shell';
-import { compareText } from '../exec/variables';
-import { printFunction } from '../syntax';
-import { invalidOption, NAME, parseShortOptions, type Builtin } from './builtin';
+import { wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { countsBytes } from '../exec/locale.ts';
+import { quoteAsh, quoteIfNeeded } from '../exec/quoting.ts';
+import type { OptionName, Shell } from '../exec/shell.ts';
+import { compareText } from '../exec/variables.ts';
+import { printFunction } from '../syntax/index.ts';
+import { invalidOption, NAME, parseShortOptions, type Builtin } from './builtin.ts';
 
 const LETTERS: Readonly<Record<string, OptionName>> = wordTable({
   a: 'allexport',

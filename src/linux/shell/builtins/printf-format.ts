@@ -1,11 +1,11 @@
 /** printf(1). Models bash `printf.def`, dash `bltin/printf.c`, coreutils and BusyBox `printf.c`. */
-import { wordTable } from '../../../lib/base';
-import { exponentDigits, fixedDigits, fractionOf, longDouble, type Fraction } from './decimal';
-import { backslashQuote } from '../exec/quoting';
-import { formatTime } from '../time-format';
-import { echoEscapes } from './echo';
-import { checkedLength } from '../memory';
-import { bytesOf, inBytes, rawByte, unicodeEscape } from '../raw-bytes';
+import { wordTable } from '../../../lib/base/index.ts';
+import { exponentDigits, fixedDigits, fractionOf, longDouble, type Fraction } from './decimal.ts';
+import { backslashQuote } from '../exec/quoting.ts';
+import { formatTime } from '../time-format.ts';
+import { echoEscapes } from './echo.ts';
+import { checkedLength } from '../memory.ts';
+import { bytesOf, inBytes, rawByte, unicodeEscape } from '../raw-bytes.ts';
 
 export type PrintfStyle = 'bash' | 'dash' | 'ash' | 'gnu';
 

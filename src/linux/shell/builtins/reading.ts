@@ -1,11 +1,11 @@
 /** read and mapfile. Models bash `read.def`, `mapfile.def` and ash `shell_common.c: shell_builtin_read`. */
-import { decodeUtf8, NO_BYTES } from '../../../lib/base';
-import { sys, SysError, type Sys, type Termios } from '../../kernel';
-import { countsBytes } from '../exec/locale';
-import type { Shell } from '../exec/shell';
-import { readBytes, textOf } from '../raw-bytes';
-import { takeSignals } from '../exec/waiting';
-import { invalidOption, NAME, type Builtin } from './builtin';
+import { decodeUtf8, NO_BYTES } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys, type Termios } from '../../kernel/index.ts';
+import { countsBytes } from '../exec/locale.ts';
+import type { Shell } from '../exec/shell.ts';
+import { readBytes, textOf } from '../raw-bytes.ts';
+import { takeSignals } from '../exec/waiting.ts';
+import { invalidOption, NAME, type Builtin } from './builtin.ts';
 
 interface ReadOptions {
   raw: boolean;

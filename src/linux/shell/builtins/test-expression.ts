@@ -1,10 +1,10 @@
 /** `test` and `[`. Models bash `test.c`, dash `bltin/test.c`, coreutils and BusyBox `test.c`. */
-import { deeper, type Sys } from '../../kernel';
-import { bashMatch, compareNumbers, testFilesOrText, testUnary } from '../exec/conditional';
-import { matches } from '../exec/pattern';
-import { inBytes } from '../raw-bytes';
-import type { Shell } from '../exec/shell';
-import type { PrintfStyle } from './printf-format';
+import { deeper, type Sys } from '../../kernel/index.ts';
+import { bashMatch, compareNumbers, testFilesOrText, testUnary } from '../exec/conditional.ts';
+import { matches } from '../exec/pattern.ts';
+import { inBytes } from '../raw-bytes.ts';
+import type { Shell } from '../exec/shell.ts';
+import type { PrintfStyle } from './printf-format.ts';
 
 /** An invalid expression. The message is printed after `test: ` or `[: `. */
 export class TestFault extends Error {}

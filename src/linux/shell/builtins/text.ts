@@ -1,14 +1,14 @@
 /**
  * The echo, printf, test and [ builtins. They share their implementation with the programs of the same names.
  */
-import { sys, type Sys } from '../../kernel';
-import type { Shell } from '../exec/shell';
-import { countsBytes } from '../exec/locale';
-import { invalidOption, NAME, type Builtin } from './builtin';
-import { echoText, type EchoStyle } from './echo';
-import { formatPrintf } from './printf-format'; // deferred
-import { bytesOf, textOf } from '../raw-bytes';
-import { runTest, TestFault } from './test-expression';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { Shell } from '../exec/shell.ts';
+import { countsBytes } from '../exec/locale.ts';
+import { invalidOption, NAME, type Builtin } from './builtin.ts';
+import { echoText, type EchoStyle } from './echo.ts';
+import { formatPrintf } from './printf-format.ts'; // deferred
+import { bytesOf, textOf } from '../raw-bytes.ts';
+import { runTest, TestFault } from './test-expression.ts';
 
 function* echo(sh: Shell, argv: readonly string[]): Sys<number> {
   const style: EchoStyle =

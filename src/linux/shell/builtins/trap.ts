@@ -1,10 +1,10 @@
 /** trap. Models bash `trap.def` and ash `trap.c: trapcmd`. */
-import { sys, type Signal, type Sys } from '../../kernel';
-import { quoteAsh, singleQuote } from '../exec/quoting';
-import type { Shell } from '../exec/shell';
-import { FATAL_SIGNALS } from '../exec/traps';
-import { signalByName, signalListText, SIGNAL_NAMES } from '../exec/waiting';
-import { invalidOption, parseShortOptions, type Builtin } from './builtin';
+import { sys, type Signal, type Sys } from '../../kernel/index.ts';
+import { quoteAsh, singleQuote } from '../exec/quoting.ts';
+import type { Shell } from '../exec/shell.ts';
+import { FATAL_SIGNALS } from '../exec/traps.ts';
+import { signalByName, signalListText, SIGNAL_NAMES } from '../exec/waiting.ts';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin.ts';
 
 const PSEUDO = ['EXIT', 'ERR', 'DEBUG', 'RETURN'];
 

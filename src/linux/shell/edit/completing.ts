@@ -2,8 +2,8 @@
  * Tab completion: inserting and listing the candidates that a completer found. Models readline `complete.c`
  * and BusyBox `lineedit.c: input_tab, showfiles`.
  */
-import type { Sys } from '../../kernel';
-import { largest } from '../lists';
+import type { Sys } from '../../kernel/index.ts';
+import { largest } from '../lists.ts';
 
 export interface Candidate {
   /** The unquoted text that replaces the word. */

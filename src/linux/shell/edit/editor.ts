@@ -3,12 +3,12 @@
  * `kill.c`, `isearch.c` and BusyBox `libbb/lineedit.c`. The terminal is in raw mode during editing, and the
  * editor echoes input itself.
  */
-import { sys, SysError, type Sys, type Termios } from '../../kernel';
-import { inBytes, textOf } from '../raw-bytes';
-import { columns, commonPrefix, quoteCandidate, type Completer } from './completing';
-import { HistorySearch, type Found } from './history-search';
-import { readBusyboxKey, readKey, type Key } from './keys';
-import { printable, Screen } from './screen';
+import { sys, SysError, type Sys, type Termios } from '../../kernel/index.ts';
+import { inBytes, textOf } from '../raw-bytes.ts';
+import { columns, commonPrefix, quoteCandidate, type Completer } from './completing.ts';
+import { HistorySearch, type Found } from './history-search.ts';
+import { readBusyboxKey, readKey, type Key } from './keys.ts';
+import { printable, Screen } from './screen.ts';
 
 export type EditorResult =
   | { readonly kind: 'line'; readonly text: string }

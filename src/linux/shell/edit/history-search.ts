@@ -2,7 +2,7 @@
  * Reverse history search (^R): the search text and the current match. Models readline `isearch.c`, BusyBox
  * `lineedit.c`.
  */
-import type { EditorStyle } from './editor';
+import type { EditorStyle } from './editor.ts';
 
 export interface Found {
   readonly index: number;

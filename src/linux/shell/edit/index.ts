@@ -1,3 +1,3 @@
 /** Entry point of the line editor. */
-export { LineEditor, type EditorResult } from './editor';
-export type { Candidate, Completer, Completion } from './completing';
+export { LineEditor, type EditorResult } from './editor.ts';
+export type { Candidate, Completer, Completion } from './completing.ts';

@@ -1,8 +1,8 @@
 /** Tests of the keys that bash and BusyBox read from a terminal's bytes. */
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../lib/base';
-import type { Sys } from '../../kernel';
-import { readBusyboxKey, readKey, type Key } from './keys';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import type { Sys } from '../../kernel/index.ts';
+import { readBusyboxKey, readKey, type Key } from './keys.ts';
 
 /** Reads one key, which must use up the input. */
 function keyOf(reading: Sys<Key>, input: string): Key {

@@ -1,6 +1,6 @@
 /** Reads one key from the terminal: a character, a control key, or a named escape sequence. */
-import { decodeUtf8, wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
+import { decodeUtf8, wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
 
 export interface Key {
   /** The key's name, such as `up`, `home`, `ctrl-a` or `meta-f`, or `char` for an ordinary character. */

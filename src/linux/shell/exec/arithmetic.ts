@@ -2,10 +2,10 @@
  * 64-bit shell arithmetic. Models bash `expr.c`, ash `math.c` and dash `arith_yacc.c`, each with its own
  * error messages. The text arrives already expanded; variable names are resolved here.
  */
-import { Nesting } from '../../../lib/base';
-import { callStack, isInFunction } from './call-stack';
-import type { Shell } from './shell';
-import { largest } from '../lists';
+import { Nesting } from '../../../lib/base/index.ts';
+import { callStack, isInFunction } from './call-stack.ts';
+import type { Shell } from './shell.ts';
+import { largest } from '../lists.ts';
 
 export class ArithmeticFault extends Error {}
 

@@ -1,14 +1,14 @@
 /**
  * Assignments: plain, appending, to array elements and to whole arrays. Models bash `subst.c: do_assignment`.
  */
-import { checkedLength, checkedElementCount } from '../memory';
-import { sys, type Sys } from '../../kernel';
-import type { Assign, Word } from '../syntax';
-import { evaluate } from './arithmetic';
-import { arithmetic, arithmeticText, expandText, expandWords, restartSeconds } from './expand';
-import type { Shell } from './shell';
-import { ReadonlyFault, bytesIn, sortKeys, type Variable } from './variables';
-import { largest } from '../lists';
+import { checkedLength, checkedElementCount } from '../memory.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { Assign, Word } from '../syntax/index.ts';
+import { evaluate } from './arithmetic.ts';
+import { arithmetic, arithmeticText, expandText, expandWords, restartSeconds } from './expand.ts';
+import type { Shell } from './shell.ts';
+import { ReadonlyFault, bytesIn, sortKeys, type Variable } from './variables.ts';
+import { largest } from '../lists.ts';
 
 /** Values of this length or more are reported to the kernel, so that cgroup memory limits apply. */
 const BIG_VALUE = 64 * 1024;

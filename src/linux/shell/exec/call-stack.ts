@@ -2,7 +2,7 @@
  * The call stack of running functions and sourced files. Models bash's arrays `FUNCNAME`, `BASH_SOURCE` and
  * `BASH_LINENO` (`execute_cmd.c: execute_function`, `builtins/evalfile.c`).
  */
-import type { Shell } from './shell';
+import type { Shell } from './shell.ts';
 
 export interface Call {
   /** The name of the called function, or `source` for a file that is run with `.`. */

@@ -1,7 +1,7 @@
 /** Each dialect's error messages for commands that cannot be run. */
-import { sys, type Sys, type SysError } from '../../kernel';
-import type { Shell } from './shell';
-import type { Located } from './spawning';
+import { sys, type Sys, type SysError } from '../../kernel/index.ts';
+import type { Shell } from './shell.ts';
+import type { Located } from './spawning.ts';
 
 /** Prints the error for a missing or non-executable command and returns its status. */
 export function* reportMissing(sh: Shell, name: string, found: Located): Sys<number> {

@@ -3,17 +3,17 @@
  * __complete`. Models bash `bashline.c: attempt_shell_completion` and BusyBox `lineedit.c:
  * build_match_prefix, complete_cmd_dir_file`.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import type { Candidate, Completer, Completion } from '../edit';
-import { builtinNames } from '../builtins';
-import { keywordsOf } from '../builtins/lookup';
-import { isDirectory, listDirectory } from './glob';
-import { homeOf, moveHigh } from './expand';
-import type { Shell } from './shell';
-import { locate, spawnFile } from './spawning';
-import { compareText } from './variables';
-import { waitResult } from './waiting';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { Candidate, Completer, Completion } from '../edit/index.ts';
+import { builtinNames } from '../builtins/index.ts';
+import { keywordsOf } from '../builtins/lookup.ts';
+import { isDirectory, listDirectory } from './glob.ts';
+import { homeOf, moveHigh } from './expand.ts';
+import type { Shell } from './shell.ts';
+import { locate, spawnFile } from './spawning.ts';
+import { compareText } from './variables.ts';
+import { waitResult } from './waiting.ts';
 
 /** The word before the cursor, with its quotes removed. */
 interface Typed {

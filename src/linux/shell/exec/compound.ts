@@ -1,6 +1,6 @@
 /** Compound commands: if, loops, case, groups. Models `execute_cmd.c` of bash, `eval.c` of ash. */
-import { concatBytes, decodeUtf8 } from '../../../lib/base';
-import { deeper, sys, type FdMap, type Sys } from '../../kernel';
+import { concatBytes, decodeUtf8 } from '../../../lib/base/index.ts';
+import { deeper, sys, type FdMap, type Sys } from '../../kernel/index.ts';
 import {
   type CaseNode,
   type CompoundNode,
@@ -8,19 +8,19 @@ import {
   type ListNode,
   type Node,
   type Word,
-} from '../syntax';
-import { ConditionFault, evaluateCondition } from './conditional';
-import { LoopJump } from './control';
-import { arithmetic, ArithmeticAbort, expandPattern, expandText, expandWords } from './expand';
-import { addJob, giveTerminal, jobText, waitForeground } from './jobs';
-import { unitsOf } from './locale';
-import { matches } from './pattern';
-import { Rounds } from './rounds';
-import type { Shell } from './shell';
-import { spawnSubshell } from './spawning';
-import { trace } from './tracing';
-import { checkSignals, runPseudoTrap } from './traps';
-import { ReadonlyFault } from './variables';
+} from '../syntax/index.ts';
+import { ConditionFault, evaluateCondition } from './conditional.ts';
+import { LoopJump } from './control.ts';
+import { arithmetic, ArithmeticAbort, expandPattern, expandText, expandWords } from './expand.ts';
+import { addJob, giveTerminal, jobText, waitForeground } from './jobs.ts';
+import { unitsOf } from './locale.ts';
+import { matches } from './pattern.ts';
+import { Rounds } from './rounds.ts';
+import type { Shell } from './shell.ts';
+import { spawnSubshell } from './spawning.ts';
+import { trace } from './tracing.ts';
+import { checkSignals, runPseudoTrap } from './traps.ts';
+import { ReadonlyFault } from './variables.ts';
 
 type Run = (sh: Shell, node: Node) => Sys<number>;
 

@@ -1,15 +1,15 @@
 /** bash's `[[ ... ]]` and the tests it shares with `test`. Models bash `test.c`. */
-import { RegexFault } from '../posix-regex-fault';
-import { compileRegex } from '../posix-regex'; // deferred
-import { EndlessMatch, wordTable } from '../../../lib/base';
-import { sys, SysError, type FileStat, type Sys } from '../../kernel';
-import type { CondExpr, Word } from '../syntax';
-import { arithmeticText, expandPattern, expandText } from './expand';
-import { textOf } from '../raw-bytes';
-import { unitsOf } from './locale';
-import { escapeRegExp, matches } from './pattern';
-import type { OptionName, Shell } from './shell';
-import { trace } from './tracing';
+import { RegexFault } from '../posix-regex-fault.ts';
+import { compileRegex } from '../posix-regex.ts'; // deferred
+import { EndlessMatch, wordTable } from '../../../lib/base/index.ts';
+import { sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import type { CondExpr, Word } from '../syntax/index.ts';
+import { arithmeticText, expandPattern, expandText } from './expand.ts';
+import { textOf } from '../raw-bytes.ts';
+import { unitsOf } from './locale.ts';
+import { escapeRegExp, matches } from './pattern.ts';
+import type { OptionName, Shell } from './shell.ts';
+import { trace } from './tracing.ts';
 
 export function* evaluateCondition(sh: Shell, expr: CondExpr): Sys<boolean> {
   switch (expr.c) {

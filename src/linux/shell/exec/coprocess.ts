@@ -2,12 +2,12 @@
  * `coproc`: a background command whose input and output descriptors the shell keeps in an array. Models bash
  * `execute_cmd.c: execute_coproc`.
  */
-import { sys, type Sys } from '../../kernel';
-import { printNode, type CoprocNode } from '../syntax';
-import { moveHigh } from './expand';
-import { addJob, replaceJob } from './jobs';
-import type { Shell } from './shell';
-import { spawnSubshell } from './spawning';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { printNode, type CoprocNode } from '../syntax/index.ts';
+import { moveHigh } from './expand.ts';
+import { addJob, replaceJob } from './jobs.ts';
+import type { Shell } from './shell.ts';
+import { spawnSubshell } from './spawning.ts';
 
 /**
  * Moves the shell's two pipe ends to the descriptors that bash uses, normally 63 and 60. bash moves all four

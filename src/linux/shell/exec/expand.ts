@@ -2,23 +2,29 @@
  * Word expansion: tilde, parameters, commands, arithmetic, field splitting, pathnames, quote removal.
  * Models POSIX.1 2.6, bash `subst.c` and ash `expand.c`.
  */
-import { checkedLength, checkedElementCount } from '../memory';
-import { sys, SysError, type Sys } from '../../kernel';
-import { isAssign, type Assign, type ParamPart, type Word, type WordPart } from '../syntax';
-import { readBytes } from '../raw-bytes';
-import { ArithmeticFault, evaluate, UnboundInArithmetic } from './arithmetic';
-import { expandBraces } from './braces';
-import { Fields, type Field } from './fields';
-import { glob } from './glob';
-import { countsBytes, unitsOf } from './locale';
-import { abandonLine, mournProcess } from './jobs';
-import { expandParameter, isListParameter } from './parameter';
-import { matches } from './pattern';
-import { passwdRows } from './read-files';
-import { oweFor } from './rounds';
-import type { Shell } from './shell';
-import { spawnSubshell } from './spawning';
-import { statusOf, takeSignals, waitResult } from './waiting';
+import { checkedLength, checkedElementCount } from '../memory.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import {
+  isAssign,
+  type Assign,
+  type ParamPart,
+  type Word,
+  type WordPart,
+} from '../syntax/index.ts';
+import { readBytes } from '../raw-bytes.ts';
+import { ArithmeticFault, evaluate, UnboundInArithmetic } from './arithmetic.ts';
+import { expandBraces } from './braces.ts';
+import { Fields, type Field } from './fields.ts';
+import { glob } from './glob.ts';
+import { countsBytes, unitsOf } from './locale.ts';
+import { abandonLine, mournProcess } from './jobs.ts';
+import { expandParameter, isListParameter } from './parameter.ts';
+import { matches } from './pattern.ts';
+import { passwdRows } from './read-files.ts';
+import { oweFor } from './rounds.ts';
+import type { Shell } from './shell.ts';
+import { spawnSubshell } from './spawning.ts';
+import { statusOf, takeSignals, waitResult } from './waiting.ts';
 
 /** Options that control how a word is expanded: field splitting, quoting and tilde expansion. */
 export interface Mode {

@@ -2,9 +2,9 @@
  * Functions that bash exports to child bash processes. Each is the value of an environment variable whose
  * name is not a valid identifier. Models bash `variables.c: initialize_shell_variables`.
  */
-import type { Sys } from '../../kernel';
-import { printFunction, type Node } from '../syntax';
-import type { Shell } from './shell';
+import type { Sys } from '../../kernel/index.ts';
+import { printFunction, type Node } from '../syntax/index.ts';
+import type { Shell } from './shell.ts';
 
 const variableOf = (name: string): string => `BASH_FUNC_${name}%%`;
 

@@ -2,8 +2,8 @@
  * Collects the fields that a word expands to, both as text and as a pattern with quoted characters escaped.
  * Models POSIX.1 2.6.5 field splitting.
  */
-import { inBytes, textOf } from '../raw-bytes';
-import { escapePattern } from './pattern';
+import { inBytes, textOf } from '../raw-bytes.ts';
+import { escapePattern } from './pattern.ts';
 
 export interface Field {
   text: string;

@@ -1,8 +1,8 @@
 /** Pathname expansion. Models bash `lib/glob/glob.c` and the ash family's `expand.c: expmeta`. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { compilePattern, hasMagic, unescapePattern } from './pattern';
-import { compareText } from './variables';
-import { inBytes } from '../raw-bytes';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { compilePattern, hasMagic, unescapePattern } from './pattern.ts';
+import { compareText } from './variables.ts';
+import { inBytes } from '../raw-bytes.ts';
 
 export interface GlobOptions {
   readonly extended: boolean;

@@ -2,8 +2,8 @@
  * History expansion: `!!`, `!3`, `!-2`, `!text`, `!$`, `^a^b`. Models readline `histexpand.c` for these
  * forms.
  */
-import type { Sys } from '../../kernel';
-import type { Shell } from './shell';
+import type { Sys } from '../../kernel/index.ts';
+import type { Shell } from './shell.ts';
 
 function findEvent(sh: Shell, spec: string): string | undefined {
   const { history } = sh;

@@ -2,9 +2,9 @@
  * Command history: the history file and the rules for adding entries. Models bash `bashhist.c` and BusyBox
  * `lineedit.c`.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import type { Shell } from './shell';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { Shell } from './shell.ts';
 
 const SIZE_MAX = 500;
 

@@ -2,22 +2,22 @@
  * The interactive prompt loop. Models bash `eval.c: reader_loop` with `parse.y: read_secondary_line` and ash
  * `main.c: cmdloop`. Its state is checkpointed before each prompt.
  */
-import { sys, SysError, type Sys } from '../../kernel';
-import { SyntaxFault, type Unfinished, type ListNode } from '../syntax';
-import { countsBytes } from './locale';
-import { LineEditor, type EditorResult } from '../edit';
-import { LineAbort, LoopJump, FunctionReturn, ShellExit } from './control';
-import { completerFor } from './completion';
-import { expandHistory } from './history-expansion';
-import { loadHistory, rememberLine } from './history';
-import { reportSyntaxError } from './interpreter';
-import { giveTerminal, notifyJobs } from './jobs';
-import { expandPrompt } from './prompt';
-import { run } from './run';
-import type { Shell } from './shell';
-import { parseAll, readInputLine } from './standard-input';
-import { checkSignals, runTrap } from './traps';
-import { reap, takeSignals } from './waiting';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { SyntaxFault, type Unfinished, type ListNode } from '../syntax/index.ts';
+import { countsBytes } from './locale.ts';
+import { LineEditor, type EditorResult } from '../edit/index.ts';
+import { LineAbort, LoopJump, FunctionReturn, ShellExit } from './control.ts';
+import { completerFor } from './completion.ts';
+import { expandHistory } from './history-expansion.ts';
+import { loadHistory, rememberLine } from './history.ts';
+import { reportSyntaxError } from './interpreter.ts';
+import { giveTerminal, notifyJobs } from './jobs.ts';
+import { expandPrompt } from './prompt.ts';
+import { run } from './run.ts';
+import type { Shell } from './shell.ts';
+import { parseAll, readInputLine } from './standard-input.ts';
+import { checkSignals, runTrap } from './traps.ts';
+import { reap, takeSignals } from './waiting.ts';
 
 /**
  * Runs the prompt loop. `resumed` is true in a cloned process, which continues just after its last

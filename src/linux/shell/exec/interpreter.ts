@@ -2,7 +2,7 @@
  * The interpreter loop: parses one complete command, runs it, and repeats. Models bash `eval.c: reader_loop`,
  * `evalstring.c` and ash `main.c: cmdloop`.
  */
-import { sys, type Sys } from '../../kernel';
+import { sys, type Sys } from '../../kernel/index.ts';
 import {
   Lexer,
   Parser,
@@ -12,13 +12,13 @@ import {
   type ListNode,
   type SimpleNode,
   type Word,
-} from '../syntax';
-import { builtinFor, builtinNames } from '../builtins';
-import { LineAbort, ShellExit } from './control';
-import { expandText } from './expand';
-import { run } from './run';
-import { Shell, type Interpreter } from './shell';
-import { runSimple } from './simple';
+} from '../syntax/index.ts';
+import { builtinFor, builtinNames } from '../builtins/index.ts';
+import { LineAbort, ShellExit } from './control.ts';
+import { expandText } from './expand.ts';
+import { run } from './run.ts';
+import { Shell, type Interpreter } from './shell.ts';
+import { runSimple } from './simple.ts';
 
 export function aliasTable(sh: Shell): ReadonlyMap<string, string> {
   if (sh.isBash && !sh.interactive && !sh.shopt.has('expand_aliases')) return new Map();

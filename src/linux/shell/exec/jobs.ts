@@ -2,13 +2,20 @@
  * Job control: process groups, the terminal's foreground group, and status notifications. Models bash
  * `jobs.c` and ash `jobs.c`, with their different formats.
  */
-import { signalNumber, sys, type Sys, type WaitStatus } from '../../kernel';
-import { printNode, type Node } from '../syntax';
-import { LineAbort, LoopJump } from './control';
-import type { Job, Shell } from './shell';
-import { runTrap } from './traps';
-import { describeSignal, reap, recordResult, statusOf, takeSignals, waitOrQuit } from './waiting';
-import { largest } from '../lists';
+import { signalNumber, sys, type Sys, type WaitStatus } from '../../kernel/index.ts';
+import { printNode, type Node } from '../syntax/index.ts';
+import { LineAbort, LoopJump } from './control.ts';
+import type { Job, Shell } from './shell.ts';
+import { runTrap } from './traps.ts';
+import {
+  describeSignal,
+  reap,
+  recordResult,
+  statusOf,
+  takeSignals,
+  waitOrQuit,
+} from './waiting.ts';
+import { largest } from '../lists.ts';
 
 /** The command text stored with a job. */
 export function jobText(sh: Shell, node: Node): string {

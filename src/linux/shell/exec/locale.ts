@@ -2,8 +2,8 @@
  * Locale handling: a shell treats each byte as a character, unless bash has a locale set. Models
  * `setlocale(3)`.
  */
-import { inBytes } from '../raw-bytes';
-import type { Shell } from './shell';
+import { inBytes } from '../raw-bytes.ts';
+import type { Shell } from './shell.ts';
 
 /** True if the locale variables select UTF-8. The first non-empty one of LC_ALL, LC_CTYPE and LANG decides. */
 export function asksForUtf8(get: (name: string) => string | undefined): boolean {

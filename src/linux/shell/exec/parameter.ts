@@ -2,21 +2,21 @@
  * Parameter expansion. Models bash `subst.c: param_expand, parameter_brace_expand` and ash `expand.c:
  * evalvar`: the special parameters, defaults, removal, replacement, slices, case, arrays.
  */
-import { rejection } from '../../../api';
-import { withinMemoryLimit } from '../memory';
-import { LinearRegExp } from '../../../lib/base';
-import { echoEscapes } from '../builtins/echo';
-import { sys, type Sys } from '../../kernel';
-import type { ParamPart, Word } from '../syntax';
-import { dynamicValue } from './arithmetic';
-import { callStack, isInFunction } from './call-stack';
-import type { Expansion, Mode } from './expand';
-import { Fields } from './fields';
-import { countsBytes, unitsOf } from './locale';
-import { matches, patternSource, trimMatch } from './pattern';
-import { quoteForReuse } from './quoting';
-import type { Shell } from './shell';
-import { largest } from '../lists';
+import { rejection } from '../../../api/index.ts';
+import { withinMemoryLimit } from '../memory.ts';
+import { LinearRegExp } from '../../../lib/base/index.ts';
+import { echoEscapes } from '../builtins/echo.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { ParamPart, Word } from '../syntax/index.ts';
+import { dynamicValue } from './arithmetic.ts';
+import { callStack, isInFunction } from './call-stack.ts';
+import type { Expansion, Mode } from './expand.ts';
+import { Fields } from './fields.ts';
+import { countsBytes, unitsOf } from './locale.ts';
+import { matches, patternSource, trimMatch } from './pattern.ts';
+import { quoteForReuse } from './quoting.ts';
+import type { Shell } from './shell.ts';
+import { largest } from '../lists.ts';
 
 /** A parameter's value: a string, a list (`$@`), or unset. */
 interface Value {

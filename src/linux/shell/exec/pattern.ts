@@ -2,7 +2,7 @@
  * Translates shell patterns to regular expressions. Models POSIX.1 2.13 and bash's `glob/sm_loop.c` with
  * extended patterns. In a pattern, quoted characters are escaped with a backslash.
  */
-import { LinearRegExp, wordTable } from '../../../lib/base';
+import { LinearRegExp, wordTable } from '../../../lib/base/index.ts';
 
 export const CLASSES: Readonly<Record<string, string>> = wordTable({
   alpha: 'A-Za-z',

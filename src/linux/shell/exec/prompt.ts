@@ -3,12 +3,12 @@
  * parse_and_put_prompt`: escapes first, then the expansions that apply in double quotes. `\[` and `\]` become
  * \x01 and \x02, and text between them has zero width on the screen.
  */
-import { wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { parseNested, wordOf, Lexer } from '../syntax';
-import { formatTime } from '../time-format';
-import { expandQuoted } from './expand';
-import type { Shell } from './shell';
+import { wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { parseNested, wordOf, Lexer } from '../syntax/index.ts';
+import { formatTime } from '../time-format.ts';
+import { expandQuoted } from './expand.ts';
+import type { Shell } from './shell.ts';
 
 function shortPath(sh: Shell): string {
   const home = sh.vars.get('HOME');

@@ -2,8 +2,8 @@
  * Quotes text so that a shell reads it back. Models bash `lib/sh/shquote.c` and ash `var.c:
  * single_quote`.
  */
-import { singleQuote } from '../../../lib/base';
-import { bytesOf } from '../raw-bytes';
+import { singleQuote } from '../../../lib/base/index.ts';
+import { bytesOf } from '../raw-bytes.ts';
 
 export { singleQuote };
 

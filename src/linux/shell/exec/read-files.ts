@@ -1,6 +1,6 @@
 /** Files that a shell reads itself: scripts and the user database. */
-import { readBytes } from '../raw-bytes';
-import { sys, SysError, type Sys } from '../../kernel';
+import { readBytes } from '../raw-bytes.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
 
 /** True if a file looks binary. bash and dash check the first line before treating a file as a script. */
 export function isBinary(head: string): boolean {

@@ -2,11 +2,18 @@
  * Redirections: opens their targets and maps them to a command's descriptors. Models bash `redir.c` and ash
  * `redir.c: openredirect`, including their error messages.
  */
-import { wordTable } from '../../../lib/base';
-import { sys, SysError, type FdMap, type OpenFlags, type Sys, isUnresolved } from '../../kernel';
-import type { Redirect } from '../syntax';
-import { expandQuoted, expandText, expandToFields, moveHigh } from './expand';
-import type { Shell } from './shell';
+import { wordTable } from '../../../lib/base/index.ts';
+import {
+  sys,
+  SysError,
+  type FdMap,
+  type OpenFlags,
+  type Sys,
+  isUnresolved,
+} from '../../kernel/index.ts';
+import type { Redirect } from '../syntax/index.ts';
+import { expandQuoted, expandText, expandToFields, moveHigh } from './expand.ts';
+import type { Shell } from './shell.ts';
 
 /**
  * A command's prepared redirections. `changes` has [command's descriptor, shell's descriptor] pairs, and

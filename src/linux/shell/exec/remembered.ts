@@ -2,7 +2,7 @@
  * The command hash table, which caches command paths to avoid searching PATH again, and the order in which
  * hash tables list their entries. Models bash `hashlib.c`, `hashcmd.c` and ash `exec.c: cmdtable`.
  */
-import type { Shell } from './shell';
+import type { Shell } from './shell.ts';
 
 export interface Remembered {
   readonly path: string;

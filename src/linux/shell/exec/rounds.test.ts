@@ -1,9 +1,9 @@
 /** Tests for cloning a node in the middle of a script's loop. */
 import { expect, test } from 'vitest';
-import { decodeUtf8, deepClone, encodeUtf8, Runtime, SECOND_US } from '../../../lib/base';
-import { sample } from '../../../testing/sample';
-import { Kernel, type OutputListener } from '../../kernel';
-import { debianTools, shellPrograms } from '../../tools/programs';
+import { decodeUtf8, deepClone, encodeUtf8, Runtime, SECOND_US } from '../../../lib/base/index.ts';
+import { sample } from '../../../testing/sample.ts';
+import { Kernel, type OutputListener } from '../../kernel/index.ts';
+import { debianTools, shellPrograms } from '../../tools/programs.ts';
 
 class World implements OutputListener {
   text = '';

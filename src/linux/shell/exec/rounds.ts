@@ -3,8 +3,8 @@
  * its body can have changed, and the kernel discards the journal (recorded system call results) of earlier
  * iterations. A clone of the node resumes from there. Real shells need nothing like this.
  */
-import { sys, type Sys } from '../../kernel';
-import type { Shell, Snapshot } from './shell';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { Shell, Snapshot } from './shell.ts';
 
 /**
  * Loop iterations between checkpoints. A higher number lets the kernel's journal of system call results grow

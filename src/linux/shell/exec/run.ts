@@ -2,16 +2,16 @@
  * Executes syntax trees: lists, pipelines, compound commands. Models bash `execute_cmd.c` and ash `eval.c`.
  * `set -e`, ERR traps and signals are checked at the same points as in those shells.
  */
-import { EndlessMatch } from '../../../lib/base';
-import { atDepth, sys, type Sys } from '../../kernel';
-import { MemoryExhausted } from '../memory';
-import { type ListItem, type ListNode, type Node, type PipelineNode } from '../syntax';
-import { ShellExit } from './control';
-import { runCompound } from './compound';
-import { ArithmeticFault, UnboundInArithmetic } from './arithmetic';
-import { ArithmeticAbort } from './expand';
-import { runCoprocess } from './coprocess';
-import { addJob, giveTerminal, jobText, sweepJobs, waitForeground } from './jobs';
+import { EndlessMatch } from '../../../lib/base/index.ts';
+import { atDepth, sys, type Sys } from '../../kernel/index.ts';
+import { MemoryExhausted } from '../memory.ts';
+import { type ListItem, type ListNode, type Node, type PipelineNode } from '../syntax/index.ts';
+import { ShellExit } from './control.ts';
+import { runCompound } from './compound.ts';
+import { ArithmeticFault, UnboundInArithmetic } from './arithmetic.ts';
+import { ArithmeticAbort } from './expand.ts';
+import { runCoprocess } from './coprocess.ts';
+import { addJob, giveTerminal, jobText, sweepJobs, waitForeground } from './jobs.ts';
 import {
   applyPlan,
   closePlan,
@@ -19,16 +19,16 @@ import {
   RedirectFault,
   restoreSaved,
   type Plan,
-} from './redirect';
-import { oweFor } from './rounds';
-import type { Shell } from './shell';
-import { reportTime } from './time-report';
-import { runSimple } from './simple';
-import { spawnSubshell } from './spawning';
-import { checkSignals, runPseudoTrap } from './traps';
-import { definingFile, isInFunction } from './call-stack';
-import { noteFunction } from './exported-functions';
-import { ReadonlyFault } from './variables';
+} from './redirect.ts';
+import { oweFor } from './rounds.ts';
+import type { Shell } from './shell.ts';
+import { reportTime } from './time-report.ts';
+import { runSimple } from './simple.ts';
+import { spawnSubshell } from './spawning.ts';
+import { checkSignals, runPseudoTrap } from './traps.ts';
+import { definingFile, isInFunction } from './call-stack.ts';
+import { noteFunction } from './exported-functions.ts';
+import { ReadonlyFault } from './variables.ts';
 
 /** Maximum command nesting: the depth at which infinite recursion overflows the real shell's stack. */
 const DEPTH_MAX = 8000;

@@ -2,8 +2,8 @@
  * The shells as programs: options, startup files, the prompt loop, exit. Models bash `shell.c: main`,
  * `eval.c: reader_loop` and ash `main.c`.
  */
-import { optionEntries, shortHelp } from '../../../lib/base';
-import { decodeUtf8 } from '../../../lib/base';
+import { optionEntries, shortHelp } from '../../../lib/base/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
 import {
   sys,
   SysError,
@@ -12,19 +12,19 @@ import {
   type Signal,
   type Sys,
   onDeepStack,
-} from '../../kernel';
-import { SHOPT_DEFAULTS, applyOptions, noteOptions } from '../builtins/options';
-import type { Dialect } from '../syntax';
-import { FunctionReturn, LineAbort, LoopJump, ShellExit } from './control';
-import { runInteractive } from './interactive';
-import { makeShell, runScript } from './interpreter';
-import { isBinary, passwdRows, readScript } from './read-files';
-import { run } from './run';
-import type { Shell, Snapshot, SubshellImage } from './shell';
-import { runStandardInput } from './standard-input';
-import { runPseudoTrap } from './traps';
-import { importFunctions } from './exported-functions';
-import { ReadonlyFault } from './variables';
+} from '../../kernel/index.ts';
+import { SHOPT_DEFAULTS, applyOptions, noteOptions } from '../builtins/options.ts';
+import type { Dialect } from '../syntax/index.ts';
+import { FunctionReturn, LineAbort, LoopJump, ShellExit } from './control.ts';
+import { runInteractive } from './interactive.ts';
+import { makeShell, runScript } from './interpreter.ts';
+import { isBinary, passwdRows, readScript } from './read-files.ts';
+import { run } from './run.ts';
+import type { Shell, Snapshot, SubshellImage } from './shell.ts';
+import { runStandardInput } from './standard-input.ts';
+import { runPseudoTrap } from './traps.ts';
+import { importFunctions } from './exported-functions.ts';
+import { ReadonlyFault } from './variables.ts';
 
 /** The state an interactive shell checkpoints at each prompt. */
 export interface Resume {

@@ -2,10 +2,10 @@
  * The shell state that a subshell inherits. A snapshot for rewinding also restores the shell from it. State
  * needed only by the running command is in shell.ts.
  */
-import type { Signal } from '../../kernel';
-import type { Node } from '../syntax';
-import type { Call } from './call-stack';
-import type { Remembered } from './remembered';
+import type { Signal } from '../../kernel/index.ts';
+import type { Node } from '../syntax/index.ts';
+import type { Call } from './call-stack.ts';
+import type { Remembered } from './remembered.ts';
 
 /** The long names of the shell's options (`set -o`). Their single-letter flags are in builtins/options.ts. */
 export type OptionName =

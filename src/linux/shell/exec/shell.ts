@@ -3,14 +3,14 @@
  * `variables.c`, `execute_cmd.c` globals and ash's `struct globals_*`. It lives inside a process's generator;
  * `snapshot` produces the plain data that a subshell or clone starts from.
  */
-import type { FatalReason } from '../../../api';
-import { deepFreeze } from '../../../lib/base';
-import { errnoText, sys, type Sys, SysError } from '../../kernel';
-import type { Dialect, ListNode, Node } from '../syntax';
-import { LineAbort, ShellExit } from './control';
-import { copyState, ShellState, type OptionName } from './shell-state';
-export type { Job, OptionName } from './shell-state';
-import { Variables, type Scope, type VariableTable } from './variables';
+import type { FatalReason } from '../../../api/index.ts';
+import { deepFreeze } from '../../../lib/base/index.ts';
+import { errnoText, sys, type Sys, SysError } from '../../kernel/index.ts';
+import type { Dialect, ListNode, Node } from '../syntax/index.ts';
+import { LineAbort, ShellExit } from './control.ts';
+import { copyState, ShellState, type OptionName } from './shell-state.ts';
+export type { Job, OptionName } from './shell-state.ts';
+import { Variables, type Scope, type VariableTable } from './variables.ts';
 
 /** A copy of the shell's state: everything that another shell needs to resume execution from the same point. */
 export interface Snapshot {
@@ -23,7 +23,7 @@ export interface Snapshot {
 export interface Interpreter {
   run(sh: Shell, node: Node): Sys<number>;
   runText(sh: Shell, text: string, line?: number): Sys<number>;
-  expandWord(sh: Shell, word: import('../syntax').Word): Sys<string>;
+  expandWord(sh: Shell, word: import('../syntax/index.ts').Word): Sys<string>;
   /**
    * Runs a command given as a list of words, optionally bypassing shell functions (`command`, `builtin`,
    * `exec`).
@@ -56,7 +56,7 @@ export class Shell extends ShellState {
    * Looks up a builtin by name. Injected when the shell is created, because the builtin table imports this
    * file.
    */
-  lookupBuiltin: (name: string) => import('../builtins/builtin').Builtin | undefined = () =>
+  lookupBuiltin: (name: string) => import('../builtins/builtin.ts').Builtin | undefined = () =>
     undefined;
   builtinNames: () => readonly string[] = () => [];
   /** Set by `exec` without a command, whose redirections are permanent. */

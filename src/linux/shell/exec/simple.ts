@@ -2,14 +2,14 @@
  * Simple commands: assignments, redirections and command lookup. Models bash `execute_cmd.c:
  * execute_simple_command` and ash `eval.c: evalcommand`.
  */
-import { sys, SysError, type Sys } from '../../kernel';
-import { isAssign, type Assign, type Node, type SimpleNode, type Word } from '../syntax';
-import { builtinFor, type Builtin } from '../builtins';
-import { assign } from './assign';
-import { reportExecError, reportMissing } from './complaints';
-import { FunctionReturn, ShellExit } from './control';
-import { expandText, expandWords } from './expand';
-import { addJob, giveTerminal, jobText, waitForeground } from './jobs';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { isAssign, type Assign, type Node, type SimpleNode, type Word } from '../syntax/index.ts';
+import { builtinFor, type Builtin } from '../builtins/index.ts';
+import { assign } from './assign.ts';
+import { reportExecError, reportMissing } from './complaints.ts';
+import { FunctionReturn, ShellExit } from './control.ts';
+import { expandText, expandWords } from './expand.ts';
+import { addJob, giveTerminal, jobText, waitForeground } from './jobs.ts';
 import {
   applyPlan,
   closePlan,
@@ -19,14 +19,14 @@ import {
   restoreSaved,
   type Plan,
   type Saved,
-} from './redirect';
-import { remember, rememberedPath } from './remembered';
-import type { Shell } from './shell';
-import { locate, spawnFile, type Located, type Placement } from './spawning';
-import { trace, traceAssign, traceCommand, tracePrompt } from './tracing';
-import { runPseudoTrap } from './traps';
-import { ReadonlyFault, type Variable } from './variables';
-import { append } from '../lists';
+} from './redirect.ts';
+import { remember, rememberedPath } from './remembered.ts';
+import type { Shell } from './shell.ts';
+import { locate, spawnFile, type Located, type Placement } from './spawning.ts';
+import { trace, traceAssign, traceCommand, tracePrompt } from './tracing.ts';
+import { runPseudoTrap } from './traps.ts';
+import { ReadonlyFault, type Variable } from './variables.ts';
+import { append } from '../lists.ts';
 
 /** Maximum function call depth. Debian's dash enforces one; the other shells do not. */
 const DASH_CALLS_MAX = 1000;

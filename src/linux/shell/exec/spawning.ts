@@ -2,12 +2,19 @@
  * Starts processes for the shell: subshells with a snapshot of its state, and executable files found
  * in PATH. Models bash `execute_cmd.c: make_child, shell_execve` and ash `shellexec`.
  */
-import { deepFreeze } from '../../../lib/base';
-import { sys, SysError, type FdMap, type Signal, type SpawnOptions, type Sys } from '../../kernel';
-import type { ListNode, Node } from '../syntax';
-import { readBytes } from '../raw-bytes';
-import { isBinary } from './read-files';
-import type { Shell, SubshellImage } from './shell';
+import { deepFreeze } from '../../../lib/base/index.ts';
+import {
+  sys,
+  SysError,
+  type FdMap,
+  type Signal,
+  type SpawnOptions,
+  type Sys,
+} from '../../kernel/index.ts';
+import type { ListNode, Node } from '../syntax/index.ts';
+import { readBytes } from '../raw-bytes.ts';
+import { isBinary } from './read-files.ts';
+import type { Shell, SubshellImage } from './shell.ts';
 
 /** A child's job control settings. */
 export interface Placement {

@@ -2,13 +2,13 @@
  * Reads shell commands from a pipe (`echo cmd | sh`). The shell reads one byte at a time and stops at the end
  * of each line, so that a command that reads stdin gets the rest of the input.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { Parser, SyntaxFault, type ListNode } from '../syntax';
-import { LineAbort } from './control';
-import { reportSyntaxError, makeLexer } from './interpreter';
-import { run } from './run';
-import type { Shell } from './shell';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { Parser, SyntaxFault, type ListNode } from '../syntax/index.ts';
+import { LineAbort } from './control.ts';
+import { reportSyntaxError, makeLexer } from './interpreter.ts';
+import { run } from './run.ts';
+import type { Shell } from './shell.ts';
 
 /** Reads one line, including its newline; empty at EOF. */
 export function* readInputLine(): Sys<string> {

@@ -1,7 +1,7 @@
 /** The report that `time` prints when its pipeline ends. Models bash `execute_cmd.c: print_formatted_time`. */
-import { powerOfTen } from '../../../lib/base';
-import type { Sys } from '../../kernel';
-import type { Shell } from './shell';
+import { powerOfTen } from '../../../lib/base/index.ts';
+import type { Sys } from '../../kernel/index.ts';
+import type { Shell } from './shell.ts';
 
 const POSIX = 'real %2R\nuser %2U\nsys %2S';
 const PLAIN = '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS';

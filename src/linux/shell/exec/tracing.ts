@@ -1,10 +1,10 @@
 /** Trace output of `set -x`. Models bash `print_cmd.c: xtrace_print_*` and ash `eval.c: evalcommand`. */
-import type { Sys } from '../../kernel';
-import type { Assign } from '../syntax';
-import { countsBytes } from './locale';
-import { expandPrompt } from './prompt';
-import { quoteAsh, quoteForTrace } from './quoting';
-import type { Shell } from './shell';
+import type { Sys } from '../../kernel/index.ts';
+import type { Assign } from '../syntax/index.ts';
+import { countsBytes } from './locale.ts';
+import { expandPrompt } from './prompt.ts';
+import { quoteAsh, quoteForTrace } from './quoting.ts';
+import type { Shell } from './shell.ts';
 
 /**
  * Returns the prefix of a `set -x` line: the expanded PS4. bash repeats its first character (`++`) for each

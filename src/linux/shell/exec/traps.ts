@@ -2,10 +2,10 @@
  * Traps and the shell's own signal handling. Models bash `trap.c`, `sig.c` and ash `trap.c`: traps run
  * between commands, and an interactive shell discards its line on ^C.
  */
-import { signalNumber, sys, type Signal, type Sys } from '../../kernel';
-import { LineAbort } from './control';
-import type { Shell } from './shell';
-import { takeSignals } from './waiting';
+import { signalNumber, sys, type Signal, type Sys } from '../../kernel/index.ts';
+import { LineAbort } from './control.ts';
+import type { Shell } from './shell.ts';
+import { takeSignals } from './waiting.ts';
 
 /** Runs after every command: collects pending signals and runs their traps. */
 export function* checkSignals(sh: Shell): Sys<void> {

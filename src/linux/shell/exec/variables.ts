@@ -2,8 +2,8 @@
  * Shell variables, their attributes, and the dynamic scope of function locals. Models bash `variables.c` and
  * ash `var.c`. `Variable` objects are immutable, so copies of the shell's state can share them.
  */
-import type { Dialect } from '../syntax';
-import { largest } from '../lists';
+import type { Dialect } from '../syntax/index.ts';
+import { largest } from '../lists.ts';
 
 export interface Variable {
   readonly value?: string;

@@ -11,9 +11,9 @@ import {
   type Signal,
   type Sys,
   type WaitStatus,
-} from '../../kernel';
-import { ShellExit } from './control';
-import type { Job, Shell } from './shell';
+} from '../../kernel/index.ts';
+import { ShellExit } from './control.ts';
+import type { Job, Shell } from './shell.ts';
 
 export const SIGNAL_NAMES = SIGNALS.slice(1) as readonly Signal[];
 

@@ -2,11 +2,11 @@
  * Parser for compound commands: conditionals, loops, `case`, groups. Models bash `parse.y` and the ash
  * family's `parser.c: parse_command`.
  */
-import type { CaseItem, CompoundNode, ListNode, Word } from './ast';
-import { SyntaxFault, unclosed } from './faults';
-import type { Token } from './lexer';
-import type { Parser } from './parser';
-import { findArithmeticEnd } from './word-reader';
+import type { CaseItem, CompoundNode, ListNode, Word } from './ast.ts';
+import { SyntaxFault, unclosed } from './faults.ts';
+import type { Token } from './lexer.ts';
+import type { Parser } from './parser.ts';
+import { findArithmeticEnd } from './word-reader.ts';
 
 export function ifCommand(p: Parser): CompoundNode {
   const { line } = p.lexer.next();

@@ -1,9 +1,9 @@
 /** Parser for the contents of `[[ ... ]]`. Models bash 5.2 `parse.y: cond_expr` and its error messages. */
-import type { CompoundNode, CondExpr, Word } from './ast';
-import { SyntaxFault } from './faults';
-import type { Token } from './lexer';
-import type { Parser } from './parser';
-import { readWord } from './word-reader';
+import type { CompoundNode, CondExpr, Word } from './ast.ts';
+import { SyntaxFault } from './faults.ts';
+import type { Token } from './lexer.ts';
+import type { Parser } from './parser.ts';
+import { readWord } from './word-reader.ts';
 
 const UNARY = /^-[abcdefghknoprstuvwxzGLNORS]$/;
 const BINARY = new Set([

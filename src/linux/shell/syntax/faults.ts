@@ -2,7 +2,7 @@
  * Syntax errors in each shell's wording. Models bash 5.2 `parse.y: report_syntax_error`, dash and BusyBox ash
  * `parser.c: synexpect`.
  */
-import type { Dialect } from './ast';
+import type { Dialect } from './ast.ts';
 
 /**
  * Describes shell input that is incomplete, such as an unclosed quote, and that more lines may complete.

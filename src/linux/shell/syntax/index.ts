@@ -1,7 +1,7 @@
 /** Entry point of the shell parser: text in, syntax trees or errors out. */
-export * from './ast';
-export * from './faults';
-export { Lexer } from './lexer';
-export { Parser, parseNested } from './parser';
-export { wordOf } from './word-reader';
-export { printNode, printFunction } from './printer';
+export * from './ast.ts';
+export * from './faults.ts';
+export { Lexer } from './lexer.ts';
+export { Parser, parseNested } from './parser.ts';
+export { wordOf } from './word-reader.ts';
+export { printNode, printFunction } from './printer.ts';

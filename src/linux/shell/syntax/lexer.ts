@@ -4,10 +4,10 @@
  * newline, and aliases are spliced into the text. The text is whatever has been typed so far; if it ends
  * inside a construct, an "unfinished" error is thrown.
  */
-import { Nesting } from '../../../lib/base';
-import type { Assign, Dialect, ListNode, Redirect, Word } from './ast';
-import { IN_HERE_DOCUMENT, SyntaxFault, unexpectedToken } from './faults';
-import { readWord, type ReadWord, type WordMode } from './word-reader';
+import { Nesting } from '../../../lib/base/index.ts';
+import type { Assign, Dialect, ListNode, Redirect, Word } from './ast.ts';
+import { IN_HERE_DOCUMENT, SyntaxFault, unexpectedToken } from './faults.ts';
+import { readWord, type ReadWord, type WordMode } from './word-reader.ts';
 
 export interface Token {
   readonly type: 'word' | 'op' | 'redirect' | 'newline' | 'eof';

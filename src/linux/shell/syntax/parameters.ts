@@ -2,10 +2,10 @@
  * Parser for `$name` and `${...}`. Models `subst.c: parameter_brace_expand` (bash) and `parser.c: parsesub`
  * (ash family): an invalid expansion is kept as `bad` and reported when it is expanded.
  */
-import type { ParamPart, Word } from './ast';
-import { unclosed } from './faults';
-import type { Lexer } from './lexer';
-import type { WordMode } from './word-reader';
+import type { ParamPart, Word } from './ast.ts';
+import { unclosed } from './faults.ts';
+import type { Lexer } from './lexer.ts';
+import type { WordMode } from './word-reader.ts';
 
 const SPECIAL = '@*#?$!-';
 

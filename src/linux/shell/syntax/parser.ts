@@ -14,11 +14,18 @@ import type {
   Redirect,
   SimpleNode,
   Word,
-} from './ast';
-import { brace, caseCommand, forCommand, ifCommand, parenthesis, whileCommand } from './compounds';
-import { parseConditional } from './conditional';
-import { IN_HERE_DOCUMENT, SyntaxFault, unclosed, unexpectedToken } from './faults';
-import { hereDocRedirect, Lexer, type Token } from './lexer';
+} from './ast.ts';
+import {
+  brace,
+  caseCommand,
+  forCommand,
+  ifCommand,
+  parenthesis,
+  whileCommand,
+} from './compounds.ts';
+import { parseConditional } from './conditional.ts';
+import { IN_HERE_DOCUMENT, SyntaxFault, unclosed, unexpectedToken } from './faults.ts';
+import { hereDocRedirect, Lexer, type Token } from './lexer.ts';
 
 const COMMON = ['!', '{', '}', 'case', 'do', 'done', 'elif', 'else', 'esac', 'fi', 'for', 'if'];
 const RESERVED: Readonly<Record<Dialect, ReadonlySet<string>>> = {

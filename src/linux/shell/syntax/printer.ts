@@ -2,7 +2,7 @@
  * Prints a command from its syntax tree, for `jobs` and for functions shown by `declare -f` and `type`.
  * Models bash 5.2 `print_cmd.c` and, for the ash family, `jobs.c: cmdtxt`.
  */
-import type { CompoundNode, CondExpr, ListNode, Node, Redirect, SimpleNode } from './ast';
+import type { CompoundNode, CondExpr, ListNode, Node, Redirect, SimpleNode } from './ast.ts';
 
 /**
  * The output layout. `function`: bash's own layout, one command per line. `job`: loops are laid out the same

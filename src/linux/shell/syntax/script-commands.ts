@@ -1,9 +1,9 @@
 /** Lists a script's commands without running it, to find out what it will need. */
-import { isShell } from '../../../lib/base';
-import type { Assign, Node, Redirect, SimpleNode, Word, WordPart } from './ast';
-import { SyntaxFault } from './faults';
-import { Lexer } from './lexer';
-import { parseNested, Parser } from './parser';
+import { isShell } from '../../../lib/base/index.ts';
+import type { Assign, Node, Redirect, SimpleNode, Word, WordPart } from './ast.ts';
+import { SyntaxFault } from './faults.ts';
+import { Lexer } from './lexer.ts';
+import { parseNested, Parser } from './parser.ts';
 
 export interface ScriptCommand {
   /** The command's words. An entry is undefined if the word is known only at run time. */

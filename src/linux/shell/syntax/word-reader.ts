@@ -3,12 +3,12 @@
  * readers `parse.y: read_token_word` (bash) and `parser.c: readtoken1` (ash family). Process
  * substitution, `$'...'` and arrays are read only in the dialects that have them.
  */
-import { wordTable } from '../../../lib/base';
-import type { Assign, Dialect, Word, WordPart } from './ast';
-import { rawByte, textOf, unicodeEscape } from '../raw-bytes';
-import { SyntaxFault, unclosed } from './faults';
-import type { Lexer } from './lexer';
-import { findBracketEnd, readBraceParameter, readSpecialParameter } from './parameters';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { Assign, Dialect, Word, WordPart } from './ast.ts';
+import { rawByte, textOf, unicodeEscape } from '../raw-bytes.ts';
+import { SyntaxFault, unclosed } from './faults.ts';
+import type { Lexer } from './lexer.ts';
+import { findBracketEnd, readBraceParameter, readSpecialParameter } from './parameters.ts';
 
 /**
  * The context of a word, which determines what ends it and which quotes are active. `command`: an ordinary

@@ -1,7 +1,12 @@
 /** A simulated kernel with Debian's or Alpine's tools installed, for the shell tests. */
-import { decodeUtf8, encodeUtf8, Runtime } from '../../../lib/base';
-import { Kernel, type ExitStatus, type OutputListener, type ProcessListener } from '../../kernel';
-import { busyboxApplets, debianTools, shellPrograms } from '../../tools/programs';
+import { decodeUtf8, encodeUtf8, Runtime } from '../../../lib/base/index.ts';
+import {
+  Kernel,
+  type ExitStatus,
+  type OutputListener,
+  type ProcessListener,
+} from '../../kernel/index.ts';
+import { busyboxApplets, debianTools, shellPrograms } from '../../tools/programs.ts';
 
 class Run implements OutputListener, ProcessListener {
   text = '';

@@ -1,9 +1,9 @@
 /** dd and truncate: block copies and file sizes. Models coreutils `dd.c`, `truncate.c` and BusyBox. */
-import { wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type Errno, type Sys } from '../../kernel';
-import { statOrNone } from './paths';
-import { foldFile } from '../stream';
-import { type Context, type Tool } from '../tool';
+import { wordTable } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Errno, type Sys } from '../../kernel/index.ts';
+import { statOrNone } from './paths.ts';
+import { foldFile } from '../stream.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 const UNITS: Readonly<Record<string, number>> = wordTable({
   '': 1,

@@ -1,8 +1,8 @@
 /** Input and output of archivers and compressors, which hold a block at a time and so work on endless input. */
-import { NO_BYTES, concatBytes, PackingError, type Unpacker } from '../../../lib/base';
-import { sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { repeat, SCANNING, SHORT_BYTES, type Cost } from '../stream';
-import type { Context } from '../tool';
+import { NO_BYTES, concatBytes, PackingError, type Unpacker } from '../../../lib/base/index.ts';
+import { sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { repeat, SCANNING, SHORT_BYTES, type Cost } from '../stream.ts';
+import type { Context } from '../tool.ts';
 
 export const CHUNK_BYTES = 65_536;
 const PACKED_BLOCK_BYTES = 2 ** 20;

@@ -10,9 +10,9 @@ import {
   Unxz,
   xz,
   type Unpacker,
-} from '../../../lib/base';
-import type { Packing } from './byte-streams';
-import { DEFLATING, INFLATING, type Cost } from '../stream';
+} from '../../../lib/base/index.ts';
+import type { Packing } from './byte-streams.ts';
+import { DEFLATING, INFLATING, type Cost } from '../stream.ts';
 
 export interface Compressor {
   readonly program: string;

@@ -1,10 +1,10 @@
 /** cp and mv. Models coreutils `copy.c` and BusyBox. */
-import { deeper, type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel';
-import { eachChunk, SCANNING } from '../stream';
-import { refuseTarget } from './files';
-import { attempt, baseName, joinPath, statOrNone } from './paths';
-import { confirm, removeTree } from './remove';
-import type { Context, Tool } from '../tool';
+import { deeper, type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel/index.ts';
+import { eachChunk, SCANNING } from '../stream.ts';
+import { refuseTarget } from './files.ts';
+import { attempt, baseName, joinPath, statOrNone } from './paths.ts';
+import { confirm, removeTree } from './remove.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const cannot = (tool: Context) => (tool.busybox ? "can't" : 'cannot');
 

@@ -2,13 +2,13 @@
  * cpio: archives of the files named on stdin, as used for initial RAM disks. Models GNU cpio 2.13 and BusyBox
  * `cpio.c`. Difference: it always writes the `newc` format, even where real cpio uses another.
  */
-import { NO_BYTES, concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { compilePattern, textOf } from '../../shell';
-import { ByteInput, ByteOutput, openOutput } from './byte-streams';
-import { openInput, repeat, SCANNING } from '../stream';
-import { LineReader } from '../text/lines';
-import type { Context, Options, Tool } from '../tool';
+import { NO_BYTES, concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { compilePattern, textOf } from '../../shell/index.ts';
+import { ByteInput, ByteOutput, openOutput } from './byte-streams.ts';
+import { openInput, repeat, SCANNING } from '../stream.ts';
+import { LineReader } from '../text/lines.ts';
+import type { Context, Options, Tool } from '../tool.ts';
 
 const TRAILER = 'TRAILER!!!';
 const BLOCK = 512;

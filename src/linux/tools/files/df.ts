@@ -2,12 +2,12 @@
  * df: filesystem usage. Models coreutils `df.c` and BusyBox's. The simulated filesystems count bytes, not
  * inodes, so df assumes one inode per 16 KiB, as mke2fs creates, and 32 KiB per file.
  */
-import { wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { largest } from '../../shell';
-import { mounts, type Mount } from './mounts';
-import { busyboxHuman, humanSize } from './sizes';
-import { type Context, type Options, type Tool } from '../tool';
+import { wordTable } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { largest } from '../../shell/index.ts';
+import { mounts, type Mount } from './mounts.ts';
+import { busyboxHuman, humanSize } from './sizes.ts';
+import { type Context, type Options, type Tool } from '../tool.ts';
 
 interface Filled {
   readonly source: string;

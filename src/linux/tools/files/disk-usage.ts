@@ -1,10 +1,10 @@
 /** du, mount, umount. Models coreutils `du.c`, util-linux `mount.c` and BusyBox's. */
-import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { joinPath, statOrNone } from './paths';
-import { df } from './df';
-import { mounts } from './mounts';
-import { busyboxHuman, humanSize } from './sizes';
-import type { Context, Options, Tool } from '../tool';
+import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { joinPath, statOrNone } from './paths.ts';
+import { df } from './df.ts';
+import { mounts } from './mounts.ts';
+import { busyboxHuman, humanSize } from './sizes.ts';
+import type { Context, Options, Tool } from '../tool.ts';
 
 /** Disk space in whole 4 KiB blocks. A directory takes one block, a short symlink none. */
 function diskBytes(stat: FileStat): number {

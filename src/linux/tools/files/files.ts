@@ -1,9 +1,9 @@
 /** mkdir, ln, readlink, realpath, mktemp and mkfifo. Models coreutils and BusyBox. */
-import { type Sys, SysError, errnoText, sys } from '../../kernel';
-import { normalizePath } from '../../shell';
-import { applyMode, newFolderMode } from './mode';
-import { attempt, baseName, joinPath, relativePath, resolvePath, statOrNone } from './paths';
-import type { Context, Tool } from '../tool';
+import { type Sys, SysError, errnoText, sys } from '../../kernel/index.ts';
+import { normalizePath } from '../../shell/index.ts';
+import { applyMode, newFolderMode } from './mode.ts';
+import { attempt, baseName, joinPath, relativePath, resolvePath, statOrNone } from './paths.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* runMkdir(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({

@@ -1,19 +1,19 @@
 /** Parses a find expression into a predicate. Models findutils `parser.c` and BusyBox `find.c`. */
-import { wordTable, shownSize } from '../../../lib/base';
-import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
+import { wordTable, shownSize } from '../../../lib/base/index.ts';
+import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
 import {
   RegexFault,
   compilePattern,
   linearRegex,
   checkedLength,
   translateRegex,
-} from '../../shell';
-import { statOrNone } from './paths';
-import { longLine } from './find-list';
-import { applyMode } from './mode';
-import { runCommand } from '../system/run-command';
-import { ToolExit, type Context } from '../tool';
-import { readTable } from './owners';
+} from '../../shell/index.ts';
+import { statOrNone } from './paths.ts';
+import { longLine } from './find-list.ts';
+import { applyMode } from './mode.ts';
+import { runCommand } from '../system/run-command.ts';
+import { ToolExit, type Context } from '../tool.ts';
+import { readTable } from './owners.ts';
 
 export interface Item {
   readonly path: string;

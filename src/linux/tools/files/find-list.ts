@@ -1,9 +1,9 @@
 /** The output line of `find -ls`. */
-import { shownSize } from '../../../lib/base';
-import type { FileStat, Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import { modeText } from './mode';
-import { groupName, readNames, userName } from './owners';
+import { shownSize } from '../../../lib/base/index.ts';
+import type { FileStat, Sys } from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import { modeText } from './mode.ts';
+import { groupName, readNames, userName } from './owners.ts';
 
 export function* longLine(path: string, stat: FileStat): Sys<string> {
   const names = yield* readNames();

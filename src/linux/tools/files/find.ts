@@ -1,9 +1,9 @@
 /** find: the directory traversal. Models findutils and BusyBox. */
-import { deeper, errnoText, sys, SysError, type Sys } from '../../kernel';
-import { ExpressionReader, type Item, type Plan, type Test } from './find-expression';
-import { joinPath, statOrNone } from './paths';
-import { runCommand } from '../system/run-command';
-import type { Context, Tool } from '../tool';
+import { deeper, errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { ExpressionReader, type Item, type Plan, type Test } from './find-expression.ts';
+import { joinPath, statOrNone } from './paths.ts';
+import { runCommand } from '../system/run-command.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* walk(tool: Context, item: Item, test: Test, plan: Plan): Sys<void> {
   if (plan.quit) return;

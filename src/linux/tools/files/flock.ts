@@ -1,8 +1,8 @@
 /** flock: runs a program while a file is locked. Models util-linux and BusyBox `flock.c`. */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { statusOf } from '../../shell';
-import { cannotRun, findProgram } from '../system/running';
-import { ToolExit, type Context, type Options, type Tool } from '../tool';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { statusOf } from '../../shell/index.ts';
+import { cannotRun, findProgram } from '../system/running.ts';
+import { ToolExit, type Context, type Options, type Tool } from '../tool.ts';
 
 /** Polling interval when waiting for a lock with a timeout. */
 const TRY_AGAIN_US = 10_000;

@@ -1,10 +1,16 @@
 /** gzip, gunzip, zcat. Models GNU gzip 1.12 and BusyBox `gzip.c`. */
-import { GzipPacking, GzipUnpacker, isGzip, PackingError, type Damage } from '../../../lib/base';
-import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { ByteInput, convert } from './byte-streams';
-import { statOrNone } from './paths';
-import { DEFLATING, INFLATING, openInput, SHORT_BYTES } from '../stream';
-import { ToolExit, type Context, type Tool } from '../tool';
+import {
+  GzipPacking,
+  GzipUnpacker,
+  isGzip,
+  PackingError,
+  type Damage,
+} from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { ByteInput, convert } from './byte-streams.ts';
+import { statOrNone } from './paths.ts';
+import { DEFLATING, INFLATING, openInput, SHORT_BYTES } from '../stream.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 interface Work {
   readonly tool: Context;

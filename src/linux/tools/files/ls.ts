@@ -1,12 +1,12 @@
 /** ls. Models coreutils `ls.c` and BusyBox `ls.c`: their columns, sizes and times differ. */
-import { MONTH_NAMES, wordTable, shownSize } from '../../../lib/base';
-import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { formatTime, compareText, largest } from '../../shell';
-import { joinPath, statOrNone } from './paths';
-import { modeText } from './mode';
-import { groupName, readNames, userName, type Names } from './owners';
-import { humanSize, humanSizeAsh } from './sizes';
-import type { Context, Tool } from '../tool';
+import { MONTH_NAMES, wordTable, shownSize } from '../../../lib/base/index.ts';
+import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { formatTime, compareText, largest } from '../../shell/index.ts';
+import { joinPath, statOrNone } from './paths.ts';
+import { modeText } from './mode.ts';
+import { groupName, readNames, userName, type Names } from './owners.ts';
+import { humanSize, humanSizeAsh } from './sizes.ts';
+import type { Context, Tool } from '../tool.ts';
 
 interface Item {
   readonly name: string;

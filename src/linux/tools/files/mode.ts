@@ -1,6 +1,6 @@
 /** Permission bits as chmod parses them and ls prints them. Models gnulib `modechange.c`, `filemode.c`. */
-import { wordTable } from '../../../lib/base';
-import type { FileStat, FileType } from '../../kernel';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { FileStat, FileType } from '../../kernel/index.ts';
 
 const SET_IDS = 0o6000;
 const STICKY = 0o1000;

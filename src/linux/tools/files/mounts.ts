@@ -1,5 +1,5 @@
 /** The mount table, as read from /proc. */
-import { sys, SysError, type Sys } from '../../kernel';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
 
 export interface Mount {
   readonly source: string;

@@ -1,5 +1,5 @@
 /** Names of users and groups from /etc/passwd and /etc/group. */
-import { sys, SysError, type Sys } from '../../kernel';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
 
 export interface Names {
   readonly users: ReadonlyMap<number, string>;

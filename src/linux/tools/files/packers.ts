@@ -5,13 +5,13 @@
  * Known differences: `xz --list` and custom filter chains are not simulated. Long output is a series of
  * streams, which decompress as one.
  */
-import type { PackingError } from '../../../lib/base';
-import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { ByteInput, convert } from './byte-streams';
-import { BZIP2, MAGIC_BYTES, XZ, type Compressor } from './compressors';
-import { statOrNone } from './paths';
-import { openInput } from '../stream';
-import { ToolExit, type Context, type Tool } from '../tool';
+import type { PackingError } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { ByteInput, convert } from './byte-streams.ts';
+import { BZIP2, MAGIC_BYTES, XZ, type Compressor } from './compressors.ts';
+import { statOrNone } from './paths.ts';
+import { openInput } from '../stream.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 interface Packer extends Compressor {
   readonly ending: string;

@@ -1,6 +1,6 @@
 /** pathchk: checks whether a filename is valid here, or portable. Models coreutils `src/pathchk.c`. */
-import { SysError, errnoText, sys, type Sys } from '../../kernel';
-import type { Context, Tool } from '../tool';
+import { SysError, errnoText, sys, type Sys } from '../../kernel/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 /** Length limits of the simulated filesystems, and the minimums that POSIX guarantees. */
 const HERE = { name: 255, path: 4095 };

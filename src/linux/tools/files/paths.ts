@@ -1,6 +1,6 @@
 /** Path helpers shared by the file tools: inspecting, joining and resolving paths. */
-import { type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel';
-import type { Context } from '../tool';
+import { type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel/index.ts';
+import type { Context } from '../tool.ts';
 
 export function* statOrNone(path: string, follow = true): Sys<FileStat | undefined> {
   const result = yield* sys.attempt(follow ? sys.stat(path) : sys.lstat(path));

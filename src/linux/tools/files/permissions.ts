@@ -1,9 +1,9 @@
 /** chmod, chown and chgrp. Models coreutils and BusyBox. */
-import { deeper, type FileStat, type Sys, sys } from '../../kernel';
-import { applyMode, permissionText } from './mode';
-import { idOf } from './owners';
-import { attempt, joinPath, statOrNone } from './paths';
-import type { Context, Tool } from '../tool';
+import { deeper, type FileStat, type Sys, sys } from '../../kernel/index.ts';
+import { applyMode, permissionText } from './mode.ts';
+import { idOf } from './owners.ts';
+import { attempt, joinPath, statOrNone } from './paths.ts';
+import type { Context, Tool } from '../tool.ts';
 
 interface Change {
   readonly what: 'permissions' | 'ownership' | 'group';

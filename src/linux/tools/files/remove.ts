@@ -1,7 +1,7 @@
 /** rm and rmdir. Models coreutils `remove.c` and BusyBox `remove_file.c`. */
-import { deeper, type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel';
-import { attempt, joinPath, statOrNone } from './paths';
-import type { Context, Tool } from '../tool';
+import { deeper, type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel/index.ts';
+import { attempt, joinPath, statOrNone } from './paths.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* runRmdir(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({

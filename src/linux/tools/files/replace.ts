@@ -1,7 +1,7 @@
 /** "In-place" editing as sed, perl and zip do it: a new file is renamed over the old one, so the inode changes. */
-import { SysError, errnoText, sys, type Sys } from '../../kernel';
-import { statOrNone } from './paths';
-import type { Context } from '../tool';
+import { SysError, errnoText, sys, type Sys } from '../../kernel/index.ts';
+import { statOrNone } from './paths.ts';
+import type { Context } from '../tool.ts';
 
 export interface ReplaceFailure {
   readonly step: 'create' | 'write' | 'rename';

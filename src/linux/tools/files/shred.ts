@@ -2,9 +2,9 @@
  * shred. Models coreutils `src/shred.c` and BusyBox `coreutils/shred.c`, except for the order of the
  * overwrite patterns.
  */
-import { wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { type Context, type Tool } from '../tool';
+import { wordTable } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 const BLOCK = 4096;
 const UNITS: Readonly<Record<string, number>> = wordTable({

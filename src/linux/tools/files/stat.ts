@@ -1,10 +1,10 @@
 /** stat, for files and filesystems. Models coreutils and BusyBox `stat.c`. */
-import { wordTable, shownSize } from '../../../lib/base';
-import { type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel';
-import { formatTime, checkedLength } from '../../shell';
-import { modeText } from './mode';
-import { type Names, groupName, readNames, userName } from './owners';
-import type { Context, Tool } from '../tool';
+import { wordTable, shownSize } from '../../../lib/base/index.ts';
+import { type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel/index.ts';
+import { formatTime, checkedLength } from '../../shell/index.ts';
+import { modeText } from './mode.ts';
+import { type Names, groupName, readNames, userName } from './owners.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const TYPE_NAMES: Readonly<Record<string, string>> = wordTable({
   file: 'regular file',

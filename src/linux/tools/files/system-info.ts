@@ -1,10 +1,10 @@
 /** mountpoint, mknod, whereis, hostid and getconf. Models util-linux, coreutils, glibc and BusyBox. */
-import { wordTable } from '../../../lib/base';
-import { errnoText, onlineCpus, sys, SysError, type Sys } from '../../kernel';
-import { applyMode } from './mode';
-import { mounts } from './mounts';
-import { resolvePath } from './paths';
-import { type Context, type Tool } from '../tool';
+import { wordTable } from '../../../lib/base/index.ts';
+import { errnoText, onlineCpus, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { applyMode } from './mode.ts';
+import { mounts } from './mounts.ts';
+import { resolvePath } from './paths.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 function* runMountpoint(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({

@@ -1,7 +1,7 @@
 /** The settings and error messages that tar's modes share. */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import type { TarPacker } from './tar-packing';
-import { ToolExit, type Context, type Options } from '../tool';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { TarPacker } from './tar-packing.ts';
+import { ToolExit, type Context, type Options } from '../tool.ts';
 
 export interface Job {
   readonly tool: Context;

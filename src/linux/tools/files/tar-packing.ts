@@ -2,11 +2,11 @@
  * Compression in tar. GNU tar runs gzip, bzip2 or xz, which must be installed; BusyBox has them built in. GNU
  * tar detects a file's compression but needs an option for a pipe.
  */
-import type { PackingError } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import type { ByteInput } from './byte-streams';
-import { BZIP2, GZIP, MAGIC_BYTES, XZ, type Compressor } from './compressors';
-import { ToolExit, type Context, type Options } from '../tool';
+import type { PackingError } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { ByteInput } from './byte-streams.ts';
+import { BZIP2, GZIP, MAGIC_BYTES, XZ, type Compressor } from './compressors.ts';
+import { ToolExit, type Context, type Options } from '../tool.ts';
 
 export interface TarPacker extends Compressor {
   readonly letter: string;

@@ -1,15 +1,20 @@
 /** Listing and extraction of a tar archive, a member at a time. */
-import { NO_BYTES, concatBytes, PackingError } from '../../../lib/base';
-import { ArchiveError, readTarHead, type ReadEntry, type TarHead } from '../../../lib/go-compat';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import { ByteInput, ByteOutput, openOutput, SAVING_BYTES } from './byte-streams';
-import { permissionText } from './mode';
-import { statOrNone } from './paths';
-import { complain, enterDirectory, fatal, opened, type Job } from './tar-job';
-import { failUnpacking, startUnpacking } from './tar-packing';
-import { openInput, repeat } from '../stream';
-import { ToolExit, type Context } from '../tool';
+import { NO_BYTES, concatBytes, PackingError } from '../../../lib/base/index.ts';
+import {
+  ArchiveError,
+  readTarHead,
+  type ReadEntry,
+  type TarHead,
+} from '../../../lib/go-compat/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import { ByteInput, ByteOutput, openOutput, SAVING_BYTES } from './byte-streams.ts';
+import { permissionText } from './mode.ts';
+import { statOrNone } from './paths.ts';
+import { complain, enterDirectory, fatal, opened, type Job } from './tar-job.ts';
+import { failUnpacking, startUnpacking } from './tar-packing.ts';
+import { openInput, repeat } from '../stream.ts';
+import { ToolExit, type Context } from '../tool.ts';
 
 export const BLOCK_BYTES = 512;
 

@@ -1,13 +1,13 @@
 /** Creation of a tar archive and appending to one, a file at a time. */
-import { gnuHeaders, type TarEntry } from '../../../lib/go-compat';
-import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { ByteInput, ByteOutput, openOutput, SAVING_BYTES } from './byte-streams';
-import { groupName, readNames, userName, type Names } from './owners';
-import { joinPath, statOrNone } from './paths';
-import { complain, enterDirectory, fatal, opened, type Job } from './tar-job';
-import { requirePacker, startUnpacking } from './tar-packing';
-import { BLOCK_BYTES, eachMember } from './tar-read';
-import { repeat } from '../stream';
+import { gnuHeaders, type TarEntry } from '../../../lib/go-compat/index.ts';
+import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { ByteInput, ByteOutput, openOutput, SAVING_BYTES } from './byte-streams.ts';
+import { groupName, readNames, userName, type Names } from './owners.ts';
+import { joinPath, statOrNone } from './paths.ts';
+import { complain, enterDirectory, fatal, opened, type Job } from './tar-job.ts';
+import { requirePacker, startUnpacking } from './tar-packing.ts';
+import { BLOCK_BYTES, eachMember } from './tar-read.ts';
+import { repeat } from '../stream.ts';
 
 /** An archive is padded to a whole record. */
 const RECORD_BYTES = 20 * BLOCK_BYTES;

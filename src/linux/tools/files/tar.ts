@@ -1,11 +1,11 @@
 /** tar: create, list, extract, append. Models GNU tar 1.34 and BusyBox `archival/tar.c`. */
-import { sys, type Sys } from '../../kernel';
-import { compilePattern } from '../../shell';
-import type { Job } from './tar-job';
-import { packerOf } from './tar-packing';
-import { readArchive } from './tar-read';
-import { writeArchive } from './tar-write';
-import type { Context, Tool } from '../tool';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { compilePattern } from '../../shell/index.ts';
+import type { Job } from './tar-job.ts';
+import { packerOf } from './tar-packing.ts';
+import { readArchive } from './tar-read.ts';
+import { writeArchive } from './tar-write.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const HINT = "Try 'tar --help' or 'tar --usage' for more information.\n";
 

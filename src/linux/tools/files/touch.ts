@@ -1,8 +1,8 @@
 /** touch. Models coreutils and BusyBox. */
-import { type Sys, sys } from '../../kernel';
-import { parseBusyboxDate, parseDate } from '../system/date-text';
-import { attempt, statOrNone } from './paths';
-import type { Context, Tool } from '../tool';
+import { type Sys, sys } from '../../kernel/index.ts';
+import { parseBusyboxDate, parseDate } from '../system/date-text.ts';
+import { attempt, statOrNone } from './paths.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* runTouch(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({

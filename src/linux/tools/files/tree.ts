@@ -1,11 +1,11 @@
 /** tree. Models tree 2.1.0, and BusyBox's, which has no options and always draws lines. */
-import { shownSize } from '../../../lib/base';
-import { deeper, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { compilePattern } from '../../shell';
-import { joinPath, statOrNone } from './paths';
-import { modeText } from './mode';
-import { humanSize } from './sizes';
-import type { Context, Options, Tool } from '../tool';
+import { shownSize } from '../../../lib/base/index.ts';
+import { deeper, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { compilePattern } from '../../shell/index.ts';
+import { joinPath, statOrNone } from './paths.ts';
+import { modeText } from './mode.ts';
+import { humanSize } from './sizes.ts';
+import type { Context, Options, Tool } from '../tool.ts';
 
 /**
  * The line prefixes of each drawing style: for an entry, for a directory's last entry, and for the vertical

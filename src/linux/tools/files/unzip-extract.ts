@@ -1,10 +1,10 @@
 /** Extraction and testing of a zip archive's entries. */
-import { concatBytes, decodeUtf8 } from '../../../lib/base';
-import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { inBytes, readBytes } from '../../shell';
-import { ByteOutput } from './byte-streams';
-import { joinPath, statOrNone } from './paths';
-import { copyData, hex, type Archive } from './unzip-read';
+import { concatBytes, decodeUtf8 } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { inBytes, readBytes } from '../../shell/index.ts';
+import { ByteOutput } from './byte-streams.ts';
+import { joinPath, statOrNone } from './paths.ts';
+import { copyData, hex, type Archive } from './unzip-read.ts';
 import {
   DEFLATED,
   ENCRYPTED,
@@ -14,8 +14,8 @@ import {
   STORED,
   TYPE_BITS,
   type ZipEntry,
-} from './zip-format';
-import { ToolExit, type Context, type Options } from '../tool';
+} from './zip-format.ts';
+import { ToolExit, type Context, type Options } from '../tool.ts';
 
 export interface Job {
   readonly tool: Context;

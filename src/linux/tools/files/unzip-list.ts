@@ -1,7 +1,7 @@
 /** The tables of `unzip -l` and `unzip -v`. */
-import { formatTime } from '../../shell';
-import { hex } from './unzip-read';
-import { DEFLATED, modifiedUs, stampUs, STORED, type ZipEntry } from './zip-format';
+import { formatTime } from '../../shell/index.ts';
+import { hex } from './unzip-read.ts';
+import { DEFLATED, modifiedUs, stampUs, STORED, type ZipEntry } from './zip-format.ts';
 
 export interface Totals {
   count: number;

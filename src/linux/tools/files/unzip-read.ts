@@ -1,9 +1,9 @@
 /** The archive that unzip reads: its entries in order, and their data a chunk at a time. */
 import { Inflate } from 'fflate';
-import { concatBytes, crc32 } from '../../../lib/base';
-import { SysError, type Sys } from '../../kernel';
-import { readBytes } from '../../shell';
-import { ByteInput, CHUNK_BYTES, SAVING_BYTES, type ByteOutput } from './byte-streams';
+import { concatBytes, crc32 } from '../../../lib/base/index.ts';
+import { SysError, type Sys } from '../../kernel/index.ts';
+import { readBytes } from '../../shell/index.ts';
+import { ByteInput, CHUNK_BYTES, SAVING_BYTES, type ByteOutput } from './byte-streams.ts';
 import {
   DEFLATED,
   numberAt,
@@ -13,9 +13,9 @@ import {
   STREAMED,
   type ZipDirectory,
   type ZipEntry,
-} from './zip-format';
-import { INFLATING, openInput, repeat, SCANNING, SHORT_BYTES } from '../stream';
-import { ToolExit, type Context } from '../tool';
+} from './zip-format.ts';
+import { INFLATING, openInput, repeat, SCANNING, SHORT_BYTES } from '../stream.ts';
+import { ToolExit, type Context } from '../tool.ts';
 
 export interface Archive {
   readonly path: string;

@@ -3,13 +3,13 @@
  *
  * Known differences: times are in UTC, and the archive's name is never a pattern.
  */
-import type { Sys } from '../../kernel';
-import { compilePattern } from '../../shell';
-import { Extractor, makeTarget, type Job } from './unzip-extract';
-import { Listing, type Totals } from './unzip-list';
-import { announce, eachEntry, openArchive } from './unzip-read';
-import type { ZipEntry } from './zip-format';
-import { ToolExit, type Context, type Options, type Tool } from '../tool';
+import type { Sys } from '../../kernel/index.ts';
+import { compilePattern } from '../../shell/index.ts';
+import { Extractor, makeTarget, type Job } from './unzip-extract.ts';
+import { Listing, type Totals } from './unzip-list.ts';
+import { announce, eachEntry, openArchive } from './unzip-read.ts';
+import type { ZipEntry } from './zip-format.ts';
+import { ToolExit, type Context, type Options, type Tool } from '../tool.ts';
 
 const VERSION = 'UnZip 6.00 of 20 April 2009, by Debian. Original by Info-ZIP.';
 const NOT_FOUND = 11;

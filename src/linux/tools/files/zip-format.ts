@@ -1,8 +1,8 @@
 /** The records of a zip archive (PKWARE's APPNOTE). Zip64 is read, but not written. */
-import { NO_BYTES, concatBytes } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { bytesOf, readBytes, timeFields } from '../../shell';
-import type { ByteInput } from './byte-streams';
+import { NO_BYTES, concatBytes } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { bytesOf, readBytes, timeFields } from '../../shell/index.ts';
+import type { ByteInput } from './byte-streams.ts';
 
 export interface ZipEntry {
   readonly name: string;

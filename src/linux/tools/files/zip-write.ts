@@ -1,9 +1,9 @@
 /** The writer of a zip archive, which holds a block of one file at a time. */
-import { NO_BYTES, crc32, deflateBlock } from '../../../lib/base';
-import { sys, type FileStat, type Sys } from '../../kernel';
-import { bytesOf } from '../../shell';
-import { ByteInput, ByteOutput, type Packing } from './byte-streams';
-import { DEFLATING } from '../stream';
+import { NO_BYTES, crc32, deflateBlock } from '../../../lib/base/index.ts';
+import { sys, type FileStat, type Sys } from '../../kernel/index.ts';
+import { bytesOf } from '../../shell/index.ts';
+import { ByteInput, ByteOutput, type Packing } from './byte-streams.ts';
+import { DEFLATING } from '../stream.ts';
 import {
   DEFLATED,
   descriptor,
@@ -18,8 +18,8 @@ import {
   unixExtra,
   UTF8_NAME,
   type ZipEntry,
-} from './zip-format';
-import type { Context } from '../tool';
+} from './zip-format.ts';
+import type { Context } from '../tool.ts';
 
 /** zip stores a file that doesn't shrink only if the whole file fits in its buffer. */
 const BUFFER_BYTES = 32_768;

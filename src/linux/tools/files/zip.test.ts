@@ -1,6 +1,6 @@
 /** The options of zip and unzip. The answers are those of Debian 12's programs. */
 import { expect, test } from 'vitest';
-import { runShell } from '../../shell/testdata/machine';
+import { runShell } from '../../shell/testdata/machine.ts';
 
 const PROGRAMS = { '/usr/bin/zip': '#!drydock zip\n', '/usr/bin/busybox': '#!drydock busybox\n' };
 const SETUP =

@@ -4,12 +4,12 @@
  * Known differences: MS-DOS times are in UTC, a directory's files are added in sorted order, and an interrupted
  * zip leaves its temporary file behind.
  */
-import { NO_BYTES, wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { bytesOf, compilePattern, readBytes } from '../../shell';
-import { ByteInput, SAVING_BYTES } from './byte-streams';
-import { baseName, joinPath, statOrNone } from './paths';
-import { replaceFile, sibling } from './replace';
+import { NO_BYTES, wordTable } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { bytesOf, compilePattern, readBytes } from '../../shell/index.ts';
+import { ByteInput, SAVING_BYTES } from './byte-streams.ts';
+import { baseName, joinPath, statOrNone } from './paths.ts';
+import { replaceFile, sibling } from './replace.ts';
 import {
   dosStamp,
   readDirectory,
@@ -18,10 +18,10 @@ import {
   STORED,
   type ZipDirectory,
   type ZipEntry,
-} from './zip-format';
-import { ZipWriter } from './zip-write';
-import { openInput, repeat, SHORT_BYTES } from '../stream';
-import { linesOf, ToolExit, type Context, type Options, type Tool } from '../tool';
+} from './zip-format.ts';
+import { ZipWriter } from './zip-write.ts';
+import { openInput, repeat, SHORT_BYTES } from '../stream.ts';
+import { linesOf, ToolExit, type Context, type Options, type Tool } from '../tool.ts';
 
 interface Job {
   readonly tool: Context;

@@ -1,14 +1,14 @@
 /** git branch, checkout, switch and tag. Models the matching files in git 2.39 `builtin/*.c`. */
-import { encodeUtf8 } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { ToolExit, type Context, type OptionSpec } from '../tool';
-import { filesOf, placesOf, restorePaths } from './committing';
-import { ancestors } from './history';
-import { readIndex, writeIndex } from './index-file';
-import { subjectOf } from './log-format';
-import { readCommit, writeObject } from './objects';
-import { paintFor } from './paint';
-import { personNow } from './people';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { ToolExit, type Context, type OptionSpec } from '../tool.ts';
+import { filesOf, placesOf, restorePaths } from './committing.ts';
+import { ancestors } from './history.ts';
+import { readIndex, writeIndex } from './index-file.ts';
+import { subjectOf } from './log-format.ts';
+import { readCommit, writeObject } from './objects.ts';
+import { paintFor } from './paint.ts';
+import { personNow } from './people.ts';
 import {
   configPath,
   currentBranch,
@@ -22,10 +22,10 @@ import {
   writeConfig,
   writeRef,
   type Repository,
-} from './repository';
-import { commitNamed, moves, resolveRevision } from './revisions';
-import { detachedAt, headFiles, upstreamText } from './status';
-import { endangered, replaceFiles } from './work-tree';
+} from './repository.ts';
+import { commitNamed, moves, resolveRevision } from './revisions.ts';
+import { detachedAt, headFiles, upstreamText } from './status.ts';
+import { endangered, replaceFiles } from './work-tree.ts';
 
 const isName = (name: string) =>
   name !== '' && !/(^[-/.])|[\s~^:?*[\\]|\.\.|@\{|\/$|\.lock$|\/\/|\.$/.test(name);

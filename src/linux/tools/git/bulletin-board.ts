@@ -3,7 +3,7 @@
  * proxy and metrics. The programs are our own, and PostgreSQL replaces the lesson's SQL Server; names and
  * ports match the lesson.
  */
-import { note } from './go-lessons';
+import { note } from './go-lessons.ts';
 
 type Files = Readonly<Record<string, string>>;
 

@@ -2,14 +2,14 @@
  * Diff output for two sets of files. Models git 2.39 `diff.c`; renames are detected only when the content is
  * identical.
  */
-import { differences } from '../../../lib/base';
-import { type Sys } from '../../kernel';
-import { sideOf, unified } from '../text/diff';
-import { fromByteText } from '../text/byte-text';
-import { readBlob, type Entry } from './objects';
-import type { Paint } from './paint';
-import type { Repository } from './repository';
-import type { Change } from './work-tree';
+import { differences } from '../../../lib/base/index.ts';
+import { type Sys } from '../../kernel/index.ts';
+import { sideOf, unified } from '../text/diff.ts';
+import { fromByteText } from '../text/byte-text.ts';
+import { readBlob, type Entry } from './objects.ts';
+import type { Paint } from './paint.ts';
+import type { Repository } from './repository.ts';
+import type { Change } from './work-tree.ts';
 
 export interface Renamed extends Change {
   /** The path before a rename. */

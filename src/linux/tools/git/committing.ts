@@ -1,12 +1,12 @@
 /** git add, rm, mv, commit, reset, restore and stash. Models the matching files in git 2.39 `builtin/*.c`. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { statOrNone } from '../files/paths';
-import { findProgram } from '../system/running';
-import { ToolExit, type Context, type OptionSpec } from '../tool';
-import { countLines, modeLines, totalOf, withRenames } from './changes';
-import { readIndex, stagedAs, writeIndex, type Index } from './index-file';
-import { readCommit, readTree, writeCommit, writeTree, type Files } from './objects';
-import { personNow } from './people';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { statOrNone } from '../files/paths.ts';
+import { findProgram } from '../system/running.ts';
+import { ToolExit, type Context, type OptionSpec } from '../tool.ts';
+import { countLines, modeLines, totalOf, withRenames } from './changes.ts';
+import { readIndex, stagedAs, writeIndex, type Index } from './index-file.ts';
+import { readCommit, readTree, writeCommit, writeTree, type Files } from './objects.ts';
+import { personNow } from './people.ts';
 import {
   currentBranch,
   error,
@@ -15,9 +15,9 @@ import {
   moveHead,
   openRepository,
   type Repository,
-} from './repository';
-import { commitNamed } from './revisions';
-import { headFiles, printStatus, statusOf } from './status';
+} from './repository.ts';
+import { commitNamed } from './revisions.ts';
+import { headFiles, printStatus, statusOf } from './status.ts';
 import {
   changesOf,
   displace,
@@ -27,7 +27,7 @@ import {
   place,
   replaceFiles,
   store,
-} from './work-tree';
+} from './work-tree.ts';
 
 const shortId = (id: string) => id.slice(0, 7);
 

@@ -3,8 +3,8 @@
  * .NET. Like those in lessons.ts, they are scaled-down copies of the originals. The compilers are
  * placeholders from guests/builders, which print a notice instead of compiling.
  */
-import { note } from './go-lessons';
-import type { LessonFiles } from './lessons';
+import { note } from './go-lessons.ts';
+import type { LessonFiles } from './lessons.ts';
 
 const POM = `<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>

@@ -3,7 +3,7 @@
  * of the DockerCoins demo app, hasher and webui, so their source code is included. The rng and worker services
  * use their published images.
  */
-import { note } from './go-lessons';
+import { note } from './go-lessons.ts';
 
 /**
  * The hasher service's source. Unlike the original, it avoids Sinatra, which would keep a whole CPU busy when

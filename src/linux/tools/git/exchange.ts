@@ -2,13 +2,13 @@
  * Remotes: git fetch, pull and push. A repository on this node is read directly from disk. For others, see
  * internet.ts. Models git 2.39 `fetch-pack.c`, `transport.c`.
  */
-import { PackingError, readGitBundle, type GitBundle } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import type { Context } from '../tool';
-import { ancestors } from './history';
-import { download, writeBranch, type Download } from './internet';
-import { joinCommit } from './joining';
-import { writeObject } from './objects';
+import { PackingError, readGitBundle, type GitBundle } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { Context } from '../tool.ts';
+import { ancestors } from './history.ts';
+import { download, writeBranch, type Download } from './internet.ts';
+import { joinCommit } from './joining.ts';
+import { writeObject } from './objects.ts';
 import {
   configPath,
   currentBranch,
@@ -21,7 +21,7 @@ import {
   writeConfig,
   writeRef,
   type Repository,
-} from './repository';
+} from './repository.ts';
 
 export interface Remote {
   readonly url: string;

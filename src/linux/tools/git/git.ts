@@ -2,13 +2,13 @@
  * git, using real git's on-disk repository format. Models git 2.39. Differences: no pager, packfiles, hooks
  * or submodules; renames are detected only when the content is unchanged.
  */
-import { wordTable } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import type { Context, Tool } from '../tool';
-import { runBranch, runCheckout, runTag } from './branching';
-import { runAdd, runCommit, runMv, runReset, runRestore, runRm } from './committing';
-import { runFetch, runPull, runPush } from './exchange';
-import { runMerge, runPick } from './joining';
+import { wordTable } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { Context, Tool } from '../tool.ts';
+import { runBranch, runCheckout, runTag } from './branching.ts';
+import { runAdd, runCommit, runMv, runReset, runRestore, runRm } from './committing.ts';
+import { runFetch, runPull, runPush } from './exchange.ts';
+import { runMerge, runPick } from './joining.ts';
 import {
   runDescribe,
   runDiff,
@@ -17,11 +17,11 @@ import {
   runReflog,
   runRevParse,
   runShow,
-} from './looking';
-import { fatal, openRepository } from './repository';
-import { runClone, runConfig, runInit, runRemote } from './setup';
-import { runStash } from './stash';
-import { printShort, printStatus } from './status';
+} from './looking.ts';
+import { fatal, openRepository } from './repository.ts';
+import { runClone, runConfig, runInit, runRemote } from './setup.ts';
+import { runStash } from './stash.ts';
+import { printShort, printStatus } from './status.ts';
 
 type Command = (tool: Context, args: readonly string[]) => Sys<number>;
 

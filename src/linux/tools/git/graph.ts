@@ -1,7 +1,7 @@
 /**
  * The graph that `git log --graph` draws next to commits. Models git 2.39 `graph.c`, without octopus merges.
  */
-import type { Commit } from './objects';
+import type { Commit } from './objects.ts';
 
 export class Graph {
   /** For each column of the graph, the ID of the commit that its line leads down to. */

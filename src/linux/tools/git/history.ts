@@ -1,7 +1,7 @@
 /** Commits and their ancestors. Models git 2.39 `revision.c`, `commit-reach.c`. */
-import type { Sys } from '../../kernel';
-import { readCommit, type Commit } from './objects';
-import type { Repository } from './repository';
+import type { Sys } from '../../kernel/index.ts';
+import { readCommit, type Commit } from './objects.ts';
+import type { Repository } from './repository.ts';
 
 /** Extracts the Unix time from `Name <mail> seconds zone`. */
 export const secondsOf = (person: string): number => Number(/> (\d+)/.exec(person)?.[1] ?? 0);

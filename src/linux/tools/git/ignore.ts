@@ -1,8 +1,8 @@
 /** `.gitignore` rules. Models git 2.39 `dir.c`. */
-import { LinearRegExp } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { escapeRegExp } from '../../shell';
-import type { Repository } from './repository';
+import { LinearRegExp } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { escapeRegExp } from '../../shell/index.ts';
+import type { Repository } from './repository.ts';
 
 interface Rule {
   readonly pattern: RegExp;

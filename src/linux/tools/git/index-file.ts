@@ -1,10 +1,10 @@
 /** The index (staging area): `.git/index`, format version 2. Models git 2.39 `read-cache.c`. */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { bytesOfId, type Entry } from './objects';
-import type { Repository } from './repository';
+import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { bytesOfId, type Entry } from './objects.ts';
+import type { Repository } from './repository.ts';
 
 export interface Staged extends Entry {
   /** The file's stat data when it was last read; 0 if unknown. */

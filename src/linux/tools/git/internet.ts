@@ -2,14 +2,19 @@
  * Repositories on the internet. The host supplies the real files if it can, and otherwise a reduced copy is used
  * (lessons.ts). Neither has history: each branch is one commit.
  */
-import { HISTORY_NOTICE, SNAPSHOT_COMMIT, sourceTreeOf, repositoryName } from '../../../api';
-import type { SourceAnswer, SourceJob, SourceTree } from '../../../api';
-import { encodeUtf8, english } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { ToolExit, type Context } from '../tool';
-import { lessonNames, lessonRepository, prefersCopy, type LessonFiles } from './lessons';
-import { writeCommit, writeObject, writeTree, type Entry } from './objects';
-import { fatal, type Repository } from './repository';
+import {
+  HISTORY_NOTICE,
+  SNAPSHOT_COMMIT,
+  sourceTreeOf,
+  repositoryName,
+} from '../../../api/index.ts';
+import type { SourceAnswer, SourceJob, SourceTree } from '../../../api/index.ts';
+import { encodeUtf8, english } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { ToolExit, type Context } from '../tool.ts';
+import { lessonNames, lessonRepository, prefersCopy, type LessonFiles } from './lessons.ts';
+import { writeCommit, writeObject, writeTree, type Entry } from './objects.ts';
+import { fatal, type Repository } from './repository.ts';
 
 export interface Download {
   /** The default branch. */

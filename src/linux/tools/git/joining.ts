@@ -1,16 +1,16 @@
 /** git merge, cherry-pick and revert. Models git 2.39 `builtin/merge.c`, `sequencer.c`. */
-import { sys, type Sys } from '../../kernel';
-import type { Context } from '../tool';
-import { refuseLoss } from './branching';
-import { countLines, modeLines, statText, withRenames } from './changes';
-import { filesOf, printCommitSummary } from './committing';
-import { mergeBase } from './history';
-import { readIndex, stagedAs, writeIndex, type Index } from './index-file';
-import { subjectOf } from './log-format';
-import { mergeFiles, type Merged } from './merging';
-import { readCommit, writeCommit, writeTree, type Files } from './objects';
-import { paintFor } from './paint';
-import { personNow } from './people';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { Context } from '../tool.ts';
+import { refuseLoss } from './branching.ts';
+import { countLines, modeLines, statText, withRenames } from './changes.ts';
+import { filesOf, printCommitSummary } from './committing.ts';
+import { mergeBase } from './history.ts';
+import { readIndex, stagedAs, writeIndex, type Index } from './index-file.ts';
+import { subjectOf } from './log-format.ts';
+import { mergeFiles, type Merged } from './merging.ts';
+import { readCommit, writeCommit, writeTree, type Files } from './objects.ts';
+import { paintFor } from './paint.ts';
+import { personNow } from './people.ts';
 import {
   currentBranch,
   error,
@@ -20,9 +20,9 @@ import {
   openRepository,
   writeRef,
   type Repository,
-} from './repository';
-import { resolveRevision } from './revisions';
-import { changesOf, endangered, replaceFiles } from './work-tree';
+} from './repository.ts';
+import { resolveRevision } from './revisions.ts';
+import { changesOf, endangered, replaceFiles } from './work-tree.ts';
 
 export function* runMerge(tool: Context, args: readonly string[]): Sys<number> {
   const { flags, values, operands } = yield* tool.options(

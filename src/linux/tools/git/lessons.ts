@@ -4,12 +4,12 @@
  * lessons.
  */
 
-import { BOARD_BRANCHES, BOARD_README } from './bulletin-board';
-import { dotnetConf, javaeeDemo } from './compiled-lessons';
-import { containerTraining } from './container-training';
-import { buildme, goExample, hrefCounter, note } from './go-lessons';
-import { linkExtractor } from './link-extractor';
-import { TODO_CLIENT, TODO_SERVER } from './todo-app';
+import { BOARD_BRANCHES, BOARD_README } from './bulletin-board.ts';
+import { dotnetConf, javaeeDemo } from './compiled-lessons.ts';
+import { containerTraining } from './container-training.ts';
+import { buildme, goExample, hrefCounter, note } from './go-lessons.ts';
+import { linkExtractor } from './link-extractor.ts';
+import { TODO_CLIENT, TODO_SERVER } from './todo-app.ts';
 
 export interface LessonFiles {
   readonly branch: string;

@@ -2,8 +2,8 @@
  * The Play with Docker microservices lesson: a script that becomes an API and gains a web page and a cache,
  * with one branch per step. The programs are our own; names, ports and request formats match the lesson.
  */
-import { note } from './go-lessons';
-import type { LessonFiles } from './lessons';
+import { note } from './go-lessons.ts';
+import type { LessonFiles } from './lessons.ts';
 
 type Files = LessonFiles['files'];
 

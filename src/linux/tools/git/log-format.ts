@@ -1,9 +1,9 @@
 /** Commit formatting. Models git 2.39 `pretty.c`, `date.c`. */
-import { wordTable } from '../../../lib/base';
-import { formatTime } from '../../shell';
-import type { Commit } from './objects';
-import type { Paint } from './paint';
-import { secondsOf } from './history';
+import { wordTable } from '../../../lib/base/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import type { Commit } from './objects.ts';
+import type { Paint } from './paint.ts';
+import { secondsOf } from './history.ts';
 
 export interface Person {
   readonly name: string;

@@ -2,11 +2,11 @@
  * git log, show, diff, reflog, rev-parse, ls-files and commands like blame. Models git 2.39 `builtin/log.c`,
  * `diff.c`.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { escapeRegExp } from '../../shell';
-import { statOrNone } from '../files/paths';
-import type { Context, OptionSpec } from '../tool';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { escapeRegExp } from '../../shell/index.ts';
+import { statOrNone } from '../files/paths.ts';
+import type { Context, OptionSpec } from '../tool.ts';
 import {
   countLines,
   modeLines,
@@ -15,14 +15,14 @@ import {
   statText,
   withRenames,
   type Content,
-} from './changes';
-import { filesOf, placesOf } from './committing';
-import { Graph } from './graph';
-import { listCommits, mergeBase } from './history';
-import { readIndex } from './index-file';
-import { commitText, type Look } from './log-format';
-import { readBlob, readCommit, readObject, type Commit, type Files } from './objects';
-import { paintFor, type Paint } from './paint';
+} from './changes.ts';
+import { filesOf, placesOf } from './committing.ts';
+import { Graph } from './graph.ts';
+import { listCommits, mergeBase } from './history.ts';
+import { readIndex } from './index-file.ts';
+import { commitText, type Look } from './log-format.ts';
+import { readBlob, readCommit, readObject, type Commit, type Files } from './objects.ts';
+import { paintFor, type Paint } from './paint.ts';
 import {
   currentBranch,
   fatal,
@@ -31,9 +31,9 @@ import {
   readRef,
   refsBelow,
   type Repository,
-} from './repository';
-import { commitNamed, moves, resolveRevision } from './revisions';
-import { changesOf, filesNow, isChosen, lookAt, type Change } from './work-tree';
+} from './repository.ts';
+import { commitNamed, moves, resolveRevision } from './revisions.ts';
+import { changesOf, filesNow, isChosen, lookAt, type Change } from './work-tree.ts';
 
 /** Returns the ref decorations shown in parentheses after each commit. */
 function* namesOf(repo: Repository): Sys<Map<string, string[]>> {

@@ -1,9 +1,9 @@
 /** Three-way merge, file by file. Models git 2.39 `merge-ort.c` and `xdiff/xmerge.c`. */
-import { differences } from '../../../lib/base';
-import type { Sys } from '../../kernel';
-import { fromByteText, toByteText } from '../text/byte-text';
-import { readBlob, writeObject, type Entry, type Files } from './objects';
-import type { Repository } from './repository';
+import { differences } from '../../../lib/base/index.ts';
+import type { Sys } from '../../kernel/index.ts';
+import { fromByteText, toByteText } from '../text/byte-text.ts';
+import { readBlob, writeObject, type Entry, type Files } from './objects.ts';
+import type { Repository } from './repository.ts';
 
 /** Splits text into lines, keeping the newlines. */
 const linesOf = (text: string) => text.match(/[^\n]*\n|[^\n]+/g) ?? [];

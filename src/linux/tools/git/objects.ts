@@ -1,10 +1,10 @@
 /** The objects of a repository: blobs, trees, commits and tags as loose files. Models git 2.39 `object-file.c`. */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { unzlibSync, zlibSync } from 'fflate';
-import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { sys, SysError, type Sys } from '../../kernel';
-import { fatal, type Repository } from './repository';
+import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { fatal, type Repository } from './repository.ts';
 
 export type ObjectType = 'blob' | 'tree' | 'commit' | 'tag';
 

@@ -1,5 +1,5 @@
 /** Colors for git's output, used only on a terminal. */
-import { sys, type Sys } from '../../kernel';
+import { sys, type Sys } from '../../kernel/index.ts';
 
 const CODES = {
   bold: 1,

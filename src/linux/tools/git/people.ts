@@ -1,7 +1,7 @@
 /** The identity of a commit's author. Models git 2.39 `ident.c`. */
-import { sys, type Sys } from '../../kernel';
-import { ToolExit } from '../tool';
-import { setting, type Repository } from './repository';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { ToolExit } from '../tool.ts';
+import { setting, type Repository } from './repository.ts';
 
 const UNKNOWN = `
 *** Please tell me who you are.

@@ -1,6 +1,6 @@
 /** Repository discovery, configuration and refs. Models git 2.39 `setup.c`, `config.c`, `refs.c`. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { ToolExit, type Context } from '../tool';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { ToolExit, type Context } from '../tool.ts';
 
 export interface Repository {
   readonly tool: Context;

@@ -1,8 +1,8 @@
 /** Revision parsing. Models git 2.39 `object-name.c`. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { statOrNone } from '../files/paths';
-import { readCommit } from './objects';
-import { fatal, readLine, readRef, type Repository } from './repository';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { statOrNone } from '../files/paths.ts';
+import { readCommit } from './objects.ts';
+import { fatal, readLine, readRef, type Repository } from './repository.ts';
 
 /** Resolves a revision to a commit: a branch, a tag, `HEAD~2` or an ID prefix. */
 export function* resolveRevision(repo: Repository, text: string): Sys<string | undefined> {

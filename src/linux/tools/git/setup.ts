@@ -1,8 +1,8 @@
 /** git init, clone, config and remote. Models the matching files in git 2.39 `builtin/*.c`. */
-import { sys, type Sys } from '../../kernel';
-import { statOrNone } from '../files/paths';
-import type { Context } from '../tool';
-import { copyBranches, copyObjects, openRemote, type Remote } from './exchange';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { statOrNone } from '../files/paths.ts';
+import type { Context } from '../tool.ts';
+import { copyBranches, copyObjects, openRemote, type Remote } from './exchange.ts';
 import {
   configPath,
   currentBranch,
@@ -17,11 +17,11 @@ import {
   writeConfig,
   writeRef,
   type Repository,
-} from './repository';
-import { filesOf } from './committing';
-import { writeIndex } from './index-file';
-import { reportDownload } from './internet';
-import { replaceFiles } from './work-tree';
+} from './repository.ts';
+import { filesOf } from './committing.ts';
+import { writeIndex } from './index-file.ts';
+import { reportDownload } from './internet.ts';
+import { replaceFiles } from './work-tree.ts';
 
 const HINT = `hint: Using 'master' as the name for the initial branch. This default branch name
 hint: is subject to change. To configure the initial branch name to use in all

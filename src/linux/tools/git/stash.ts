@@ -2,13 +2,13 @@
  * git stash: changes set aside as commits. Models git 2.39 `builtin/stash.c`; untracked files are left in
  * place.
  */
-import { sys, SysError, type Sys } from '../../kernel';
-import type { Context } from '../tool';
-import { filesOf } from './committing';
-import { readIndex, stagedAs, writeIndex } from './index-file';
-import { mergeFiles } from './merging';
-import { readCommit, writeCommit, writeTree } from './objects';
-import { personNow } from './people';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { Context } from '../tool.ts';
+import { filesOf } from './committing.ts';
+import { readIndex, stagedAs, writeIndex } from './index-file.ts';
+import { mergeFiles } from './merging.ts';
+import { readCommit, writeCommit, writeTree } from './objects.ts';
+import { personNow } from './people.ts';
 import {
   currentBranch,
   error,
@@ -17,9 +17,9 @@ import {
   openRepository,
   writeRef,
   type Repository,
-} from './repository';
-import { headFiles, printStatus } from './status';
-import { changesOf, filesNow, replaceFiles, store } from './work-tree';
+} from './repository.ts';
+import { headFiles, printStatus } from './status.ts';
+import { changesOf, filesNow, replaceFiles, store } from './work-tree.ts';
 
 const LIST = 'logs/refs/stash';
 

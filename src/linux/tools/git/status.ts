@@ -1,16 +1,16 @@
 /** `git status`. Models git 2.39 `wt-status.c`. */
-import { wordTable } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { sys, type Sys } from '../../kernel';
-import { relativePath } from '../files/paths';
-import { withRenames, type Renamed } from './changes';
-import { countApart } from './history';
-import { readIndex, type Index, type Staged } from './index-file';
-import { readCommit, readTree, type Files } from './objects';
-import { paintFor, type Paint } from './paint';
-import { currentBranch, headOf, readRef, setting, type Repository } from './repository';
-import { moves } from './revisions';
-import { changesOf, filesNow, findFiles } from './work-tree';
+import { wordTable } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { relativePath } from '../files/paths.ts';
+import { withRenames, type Renamed } from './changes.ts';
+import { countApart } from './history.ts';
+import { readIndex, type Index, type Staged } from './index-file.ts';
+import { readCommit, readTree, type Files } from './objects.ts';
+import { paintFor, type Paint } from './paint.ts';
+import { currentBranch, headOf, readRef, setting, type Repository } from './repository.ts';
+import { moves } from './revisions.ts';
+import { changesOf, filesNow, findFiles } from './work-tree.ts';
 
 export interface Status {
   readonly staged: readonly Renamed[];

@@ -1,12 +1,12 @@
 /** The working tree, compared with the index and the last commit. Models git 2.39 `wt-status.c`. */
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { sys, type FileStat, type Sys } from '../../kernel';
-import { normalizePath } from '../../shell';
-import { statOrNone } from '../files/paths';
-import { Ignored } from './ignore';
-import { stagedAs, type Index, type Staged } from './index-file';
-import { idOf, readBlob, writeObject, type Entry, type Files } from './objects';
-import { fatal, type Repository } from './repository';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type FileStat, type Sys } from '../../kernel/index.ts';
+import { normalizePath } from '../../shell/index.ts';
+import { statOrNone } from '../files/paths.ts';
+import { Ignored } from './ignore.ts';
+import { stagedAs, type Index, type Staged } from './index-file.ts';
+import { idOf, readBlob, writeObject, type Entry, type Files } from './objects.ts';
+import { fatal, type Repository } from './repository.ts';
 
 const inTop = (repo: Repository, path: string) =>
   repo.top === '/' ? `/${path}` : `${repo.top}/${path}`;

@@ -1,6 +1,6 @@
 /** The files of a LinuxKit system in the order they were added, each with the YAML entry it came from. */
-import { encodeUtf8, NO_BYTES } from '../../../lib/base';
-import type { TarEntry } from '../../../lib/go-compat';
+import { encodeUtf8, NO_BYTES } from '../../../lib/base/index.ts';
+import type { TarEntry } from '../../../lib/go-compat/index.ts';
 
 /** Files that Docker adds to a container and that are not part of the image. */
 const LEFT_OUT = /^(\.dockerenv|Dockerfile|etc\/hostname|dev\/console)$/;

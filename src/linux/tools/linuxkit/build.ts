@@ -10,12 +10,12 @@ import {
   readTar,
   type GoOutput,
   type TarEntry,
-} from '../../../lib/go-compat';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { SystemArchive } from './archive';
-import { BuildError, type Config, type ConfigFile, type Container } from './config';
-import { expanded, imageSource, type ImageSource } from './images';
-import { ociConfig } from './oci';
+} from '../../../lib/go-compat/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { SystemArchive } from './archive.ts';
+import { BuildError, type Config, type ConfigFile, type Container } from './config.ts';
+import { expanded, imageSource, type ImageSource } from './images.ts';
+import { ociConfig } from './oci.ts';
 
 const SECTIONS = [
   ['onboot', 'Add onboot containers:'],

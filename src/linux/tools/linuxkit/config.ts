@@ -1,5 +1,5 @@
 /** Parsing and validation of a LinuxKit YAML file (linuxkit 1.8: moby/config.go, moby/schema.go). */
-import { GoFloat, NodeDecoder, YamlDocuments, YamlError } from '../../../lib/go-compat';
+import { GoFloat, NodeDecoder, YamlDocuments, YamlError } from '../../../lib/go-compat/index.ts';
 
 /** Aborts a build with linuxkit's own error message. */
 export class BuildError extends Error {}

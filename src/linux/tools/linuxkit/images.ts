@@ -3,11 +3,11 @@
  * cache and contacts registries itself; here the node's engine pulls the image and removes it afterward.
  * Registry errors use the engine's wording.
  */
-import { jsonRequest, type ApiRequest } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import { readTar, type ReadEntry } from '../../../lib/go-compat';
-import { sys, SysError, type Sys } from '../../kernel';
-import { BuildError } from './config';
+import { jsonRequest, type ApiRequest } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { readTar, type ReadEntry } from '../../../lib/go-compat/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { BuildError } from './config.ts';
 
 export interface ImageConfig {
   readonly Entrypoint?: readonly string[] | null;

@@ -3,13 +3,13 @@
  * disk (linuxkit 1.8: src/cmd/linuxkit/build.go). Nothing boots them here. Messages are taken from the
  * program's source; no real run was recorded.
  */
-import { decodeUtf8, encodeUtf8, gzip as compress, NO_BYTES } from '../../../lib/base';
-import { baseOf, joinPath, writeTar, type TarEntry } from '../../../lib/go-compat';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import { cpioArchive } from '../files/cpio';
-import type { Context, Tool } from '../tool';
-import { readOrFail, SystemBuild } from './build';
+import { decodeUtf8, encodeUtf8, gzip as compress, NO_BYTES } from '../../../lib/base/index.ts';
+import { baseOf, joinPath, writeTar, type TarEntry } from '../../../lib/go-compat/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import { cpioArchive } from '../files/cpio.ts';
+import type { Context, Tool } from '../tool.ts';
+import { readOrFail, SystemBuild } from './build.ts';
 import {
   appendConfig,
   BuildError,
@@ -17,7 +17,7 @@ import {
   readConfig,
   refuseDuplicates,
   type Config,
-} from './config';
+} from './config.ts';
 
 const VERSION = 'v1.8.2';
 const OTHER_COMMANDS = 'cache completion metadata pkg push run serve'.split(' ');

@@ -2,9 +2,9 @@
  * The `config.json` for runc (linuxkit's ConfigToOCI). Settings in the YAML file override those in the
  * image's `org.mobyproject.config` label, which override the image's own configuration.
  */
-import { CAPABILITIES } from '../../kernel';
-import { BuildError, type Container, type Settings } from './config';
-import type { ImageConfig } from './images';
+import { CAPABILITIES } from '../../kernel/index.ts';
+import { BuildError, type Container, type Settings } from './config.ts';
+import type { ImageConfig } from './images.ts';
 
 const LABEL = 'org.mobyproject.config';
 const ALL_CAPABILITIES = CAPABILITIES.map((name) => `CAP_${name}`).sort();

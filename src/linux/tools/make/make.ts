@@ -2,13 +2,13 @@
  * make: builds files from rules. Models GNU make 4.3. Differences: the only built-in rules are those for C
  * and C++, `-j` runs sequentially, and $(eval) is not simulated.
  */
-import { deeper, sys, SysError, type Sys } from '../../kernel';
-import { statusOf } from '../../shell';
-import { statOrNone } from '../files/paths';
-import { findProgram } from '../system/running';
-import { ToolExit, type Context, type Tool } from '../tool';
-import { Makefile, MissingTarget, type RecipeLine, type Rule } from './makefile';
-import { MakeFault, patternMatch, Variables } from './variables';
+import { deeper, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { statusOf } from '../../shell/index.ts';
+import { statOrNone } from '../files/paths.ts';
+import { findProgram } from '../system/running.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
+import { Makefile, MissingTarget, type RecipeLine, type Rule } from './makefile.ts';
+import { MakeFault, patternMatch, Variables } from './variables.ts';
 
 const NAMES = ['GNUmakefile', 'makefile', 'Makefile'];
 const LONG = {

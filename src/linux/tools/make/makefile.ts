@@ -1,6 +1,6 @@
 /** Makefile parser: rules, variables, conditionals, includes. Models GNU make 4.3 `read.c`. */
-import { deeper, sys, SysError, type Sys } from '../../kernel';
-import { MakeFault, type Variables } from './variables';
+import { deeper, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { MakeFault, type Variables } from './variables.ts';
 
 export interface RecipeLine {
   readonly text: string;

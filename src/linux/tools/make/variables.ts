@@ -1,10 +1,10 @@
 /** Makefile variables and their expansion. Models GNU make 4.3 `variable.c`, `function.c`. */
-import { decodeUtf8, wordTable } from '../../../lib/base';
-import { deeper, sys, SysError, type Sys } from '../../kernel';
-import { compilePattern } from '../../shell';
-import { joinPath } from '../files/paths';
-import { findProgram } from '../system/running';
-import type { Context } from '../tool';
+import { decodeUtf8, wordTable } from '../../../lib/base/index.ts';
+import { deeper, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { compilePattern } from '../../shell/index.ts';
+import { joinPath } from '../files/paths.ts';
+import { findProgram } from '../system/running.ts';
+import type { Context } from '../tool.ts';
 
 export interface Variable {
   readonly value: string;

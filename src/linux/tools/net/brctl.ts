@@ -1,9 +1,9 @@
 /**
  * brctl: lists the node's bridges. Models the read-only commands of bridge-utils 1.7 and the BusyBox applet.
  */
-import { compareText } from '../../../lib/go-compat';
-import { sys, type NetInfo, type Sys } from '../../kernel';
-import type { Context, Tool } from '../tool';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, type NetInfo, type Sys } from '../../kernel/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 type Interface = NetInfo['interfaces'][number];
 

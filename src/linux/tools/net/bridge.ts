@@ -1,7 +1,7 @@
 /** bridge: bridge ports and permanent forwarding entries. Models the read-only commands of iproute2's tool. */
-import { sys, type Sys } from '../../kernel';
-import type { Context, Tool } from '../tool';
-import { linkFlags, shownName } from './ip-link';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { Context, Tool } from '../tool.ts';
+import { linkFlags, shownName } from './ip-link.ts';
 
 function* runBridge(tool: Context): Sys<number> {
   const line = tool.args.join(' ');

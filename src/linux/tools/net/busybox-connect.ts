@@ -2,12 +2,12 @@
  * BusyBox nc and telnet. Its nc has two variants: the one in Alpine and the official image (`nc_bloaty.c`),
  * and a small one without -z and -v in Debian's build (`nc.c`). UDP is not simulated.
  */
-import { errnoText, sys, SysError, within, type Sys } from '../../kernel';
-import { statusOf } from '../../shell';
-import { busyboxAddress } from './loopback';
-import { relay, type RelayRules } from './relay';
-import { findProgram } from '../system/running';
-import { ToolExit, type Context, type Tool } from '../tool';
+import { errnoText, sys, SysError, within, type Sys } from '../../kernel/index.ts';
+import { statusOf } from '../../shell/index.ts';
+import { busyboxAddress } from './loopback.ts';
+import { relay, type RelayRules } from './relay.ts';
+import { findProgram } from '../system/running.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 function* die(tool: Context, text: string): Sys<never> {
   yield* tool.say(`${tool.name}: ${text}\n`);

@@ -1,10 +1,10 @@
 /** conntrack 1.4.7. It lists and counts the entries of kernel/net/flows.ts, but can't change or follow them. */
-import { english, wordTable } from '../../../lib/base';
-import { cidrHas, parseAddress6, subnetOf, sys, SysError } from '../../kernel';
-import type { ConntrackEntry, NetFlows, Sys } from '../../kernel';
-import { ToolExit, type Context, type Options, type Tool } from '../tool';
-import { PROTOCOLS } from './firewall/rule';
-import { portOf } from './services';
+import { english, wordTable } from '../../../lib/base/index.ts';
+import { cidrHas, parseAddress6, subnetOf, sys, SysError } from '../../kernel/index.ts';
+import type { ConntrackEntry, NetFlows, Sys } from '../../kernel/index.ts';
+import { ToolExit, type Context, type Options, type Tool } from '../tool.ts';
+import { PROTOCOLS } from './firewall/rule.ts';
+import { portOf } from './services.ts';
 
 type Filter = (entry: ConntrackEntry) => boolean;
 type Tuple = 'original' | 'reply';

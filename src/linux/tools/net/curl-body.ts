@@ -2,12 +2,12 @@
  * curl request bodies: `-d` and its variants, `-F`, `-T`. Models `src/tool_getparam.c`,
  * `src/tool_formparse.c`.
  */
-import { concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { CurlFault } from './curl-connect';
-import { UsageFault } from './curl-options';
-import { filePart, type Part } from './upload';
-import type { Options } from '../tool';
+import { concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { CurlFault } from './curl-connect.ts';
+import { UsageFault } from './curl-options.ts';
+import { filePart, type Part } from './upload.ts';
+import type { Options } from '../tool.ts';
 
 export interface Body {
   readonly kind: 'data' | 'json' | 'form' | 'upload';

@@ -1,9 +1,9 @@
 /** curl connection setup: name resolution, addresses, timeouts (`lib/connect.c`, `lib/hostip.c`). */
-import type { HttpHead } from '../../../api';
-import { sys, SysError, within, type Sys } from '../../kernel';
-import type { CookieJar } from './curl-cookies';
-import type { Body } from './curl-body';
-import type { Context, Options } from '../tool';
+import type { HttpHead } from '../../../api/index.ts';
+import { sys, SysError, within, type Sys } from '../../kernel/index.ts';
+import type { CookieJar } from './curl-cookies.ts';
+import type { Body } from './curl-body.ts';
+import type { Context, Options } from '../tool.ts';
 
 /** curl's default for `--connect-timeout`: 300 seconds. */
 const CONNECT_LIMIT_US = 300_000_000;

@@ -2,10 +2,10 @@
  * curl's cookie jar: `-b` sends cookies from a file or the command line, `-c` saves them all to a file
  * (`lib/cookie.c`).
  */
-import { parseDate } from '../../../lib/base';
-import { compareText } from '../../../lib/go-compat';
-import { sys, type Sys } from '../../kernel';
-import type { Options } from '../tool';
+import { parseDate } from '../../../lib/base/index.ts';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { Options } from '../tool.ts';
 
 interface Cookie {
   readonly name: string;

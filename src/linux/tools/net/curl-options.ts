@@ -1,7 +1,7 @@
 /** curl's option parser: `-sS`, values attached or separate. Models `src/tool_getparam.c`. */
-import { english, wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import type { Context, Options } from '../tool';
+import { english, wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { Context, Options } from '../tool.ts';
 
 const SHORT = 'sSiIvo:Ow:X:d:H:m:LfkA:u:G46e:b:c:x:NF:T:#r:jRaqZhE:0C:D:JY:y:gVBn1';
 const LONG: Readonly<Record<string, string>> = wordTable({

@@ -2,8 +2,8 @@
  * curl over HTTPS: its output, certificate verification and OpenSSL's messages (`lib/vtls/openssl.c`). Nodes
  * trust no CAs except those given with `--cacert`.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
 import {
   checkChain,
   isIssuedBy,
@@ -14,9 +14,9 @@ import {
   TlsClient,
   type Certificate,
   type TlsFault,
-} from '../../../lib/pki';
-import { CurlFault, note, type Transfer } from './curl-connect';
-import { nameText, timeText } from './openssl/text';
+} from '../../../lib/pki/index.ts';
+import { CurlFault, note, type Transfer } from './curl-connect.ts';
+import { nameText, timeText } from './openssl/text.ts';
 
 const HELP = `
 More details here: https://curl.se/docs/sslcerts.html

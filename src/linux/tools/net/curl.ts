@@ -2,11 +2,11 @@
  * curl 7.88.1 for HTTP and HTTPS. Models the messages and exit codes of `src/tool_operate.c`, `lib/http.c` and
  * `lib/connect.c`.
  */
-import { encodeUtf8, toBase64 } from '../../../lib/base';
-import { HttpReader, type HttpHead } from '../../../api';
-import { sys, SysError, type Sys } from '../../kernel';
-import { asQuery, readBody, type Body } from './curl-body';
-import { CookieJar } from './curl-cookies';
+import { encodeUtf8, toBase64 } from '../../../lib/base/index.ts';
+import { HttpReader, type HttpHead } from '../../../api/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { asQuery, readBody, type Body } from './curl-body.ts';
+import { CookieJar } from './curl-cookies.ts';
 import {
   close,
   connect,
@@ -23,14 +23,14 @@ import {
   type Pool,
   type Transfer,
   type Url,
-} from './curl-connect';
-import { parseOptions, reportIgnored, urlsOf, URLS_MAX, UsageFault } from './curl-options';
-import { secure } from './curl-tls';
-import { redirected, wholeAddress } from './redirects';
-import { lengthOf, sendRequest, type Part } from './upload';
-import { statOrNone } from '../files/paths';
-import { repeat, SCANNING } from '../stream';
-import { type Context, type Options, type Tool } from '../tool';
+} from './curl-connect.ts';
+import { parseOptions, reportIgnored, urlsOf, URLS_MAX, UsageFault } from './curl-options.ts';
+import { secure } from './curl-tls.ts';
+import { redirected, wholeAddress } from './redirects.ts';
+import { lengthOf, sendRequest, type Part } from './upload.ts';
+import { statOrNone } from '../files/paths.ts';
+import { repeat, SCANNING } from '../stream.ts';
+import { type Context, type Options, type Tool } from '../tool.ts';
 
 const AGENT = 'curl/7.88.1';
 function parseUrl(text: string): Url {

@@ -1,7 +1,7 @@
 /** Queries to DNS servers, with the timeouts and retries of BIND's tools (`dighost.c`). */
-import { english, SECOND_US } from '../../../lib/base';
-import { nameServersOf, sys, SysError, type Resolved, type Sys } from '../../kernel';
-import type { Context } from '../tool';
+import { english, SECOND_US } from '../../../lib/base/index.ts';
+import { nameServersOf, sys, SysError, type Resolved, type Sys } from '../../kernel/index.ts';
+import type { Context } from '../tool.ts';
 
 export interface Question {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** httping: measures a server's time to first response, once per second. Models HTTPing 2.5, without TLS. */
-import { decodeUtf8 } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import type { Context, Tool } from '../tool';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 interface Target {
   readonly host: string;

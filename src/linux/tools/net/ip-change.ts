@@ -2,8 +2,8 @@
  * `ip link set`, `ip address add` and similar commands. Links can go up and down, change their MTU and get
  * further IPv4 addresses. For the rest, only the permission error is simulated.
  */
-import { errnoText, parseCidr, sys, SysError, type Sys } from '../../kernel';
-import { ToolExit, type Context } from '../tool';
+import { errnoText, parseCidr, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { ToolExit, type Context } from '../tool.ts';
 
 function* refuse(tool: Context, error: SysError, call: string): Sys<number> {
   const reason = errnoText(error.errno);

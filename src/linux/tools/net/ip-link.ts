@@ -1,6 +1,6 @@
 /** A link's line in `ip link` and `ip address` output. Models iproute2 `ipaddress.c` and BusyBox. */
-import type { NetInfo } from '../../kernel';
-import type { Context } from '../tool';
+import type { NetInfo } from '../../kernel/index.ts';
+import type { Context } from '../tool.ts';
 
 type Interface = NetInfo['interfaces'][number];
 

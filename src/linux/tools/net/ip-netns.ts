@@ -2,10 +2,10 @@
  * `ip netns` and `ip -n`, which use the namespaces in /var/run/netns. Docker doesn't register its own there, so
  * operators add symlinks to them.
  */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { enterFile } from '../system/namespaces';
-import { becomeProgram } from '../system/running';
-import type { Context } from '../tool';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { enterFile } from '../system/namespaces.ts';
+import { becomeProgram } from '../system/running.ts';
+import type { Context } from '../tool.ts';
 
 const DIRECTORY = '/var/run/netns';
 

@@ -1,9 +1,9 @@
 /** ip: links, addresses, routes and neighbors of a network namespace. Models iproute2 and BusyBox. */
-import { subnetOf, sys, type NetInfo, type Sys } from '../../kernel';
-import { linkDetails, linkFlags, linkLine, linkState, scopeOf6, shownName } from './ip-link';
-import { changeNetwork } from './ip-change';
-import { runNetns } from './ip-netns';
-import type { Context } from '../tool';
+import { subnetOf, sys, type NetInfo, type Sys } from '../../kernel/index.ts';
+import { linkDetails, linkFlags, linkLine, linkState, scopeOf6, shownName } from './ip-link.ts';
+import { changeNetwork } from './ip-change.ts';
+import { runNetns } from './ip-netns.ts';
+import type { Context } from '../tool.ts';
 
 type Interface = NetInfo['interfaces'][number];
 

@@ -1,10 +1,10 @@
 /** ipvsadm 1.31. It lists services, connections and counters, and sets timeouts. Only Docker adds services. */
-import { english } from '../../../lib/base';
-import { parseAddress, sys, SysError } from '../../kernel';
-import type { IpvsConnection, IpvsCounters, NetFlows, NetInfo, Sys } from '../../kernel';
-import { ToolExit, type Context, type Tool } from '../tool';
-import { notePartial } from './conntrack';
-import { SERVICES } from './services';
+import { english } from '../../../lib/base/index.ts';
+import { parseAddress, sys, SysError } from '../../kernel/index.ts';
+import type { IpvsConnection, IpvsCounters, NetFlows, NetInfo, Sys } from '../../kernel/index.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
+import { notePartial } from './conntrack.ts';
+import { SERVICES } from './services.ts';
 
 type Service = NetInfo['ipvs'][number];
 

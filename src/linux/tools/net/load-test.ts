@@ -1,8 +1,8 @@
 /** ab: benchmarks one URL with many concurrent requests. Models ApacheBench 2.3. */
-import { parseHead } from '../../../api';
-import { concatBytes, decodeUtf8, encodeUtf8, squareRoot } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { ToolExit, type Context, type Tool } from '../tool';
+import { parseHead } from '../../../api/index.ts';
+import { concatBytes, decodeUtf8, encodeUtf8, squareRoot } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 const BANNER = `This is ApacheBench, Version 2.3 <$Revision: 1903618 $>
 Copyright 1996 Adam Twiss, Zeus Technology Ltd, http://www.zeustech.net/

@@ -1,6 +1,6 @@
 /** The choice between 127.0.0.1 and ::1 for BusyBox applets, which connect only to a name's first address. */
-import { sys, SysError, type Sys } from '../../kernel';
-import type { Context } from '../tool';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { Context } from '../tool.ts';
 
 /**
  * Resolves a host to the one address that BusyBox connects to. For a name such as `localhost`, Alpine's BusyBox

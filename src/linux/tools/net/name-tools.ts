@@ -2,10 +2,10 @@
  * nslookup, dig, host and drill, plus name lookup helpers for other tools. Models BusyBox `nslookup.c`, BIND's
  * tools and ldns 1.8.
  */
-import { SECOND_US } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { formatTime, append } from '../../shell';
-import type { Context, Tool } from '../tool';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { formatTime, append } from '../../shell/index.ts';
+import type { Context, Tool } from '../tool.ts';
 import {
   ask,
   askWithRetries,
@@ -15,7 +15,7 @@ import {
   toArpa,
   type Question,
   type Reply,
-} from './dns-query';
+} from './dns-query.ts';
 
 /** BusyBox counts its timeout in milliseconds, in an `int`. */
 const BUSYBOX_MAX = 2147483;

@@ -1,10 +1,10 @@
 /** ifconfig, route and arp. Models BusyBox `interface.c`, `route.c`, `arp.c` and Debian's net-tools 2.10. */
-import { compareText } from '../../../lib/go-compat';
-import { sys, type NetInfo, type Sys } from '../../kernel';
-import { changeNetwork } from './ip-change';
-import { scopeOf6 } from './ip-link';
-import { nameOf } from './name-tools';
-import { type Context, type Tool } from '../tool';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { sys, type NetInfo, type Sys } from '../../kernel/index.ts';
+import { changeNetwork } from './ip-change.ts';
+import { scopeOf6 } from './ip-link.ts';
+import { nameOf } from './name-tools.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 type Interface = NetInfo['interfaces'][number];
 

@@ -2,10 +2,10 @@
  * nc on a node: OpenBSD netcat as shipped by Debian. It connects, scans with -z and listens with -l. Proxies
  * are not simulated.
  */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { relay, type RelayRules } from './relay';
-import { SERVICES } from './services';
-import { ToolExit, type Context, type Tool } from '../tool';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { relay, type RelayRules } from './relay.ts';
+import { SERVICES } from './services.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 const USAGE = `usage: nc [-46CDdFhklNnrStUuvZz] [-I length] [-i interval] [-M ttl]
 	  [-m minttl] [-O length] [-P proxy_username] [-p source_port]

@@ -1,15 +1,15 @@
 /** ping, hostname, and the list of all tools that inspect a network namespace. */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { routeFor, runIp } from './ip';
-import { FIREWALL_TOOLS } from './firewall/iptables';
-import { ipvsadm } from './ipvsadm';
-import { lookup, NAME_TOOLS } from './name-tools';
-import { NET_TOOLS } from './net-tools';
-import { PROBE_TOOLS } from './probe-tools';
-import { SOCKET_TOOLS } from './sockets';
-import { tcpdump } from './tcpdump/tcpdump';
-import { type Context, type Tool } from '../tool';
-import { largest } from '../../shell';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { routeFor, runIp } from './ip.ts';
+import { FIREWALL_TOOLS } from './firewall/iptables.ts';
+import { ipvsadm } from './ipvsadm.ts';
+import { lookup, NAME_TOOLS } from './name-tools.ts';
+import { NET_TOOLS } from './net-tools.ts';
+import { PROBE_TOOLS } from './probe-tools.ts';
+import { SOCKET_TOOLS } from './sockets.ts';
+import { tcpdump } from './tcpdump/tcpdump.ts';
+import { type Context, type Tool } from '../tool.ts';
+import { largest } from '../../shell/index.ts';
 
 interface PingState {
   /** Number of ICMP errors received instead of replies. */

@@ -2,11 +2,11 @@
  * traceroute and arping. Models BusyBox `traceroute.c` and `arping.c`. Difference: only the first hop's
  * address is known, because the simulated network sends no ICMP Time Exceeded messages.
  */
-import { SECOND_US } from '../../../lib/base';
-import { sys, SysError, type NetInfo, type Sys } from '../../kernel';
-import { routeFor } from './ip';
-import { lookup, nameOf } from './name-tools';
-import { type Context, type Tool } from '../tool';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { sys, SysError, type NetInfo, type Sys } from '../../kernel/index.ts';
+import { routeFor } from './ip.ts';
+import { lookup, nameOf } from './name-tools.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 const shown = (us: number) => (us / 1000).toFixed(3);
 

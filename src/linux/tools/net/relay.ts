@@ -1,5 +1,5 @@
 /** Relays between a connection and the standard streams, as netcat and telnet do. */
-import { sys, type Sys } from '../../kernel';
+import { sys, type Sys } from '../../kernel/index.ts';
 
 export interface RelayRules {
   /** Shuts down the sending side at EOF on stdin. */

@@ -1,5 +1,5 @@
 /** The entries of /etc/services for the ports that learners try. */
-import { wordTable } from '../../../lib/base';
+import { wordTable } from '../../../lib/base/index.ts';
 
 /** Names, port and protocol. An entry without a protocol has both TCP and UDP. */
 const TABLE = `

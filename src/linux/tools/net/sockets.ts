@@ -1,9 +1,9 @@
 /** ss and netstat: sockets and routes of a network namespace. Models iproute2, net-tools and BusyBox. */
-import { english } from '../../../lib/base';
-import { sys, type NetInfo, type Sys } from '../../kernel';
-import { interfaceTable, routeRows } from './net-tools';
-import { type Context, type Options, type Tool } from '../tool';
-import { largest } from '../../shell';
+import { english } from '../../../lib/base/index.ts';
+import { sys, type NetInfo, type Sys } from '../../kernel/index.ts';
+import { interfaceTable, routeRows } from './net-tools.ts';
+import { type Context, type Options, type Tool } from '../tool.ts';
+import { largest } from '../../shell/index.ts';
 
 type Socket = NetInfo['sockets'][number];
 

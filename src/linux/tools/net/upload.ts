@@ -1,8 +1,8 @@
 /** Request bodies of curl and wget, whose files are sent as they are read. */
-import { concatBytes, encodeUtf8 } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { openInput, SCANNING, streamFile } from '../stream';
-import type { Context } from '../tool';
+import { concatBytes, encodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { openInput, SCANNING, streamFile } from '../stream.ts';
+import type { Context } from '../tool.ts';
 
 /** Bytes, or a file to send. A pipe or a device has no size. */
 export type Part = Uint8Array | { readonly path: string; readonly length: number | undefined };

@@ -1,13 +1,13 @@
 /** The requests of wget: connections, headers, retries and redirects, as GNU and BusyBox make them. */
-import { HttpReader } from '../../../api';
-import { NO_BYTES } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys, isUnresolved, within } from '../../kernel';
-import { bytesOf, formatTime } from '../../shell';
-import { repeat, SCANNING } from '../stream';
-import { ToolExit, type Context, type Options } from '../tool';
-import { busyboxAddress } from './loopback';
-import { wholeAddress } from './redirects';
-import { sendRequest, type Part } from './upload';
+import { HttpReader } from '../../../api/index.ts';
+import { NO_BYTES } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys, isUnresolved, within } from '../../kernel/index.ts';
+import { bytesOf, formatTime } from '../../shell/index.ts';
+import { repeat, SCANNING } from '../stream.ts';
+import { ToolExit, type Context, type Options } from '../tool.ts';
+import { busyboxAddress } from './loopback.ts';
+import { wholeAddress } from './redirects.ts';
+import { sendRequest, type Part } from './upload.ts';
 
 export interface Got {
   readonly url: string;

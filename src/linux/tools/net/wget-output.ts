@@ -1,8 +1,8 @@
 /** The output of wget: the name of a download's file, and the messages about saving it. */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { baseName, joinPath, statOrNone } from '../files/paths';
-import { ToolExit, type Context } from '../tool';
-import { timeNow, type Ending, type Got, type Saving, type Session } from './wget-http';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { baseName, joinPath, statOrNone } from '../files/paths.ts';
+import { ToolExit, type Context } from '../tool.ts';
+import { timeNow, type Ending, type Got, type Saving, type Session } from './wget-http.ts';
 
 export class Output implements Saving {
   readonly state: { size: number };

@@ -1,11 +1,11 @@
 /** wget for plain HTTP, with the options, file naming and messages of GNU 1.21 and BusyBox. */
-import { english } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { bytesOf } from '../../shell';
-import { type Context, type Options, type Tool } from '../tool';
-import { filePart, type Part } from './upload';
-import { fetchUrl, placeOf, statusText, timeNow, type Got, type Session } from './wget-http';
-import { lengthLine, openOutput, Output } from './wget-output';
+import { english } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { bytesOf } from '../../shell/index.ts';
+import { type Context, type Options, type Tool } from '../tool.ts';
+import { filePart, type Part } from './upload.ts';
+import { fetchUrl, placeOf, statusText, timeNow, type Got, type Session } from './wget-http.ts';
+import { lengthLine, openOutput, Output } from './wget-output.ts';
 
 const USAGE = 'Usage: wget [OPTION]... [URL]...';
 const HINT = `${USAGE}\n\nTry \`wget --help' for more options.\n`;

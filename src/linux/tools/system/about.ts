@@ -2,10 +2,10 @@
  * dpkg, lsb_release, hostnamectl, lscpu and locale: system information. Models the parts of Debian 12's
  * versions that scripts use.
  */
-import { debianPackages, dpkgEntry } from '../../../api/debian-packages';
-import { english } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import type { Context, Tool } from '../tool';
+import { debianPackages, dpkgEntry } from '../../../api/debian-packages.ts';
+import { english } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* release(): Sys<(name: string) => string> {
   const text = yield* sys.attempt(sys.readText('/etc/os-release'));

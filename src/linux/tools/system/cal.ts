@@ -1,8 +1,8 @@
 /** BusyBox cal: a month, or a year in rows of three months. Models BusyBox `cal.c`. */
-import { MONTHS } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { timeFields } from '../../shell';
-import type { Context, Tool } from '../tool';
+import { MONTHS } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { timeFields } from '../../shell/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const WEEK = 'Su Mo Tu We Th Fr Sa';
 const ROWS = 6;

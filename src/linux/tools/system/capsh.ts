@@ -1,7 +1,7 @@
 /** capsh: shows a process's capabilities. Models the read-only parts of libcap 2.66. */
-import { CAPABILITIES, sys, type Sys } from '../../kernel';
-import { readTable } from '../files/owners';
-import type { Context, Tool } from '../tool';
+import { CAPABILITIES, sys, type Sys } from '../../kernel/index.ts';
+import { readTable } from '../files/owners.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const NAMES = CAPABILITIES.map((name) => `cap_${name.toLowerCase()}`);
 

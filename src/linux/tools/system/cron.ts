@@ -2,12 +2,12 @@
  * crond, cron and crontab: scheduled commands. Models BusyBox `crond.c` and Debian's cron 3.0. Difference: a
  * job's output goes to the daemon's own output, as in BusyBox, instead of being mailed.
  */
-import { decodeUtf8, wordTable } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { timeFields } from '../../shell';
-import { pamEnvironment } from './accounts/pam-env';
-import { edited, findProgram } from './running';
-import type { Context, Tool } from '../tool';
+import { decodeUtf8, wordTable } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { timeFields } from '../../shell/index.ts';
+import { pamEnvironment } from './accounts/pam-env.ts';
+import { edited, findProgram } from './running.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 const DAYS = 'sun mon tue wed thu fri sat'.split(' ');

@@ -1,5 +1,5 @@
 /** Parser for human-written dates. Models the commonly used part of gnulib `parse-datetime.y`. */
-import { MONTH_NAMES, wordTable } from '../../../lib/base';
+import { MONTH_NAMES, wordTable } from '../../../lib/base/index.ts';
 
 const UNITS: Readonly<Record<string, number>> = wordTable({
   sec: 1,

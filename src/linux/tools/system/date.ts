@@ -1,9 +1,9 @@
 /** date. Models coreutils and BusyBox. */
-import { type Sys, sys, SysError, zoneOf, zoneRule } from '../../kernel';
-import { UTC, formatTime, isTime } from '../../shell';
-import { parseBusyboxDate, parseDate } from './date-text';
-import { statOrNone } from '../files/paths';
-import type { Context, Options, Tool } from '../tool';
+import { type Sys, sys, SysError, zoneOf, zoneRule } from '../../kernel/index.ts';
+import { UTC, formatTime, isTime } from '../../shell/index.ts';
+import { parseBusyboxDate, parseDate } from './date-text.ts';
+import { statOrNone } from '../files/paths.ts';
+import type { Context, Options, Tool } from '../tool.ts';
 
 /** The output format to use if the user gives none. */
 function formatOf({ flags, values }: Options): string {

@@ -1,8 +1,8 @@
 /** dmesg, from util-linux and BusyBox. */
-import { english } from '../../../lib/base';
-import { sys, SysError, type KernelMessage, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import type { Context, Tool } from '../tool';
+import { english } from '../../../lib/base/index.ts';
+import { sys, SysError, type KernelMessage, type Sys } from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const FOLLOW_US = 500_000;
 const LEVELS = ['emerg', 'alert', 'crit', 'err', 'warn', 'notice', 'info', 'debug'];

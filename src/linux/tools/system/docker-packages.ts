@@ -6,11 +6,11 @@
  * Docker 29 is hidden in a cluster that started with an older engine, until a command names one of its versions.
  * An unpinned upgrade in a user's lab or test therefore keeps its result.
  */
-import { decodeUtf8 } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { CURRENT_PACKAGED_VERSIONS, PACKAGED_VERSIONS } from '../../../api/versions';
-import { statusOf } from '../../shell';
-import { ToolExit, type Context, type Tool } from '../tool';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { CURRENT_PACKAGED_VERSIONS, PACKAGED_VERSIONS } from '../../../api/versions/index.ts';
+import { statusOf } from '../../shell/index.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 const SITE = 'https://download.docker.com/linux/debian bookworm';
 const STATUS = '/var/lib/dpkg/status';

@@ -1,8 +1,8 @@
 /** env: runs a program in a modified environment. Models coreutils and BusyBox. */
-import { wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { becomeProgram } from './running';
-import type { Context, Tool } from '../tool';
+import { wordTable } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { becomeProgram } from './running.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = wordTable({
   f: '\f',

@@ -1,7 +1,7 @@
 /** id, whoami and groups: user identity. Models coreutils and BusyBox. */
-import { type Sys, sys } from '../../kernel';
-import { readTable } from '../files/owners';
-import type { Context, Tool } from '../tool';
+import { type Sys, sys } from '../../kernel/index.ts';
+import { readTable } from '../files/owners.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* runId(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({

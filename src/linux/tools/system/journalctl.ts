@@ -1,10 +1,10 @@
 /** journalctl, for a journal that has only the entries of docker.service and the kernel. Models systemd 252. */
-import { LinearRegExp, wordTable } from '../../../lib/base';
-import { compareText, formatFixedTime } from '../../../lib/go-compat';
-import { sys, type JournalLine, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import type { Context, Options, Tool } from '../tool';
-import { parseDate } from './date-text';
+import { LinearRegExp, wordTable } from '../../../lib/base/index.ts';
+import { compareText, formatFixedTime } from '../../../lib/go-compat/index.ts';
+import { sys, type JournalLine, type Sys } from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import type { Context, Options, Tool } from '../tool.ts';
+import { parseDate } from './date-text.ts';
 
 const FOLLOW_US = 500_000;
 const PRIORITIES = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug'];

@@ -1,7 +1,7 @@
 /** kill as a program. Models procps and BusyBox. */
-import { type Sys, SysError, errnoText, signalNumber, sys } from '../../kernel';
-import { SIGNAL_NAMES, signalByName } from '../../shell';
-import type { Context, Tool } from '../tool';
+import { type Sys, SysError, errnoText, signalNumber, sys } from '../../kernel/index.ts';
+import { SIGNAL_NAMES, signalByName } from '../../shell/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 /** Wraps words into lines of at most 80 characters. */
 function inLines(words: readonly string[]): string {

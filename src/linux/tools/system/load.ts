@@ -1,8 +1,8 @@
 /** free and uptime: memory use and load. Models procps 4.0 and BusyBox, reading from /proc as they do. */
-import { power } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import type { Context, Tool } from '../tool';
+import { power } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* readProc(path: string): Sys<string> {
   const result = yield* sys.attempt(sys.readText(path));

@@ -1,8 +1,8 @@
 /** logger, with nothing listening on /dev/log. Models util-linux `misc-utils/logger.c` and BusyBox. */
-import { sys, type Sys } from '../../kernel';
-import { readNames } from '../files/owners';
-import { eachLine } from '../text/lines';
-import type { Context, Tool } from '../tool';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { readNames } from '../files/owners.ts';
+import { eachLine } from '../text/lines.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const FACILITIES =
   /^(auth|authpriv|cron|daemon|ftp|kern|lpr|mail|news|security|syslog|user|uucp|local[0-7])$/;

@@ -2,16 +2,24 @@
  * lsblk, vmstat, w, last, renice, fallocate, ldd and file: common tools for inspecting a node and its files.
  * Models util-linux 2.38, procps 4.0.
  */
-import { decodeUtf8, power, wordTable } from '../../../lib/base';
-import { LOADERS, elfKind, linkageOf, errnoText, sys, SysError, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import { uptimeLine } from './load';
-import { readHead } from '../files/byte-streams';
-import { statOrNone } from '../files/paths';
-import { becomeProgram } from './running';
-import { humanSize } from '../files/sizes';
-import { SHORT_BYTES } from '../stream';
-import type { Context, Tool } from '../tool';
+import { decodeUtf8, power, wordTable } from '../../../lib/base/index.ts';
+import {
+  LOADERS,
+  elfKind,
+  linkageOf,
+  errnoText,
+  sys,
+  SysError,
+  type Sys,
+} from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import { uptimeLine } from './load.ts';
+import { readHead } from '../files/byte-streams.ts';
+import { statOrNone } from '../files/paths.ts';
+import { becomeProgram } from './running.ts';
+import { humanSize } from '../files/sizes.ts';
+import { SHORT_BYTES } from '../stream.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* runLsblk(tool: Context): Sys<number> {
   yield* tool.options({ short: 'abdefilmno:pPrstx:JS' });

@@ -1,8 +1,8 @@
 /** pgrep, pkill, killall and pidof: finding processes by name. Models procps, psmisc and BusyBox. */
-import { errnoText, SysError, type Sys, sys } from '../../kernel';
-import { RegexFault, linearRegex, signalByName, translateRegex } from '../../shell';
-import { command, readProcesses } from './processes';
-import { type Context, type Tool, ToolExit } from '../tool';
+import { errnoText, SysError, type Sys, sys } from '../../kernel/index.ts';
+import { RegexFault, linearRegex, signalByName, translateRegex } from '../../shell/index.ts';
+import { command, readProcesses } from './processes.ts';
+import { type Context, type Tool, ToolExit } from '../tool.ts';
 
 function* noCriteria(tool: Context): Sys<never> {
   if (tool.busybox) return yield* tool.usage();

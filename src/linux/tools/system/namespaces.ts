@@ -1,10 +1,10 @@
 /** unshare, nsenter, lsns, nice, mesg, logname, getent. Models util-linux, coreutils, glibc, BusyBox. */
-import { wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type NamespaceKind, type Sys } from '../../kernel';
-import { readTable } from '../files/owners';
-import { becomeProgram } from './running';
-import { type Context, type Options, type Tool } from '../tool';
-import { largest } from '../../shell';
+import { wordTable } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type NamespaceKind, type Sys } from '../../kernel/index.ts';
+import { readTable } from '../files/owners.ts';
+import { becomeProgram } from './running.ts';
+import { type Context, type Options, type Tool } from '../tool.ts';
+import { largest } from '../../shell/index.ts';
 
 const KINDS: Readonly<Record<string, NamespaceKind>> = wordTable({
   m: 'mnt',

@@ -1,6 +1,6 @@
 /** getopt: parses and reorders a script's arguments. Models util-linux `getopt.c` and BusyBox's copy of it. */
-import { type Sys } from '../../kernel';
-import { type Context, type Tool } from '../tool';
+import { type Sys } from '../../kernel/index.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 interface Wanted {
   readonly short: string;

@@ -1,11 +1,11 @@
 /** pstree, lsof and fuser: process ancestry and open files. Models psmisc 23.6 and lsof 4.95. */
-import { wordTable } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { asksForUtf8, normalizePath } from '../../shell';
-import { readNames, userName } from '../files/owners';
-import { statOrNone } from '../files/paths';
-import { readProcesses, type Row } from './processes';
-import type { Context, Tool } from '../tool';
+import { wordTable } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { asksForUtf8, normalizePath } from '../../shell/index.ts';
+import { readNames, userName } from '../files/owners.ts';
+import { statOrNone } from '../files/paths.ts';
+import { readProcesses, type Row } from './processes.ts';
+import type { Context, Tool } from '../tool.ts';
 
 interface Branch {
   readonly text: string;

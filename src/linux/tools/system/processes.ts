@@ -1,6 +1,6 @@
 /** The process list, read from /proc for ps and related tools. */
-import { type Sys, SysError, sys } from '../../kernel';
-import { type Names, readNames } from '../files/owners';
+import { type Sys, SysError, sys } from '../../kernel/index.ts';
+import { type Names, readNames } from '../files/owners.ts';
 
 export interface Row {
   readonly pid: number;

@@ -1,8 +1,8 @@
 /** The columns of ps and their formatting. Models procps `output.c` and BusyBox `ps.c`. */
-import { wordTable } from '../../../lib/base';
-import { formatTime } from '../../shell';
-import { userName } from '../files/owners';
-import { type Machine, type Row, command, percentCpu, startUs } from './processes';
+import { wordTable } from '../../../lib/base/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import { userName } from '../files/owners.ts';
+import { type Machine, type Row, command, percentCpu, startUs } from './processes.ts';
 
 function cpuTime(r: Row): string {
   const s = Math.floor(r.ticks / 100);

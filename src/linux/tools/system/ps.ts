@@ -1,6 +1,6 @@
 /** ps. Models procps and BusyBox `ps.c`, reading from /proc as they do. */
-import { type Sys, sys } from '../../kernel';
-import { machine, readProcesses } from './processes';
+import { type Sys, sys } from '../../kernel/index.ts';
+import { machine, readProcesses } from './processes.ts';
 import {
   ALIASES,
   COLUMNS,
@@ -11,8 +11,8 @@ import {
   layoutFor,
   shortTime,
   table,
-} from './ps-columns';
-import { type Context, type Tool, ToolExit } from '../tool';
+} from './ps-columns.ts';
+import { type Context, type Tool, ToolExit } from '../tool.ts';
 
 const LONG_OPTIONS = new Set(
   (

@@ -1,5 +1,5 @@
 /** Relative times, such as "3min 2s ago", as `systemctl status` prints them in systemd 252. */
-import { SECOND_US } from '../../../lib/base';
+import { SECOND_US } from '../../../lib/base/index.ts';
 
 const MINUTE = 60 * SECOND_US;
 const HOUR = 60 * MINUTE;

@@ -1,8 +1,8 @@
 /** Helper that runs one command for find or xargs. */
-import { sys, type Sys } from '../../kernel';
-import { statusOf } from '../../shell';
-import { cannotRun, findProgram } from './running';
-import type { Context } from '../tool';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { statusOf } from '../../shell/index.ts';
+import { cannotRun, findProgram } from './running.ts';
+import type { Context } from '../tool.ts';
 
 /** Starts a program for find or xargs. Returns its exit status if it can't be started. */
 export function* startCommand(

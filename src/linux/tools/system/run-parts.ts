@@ -1,7 +1,7 @@
 /** run-parts: runs all programs in a directory in order. Models debianutils and BusyBox. */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { compareText, linearRegex, statusOf } from '../../shell';
-import { type Context, type Options, type Tool } from '../tool';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { compareText, linearRegex, statusOf } from '../../shell/index.ts';
+import { type Context, type Options, type Tool } from '../tool.ts';
 
 /** Accepted filenames, which exclude backup copies left by editors and packages. */
 const PLAIN_NAME = { gnu: /^[A-Za-z0-9_-]+$/, busybox: /^[A-Za-z0-9_.-]+$/ };

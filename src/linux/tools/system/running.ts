@@ -1,8 +1,15 @@
 /** nohup, timeout and time: tools that run another program. Models coreutils and BusyBox. */
-import { errnoText, sys, SysError, type Signal, type Sys, type WaitStatus } from '../../kernel';
-import { signalByName, statusOf } from '../../shell';
-import { statOrNone } from '../files/paths';
-import { ToolExit, type Context, type Tool } from '../tool';
+import {
+  errnoText,
+  sys,
+  SysError,
+  type Signal,
+  type Sys,
+  type WaitStatus,
+} from '../../kernel/index.ts';
+import { signalByName, statusOf } from '../../shell/index.ts';
+import { statOrNone } from '../files/paths.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 /** Finds an executable as execvp does. */
 export function* findProgram(

@@ -2,16 +2,22 @@
  * systemctl, service and dockerd, for a node's only unit, docker.service. Models systemd 252's
  * output for that unit; the unit itself is in sim/node/docker-service.ts.
  */
-import { english } from '../../../lib/base';
-import { sys, SysError, type ServiceRequest, type ServiceState, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import type { Context, Options, Tool } from '../tool';
-import { journalctl, journalText, messageOf } from './journalctl';
-import { BUILDS, releaseOf, valueIn } from '../../../api/versions';
-import { relativeTime } from './relative-time';
-import { edited } from './running';
-import { showProperties } from './systemd-properties';
-import { changeClock } from './time-sync';
+import { english } from '../../../lib/base/index.ts';
+import {
+  sys,
+  SysError,
+  type ServiceRequest,
+  type ServiceState,
+  type Sys,
+} from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import type { Context, Options, Tool } from '../tool.ts';
+import { journalctl, journalText, messageOf } from './journalctl.ts';
+import { BUILDS, releaseOf, valueIn } from '../../../api/versions/index.ts';
+import { relativeTime } from './relative-time.ts';
+import { edited } from './running.ts';
+import { showProperties } from './systemd-properties.ts';
+import { changeClock } from './time-sync.ts';
 
 const UNIT = 'docker.service';
 const SOCKET = 'docker.socket';

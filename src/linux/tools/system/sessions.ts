@@ -2,10 +2,10 @@
  * setsid, chroot, ionice, taskset, chrt and stdbuf: wrappers that change one setting and exec another
  * program. The simulated kernel shares CPUs evenly, so priority options are accepted but have no effect.
  */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { statusOf } from '../../shell';
-import { becomeProgram, findProgram } from './running';
-import { ToolExit, type Context, type Tool } from '../tool';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { statusOf } from '../../shell/index.ts';
+import { becomeProgram, findProgram } from './running.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 function* runSetsid(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({

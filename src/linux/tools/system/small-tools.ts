@@ -1,8 +1,8 @@
 /** Small tools that print their arguments or a constant. Models the coreutils programs. */
-import { encodeUtf8 } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { echoText, formatPrintf, bytesOf, runTest, TestFault } from '../../shell';
-import { versionText, type Context, type Tool } from '../tool';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { echoText, formatPrintf, bytesOf, runTest, TestFault } from '../../shell/index.ts';
+import { versionText, type Context, type Tool } from '../tool.ts';
 
 // eslint-disable-next-line require-yield -- this program makes no system calls
 function* succeed(): Sys<number> {

@@ -1,8 +1,8 @@
 /** sysctl: /proc/sys settings by their dotted names. Models procps `sysctl.c` and BusyBox. */
-import { compareText } from '../../../lib/go-compat';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { type Context, type Tool } from '../tool';
-import { append } from '../../shell';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { type Context, type Tool } from '../tool.ts';
+import { append } from '../../shell/index.ts';
 
 const ROOT = '/proc/sys';
 

@@ -1,9 +1,9 @@
 /** uname, nproc, which, sync, man, chaos: small programs that report on the node. */
-import { allowedCpus, installedCpus, type Sys, sys } from '../../kernel';
-import { dmesg } from './dmesg';
-import { LOAD_TOOLS } from './load';
-import { statOrNone } from '../files/paths';
-import type { Context, Tool } from '../tool';
+import { allowedCpus, installedCpus, type Sys, sys } from '../../kernel/index.ts';
+import { dmesg } from './dmesg.ts';
+import { LOAD_TOOLS } from './load.ts';
+import { statOrNone } from '../files/paths.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* runUname(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({

@@ -1,6 +1,6 @@
 /** The `show` command of systemctl and timedatectl. */
-import type { Sys } from '../../kernel';
-import type { Context, Options } from '../tool';
+import type { Sys } from '../../kernel/index.ts';
+import type { Context, Options } from '../tool.ts';
 
 export function* showProperties(
   tool: Context,

@@ -1,6 +1,6 @@
 /** tty and stty. Models coreutils and BusyBox. */
-import { type Sys, SysError, sys } from '../../kernel';
-import type { Context, Tool } from '../tool';
+import { type Sys, SysError, sys } from '../../kernel/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* runTty(tool: Context): Sys<number> {
   if (!(yield* sys.isatty(0))) {

@@ -2,11 +2,11 @@
  * timedatectl, ntpdate and chronyc. All three control one NTP client, which always reaches a server that has the
  * true time.
  */
-import { sys, SysError, type ClockRequest, type Sys } from '../../kernel';
-import { formatTime, isTime } from '../../shell';
-import type { Context, Tool } from '../tool';
-import { parseDate } from './date-text';
-import { showProperties } from './systemd-properties';
+import { sys, SysError, type ClockRequest, type Sys } from '../../kernel/index.ts';
+import { formatTime, isTime } from '../../shell/index.ts';
+import type { Context, Tool } from '../tool.ts';
+import { parseDate } from './date-text.ts';
+import { showProperties } from './systemd-properties.ts';
 
 const SLEW_MAX_US = 500_000;
 

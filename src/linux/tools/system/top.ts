@@ -1,9 +1,9 @@
 /** top. Models procps and BusyBox `top.c`, reading from /proc as they do. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import { userName } from '../files/owners';
-import { machine, readProcesses, type Machine, type Row } from './processes';
-import type { Context, Tool } from '../tool';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import { userName } from '../files/owners.ts';
+import { machine, readProcesses, type Machine, type Row } from './processes.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* readOr(path: string): Sys<string> {
   const result = yield* sys.attempt(sys.readText(path));

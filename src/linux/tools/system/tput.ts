@@ -1,7 +1,7 @@
 /** ncurses tput for xterm-compatible terminals. */
-import { wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { type Context, type Tool } from '../tool';
+import { wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 const TEXTS: Readonly<Record<string, string>> = wordTable({
   clear: '\x1b[H\x1b[2J\x1b[3J',

@@ -1,8 +1,8 @@
 /** watch. Models procps `watch.c`: a full-screen header, then as much of the output as fits. */
-import { decodeUtf8 } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import { type Context, type Tool } from '../tool';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 interface Plan {
   readonly command: string;

@@ -1,6 +1,6 @@
 /** The options of xargs. Models findutils 4.9 and BusyBox. */
-import type { Sys } from '../../kernel';
-import type { Context, Options } from '../tool';
+import type { Sys } from '../../kernel/index.ts';
+import type { Context, Options } from '../tool.ts';
 
 /** The options that decide how the input is divided among commands. */
 interface Grouping {

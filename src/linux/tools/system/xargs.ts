@@ -1,12 +1,12 @@
 /** xargs, which starts each command as soon as its arguments have arrived. Models findutils and BusyBox. */
-import { decodeUtf8 } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys, type WaitStatus } from '../../kernel';
-import { statusOf, textOf } from '../../shell';
-import { startCommand } from './run-command';
-import { readSettings, type Settings } from './xargs-options';
-import { repeat, SHORT_BYTES } from '../stream';
-import { LineReader } from '../text/lines';
-import { ToolExit, type Context, type Tool } from '../tool';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys, type WaitStatus } from '../../kernel/index.ts';
+import { statusOf, textOf } from '../../shell/index.ts';
+import { startCommand } from './run-command.ts';
+import { readSettings, type Settings } from './xargs-options.ts';
+import { repeat, SHORT_BYTES } from '../stream.ts';
+import { LineReader } from '../text/lines.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 /** Splits input into words at whitespace, honoring quotes and backslashes. For `-I`, the line is one word. */
 function splitInput(

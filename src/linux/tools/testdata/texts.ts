@@ -2,8 +2,8 @@
  * A generator of unusual command lines, for fuzzing. It randomly combines valid fragments of shell, awk, sed
  * and jq programs, regular expressions, options with extreme numbers, and bytes that aren't valid UTF-8.
  */
-import { RandomSource } from '../../../lib/base';
-import { TOOLS } from '../catalog';
+import { RandomSource } from '../../../lib/base/index.ts';
+import { TOOLS } from '../catalog.ts';
 
 const words = (text: string): readonly string[] => text.split(' ');
 

@@ -1,7 +1,7 @@
 /** fortune, cowsay and sl, which lessons use as example packages to install. */
-import { decodeUtf8, wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import type { Context, Tool } from '../tool';
+import { decodeUtf8, wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const FORTUNES = [
   'A ship in harbour is safe, but its containers go nowhere.',

@@ -1,9 +1,9 @@
 /** base64 and base32, a chunk at a time. Models coreutils and BusyBox. */
-import { NO_BYTES, concatBytes, encodeUtf8, toBase64 } from '../../../lib/base';
-import { errnoText, SysError, type Sys } from '../../kernel';
-import { wholeNumber } from '../numbers';
-import { DECODING, eachChunk, openInput, REWRITING, type Cost } from '../stream';
-import type { Context } from '../tool';
+import { NO_BYTES, concatBytes, encodeUtf8, toBase64 } from '../../../lib/base/index.ts';
+import { errnoText, SysError, type Sys } from '../../kernel/index.ts';
+import { wholeNumber } from '../numbers.ts';
+import { DECODING, eachChunk, openInput, REWRITING, type Cost } from '../stream.ts';
+import type { Context } from '../tool.ts';
 
 interface Encoding {
   readonly alphabet: string;

@@ -1,5 +1,5 @@
 /** Byte strings, with one character per byte, for tools that must not interpret their input. */
-import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../../lib/base';
+import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../../lib/base/index.ts';
 
 export { bytesOfText as fromByteText, textOfBytes as toByteText };
 

@@ -1,7 +1,7 @@
 /** cat. Models coreutils `cat.c` and BusyBox `cat.c`. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { fromByteText, toByteText } from './byte-text';
-import { type Context, type Options, type Tool } from '../tool';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { fromByteText, toByteText } from './byte-text.ts';
+import { type Context, type Options, type Tool } from '../tool.ts';
 
 interface State {
   line: number;

@@ -2,10 +2,10 @@
  * The `-c` option of md5sum and related tools: verifies files against a checksum list. Models coreutils
  * `digest.c` and BusyBox.
  */
-import { toHex } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { hashFile, type Hasher } from '../hash-file';
-import { linesOf, type Context } from '../tool';
+import { toHex } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { hashFile, type Hasher } from '../hash-file.ts';
+import { linesOf, type Context } from '../tool.ts';
 
 export interface Hash {
   create(): Hasher;

@@ -1,9 +1,9 @@
 /** sum and crc32: short checksums; base32. Models coreutils and BusyBox. */
-import { crc32 } from '../../../lib/base';
-import { errnoText, SysError, type Sys } from '../../kernel';
-import { BASE32, runEncoding } from './base-encodings';
-import { foldFile } from '../stream';
-import { type Context, type Tool } from '../tool';
+import { crc32 } from '../../../lib/base/index.ts';
+import { errnoText, SysError, type Sys } from '../../kernel/index.ts';
+import { BASE32, runEncoding } from './base-encodings.ts';
+import { foldFile } from '../stream.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 /** The BSD checksum: rotate right by one bit before adding each byte. */
 const addBsd = (previous: number, bytes: Uint8Array) =>

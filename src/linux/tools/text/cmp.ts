@@ -1,7 +1,7 @@
 /** cmp. Models GNU diffutils `cmp.c` and BusyBox `editors/cmp.c`. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { eachChunk, SCANNING } from '../stream';
-import { type Context, type Tool } from '../tool';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { eachChunk, SCANNING } from '../stream.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 interface Position {
   offset: number;

@@ -1,7 +1,7 @@
 /** cut and uniq: select parts of lines, and remove duplicate lines. Models coreutils and BusyBox. */
-import { sys, type Sys } from '../../kernel';
-import { eachLine } from './lines';
-import type { Context, Options, Tool } from '../tool';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { eachLine } from './lines.ts';
+import type { Context, Options, Tool } from '../tool.ts';
 
 type Range = readonly [number, number];
 

@@ -1,5 +1,5 @@
 /** `diff -y`: both files side by side. Models diffutils `side.c` for a width of 130 columns. */
-import type { Hunk } from '../../../lib/base';
+import type { Hunk } from '../../../lib/base/index.ts';
 
 const WIDTH = 130;
 const TAB = 8;

@@ -1,11 +1,11 @@
 /** diff. Models GNU diffutils 3.8 (normal, context, unified) and BusyBox `editors/diff.c` (unified). */
-import { differences, type Hunk } from '../../../lib/base';
-import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import { toByteText, fromByteText } from './byte-text';
-import { sideBySide } from './diff-columns';
-import { joinPath, statOrNone } from '../files/paths';
-import type { Context, Options, Tool } from '../tool';
+import { differences, type Hunk } from '../../../lib/base/index.ts';
+import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import { formatTime } from '../../shell/index.ts';
+import { toByteText, fromByteText } from './byte-text.ts';
+import { sideBySide } from './diff-columns.ts';
+import { joinPath, statOrNone } from '../files/paths.ts';
+import type { Context, Options, Tool } from '../tool.ts';
 
 export interface Side {
   readonly path: string;

@@ -3,12 +3,12 @@ import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { blake2b } from '@noble/hashes/blake2.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { sha3_224, sha3_256, sha3_384, sha3_512 } from '@noble/hashes/sha3.js';
-import { toHex, wordTable } from '../../../lib/base';
-import { errnoText, SysError, type Sys } from '../../kernel';
-import { BASE64, runEncoding } from './base-encodings';
-import { checkLists, type Hash } from './checksum-lists';
-import { hashFile } from '../hash-file';
-import type { Context, Options, Tool } from '../tool';
+import { toHex, wordTable } from '../../../lib/base/index.ts';
+import { errnoText, SysError, type Sys } from '../../kernel/index.ts';
+import { BASE64, runEncoding } from './base-encodings.ts';
+import { checkLists, type Hash } from './checksum-lists.ts';
+import { hashFile } from '../hash-file.ts';
+import type { Context, Options, Tool } from '../tool.ts';
 
 const HASHES: Readonly<Record<string, Hash>> = wordTable({
   md5sum: md5,

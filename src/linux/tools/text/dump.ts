@@ -1,13 +1,13 @@
 /** od, hexdump, xxd. Models coreutils `od.c`, util-linux `hexdump.c`, vim's `xxd.c` and BusyBox's. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { NO_BYTES, concatBytes, toRadix } from '../../../lib/base';
-import { toByteText } from './byte-text';
-import { FormatFault, HexdumpFormat } from './hexdump-format';
-import { eachRun } from './lines';
-import { wholeNumber } from '../numbers';
-import { DECODING, streamFile, type Cost } from '../stream';
-import { type Context, type Options, type Tool } from '../tool';
-import { append, largest, checkedLength } from '../../shell';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { NO_BYTES, concatBytes, toRadix } from '../../../lib/base/index.ts';
+import { toByteText } from './byte-text.ts';
+import { FormatFault, HexdumpFormat } from './hexdump-format.ts';
+import { eachRun } from './lines.ts';
+import { wholeNumber } from '../numbers.ts';
+import { DECODING, streamFile, type Cost } from '../stream.ts';
+import { type Context, type Options, type Tool } from '../tool.ts';
+import { append, largest, checkedLength } from '../../shell/index.ts';
 
 const hex = (value: number, width: number) => value.toString(16).padStart(width, '0');
 const printable = (bytes: Uint8Array) =>

@@ -3,8 +3,8 @@
  * leaves the node unchanged. The request is not sent as a terminal escape sequence, because then any printed
  * text could open the editor.
  */
-import { sys, type Sys } from '../../kernel';
-import type { Context, Tool } from '../tool';
+import { sys, type Sys } from '../../kernel/index.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* runEdit(tool: Context): Sys<number> {
   const [name] = tool.args;

@@ -1,7 +1,7 @@
 /** Code shared by the full-screen editors: the text buffer and cursor, movement keys, the screen frame. */
-import { decodeUtf8 } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys, type Termios } from '../../kernel';
-import { readKey, type Key } from '../../shell';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys, type Termios } from '../../kernel/index.ts';
+import { readKey, type Key } from '../../shell/index.ts';
 
 export class Buffer {
   lines: string[] = [''];

@@ -1,9 +1,9 @@
 /** expr, factor. Models coreutils `expr.c`, `factor.c` and BusyBox's. */
-import { Nesting } from '../../../lib/base';
-import type { Sys } from '../../kernel';
-import { compileRegex, MemoryExhausted, RegexFault } from '../../shell';
-import { eachLine } from './lines';
-import type { Context, Tool } from '../tool';
+import { Nesting } from '../../../lib/base/index.ts';
+import type { Sys } from '../../kernel/index.ts';
+import { compileRegex, MemoryExhausted, RegexFault } from '../../shell/index.ts';
+import { eachLine } from './lines.ts';
+import type { Context, Tool } from '../tool.ts';
 
 type Value = string | bigint;
 

@@ -2,12 +2,12 @@
  * figlet: text as large ASCII art. Models figlet 2.2.5 with its `standard` font, whose glyphs are smushed
  * together.
  */
-import { english } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { textOf } from '../../shell';
-import { STANDARD } from './figlet-font';
-import { eachLine } from './lines';
-import type { Context, Tool } from '../tool';
+import { english } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { textOf } from '../../shell/index.ts';
+import { STANDARD } from './figlet-font.ts';
+import { eachLine } from './lines.ts';
+import type { Context, Tool } from '../tool.ts';
 
 const HARD_BLANK = '$';
 const ROWS = 6;

@@ -2,12 +2,12 @@
  * The BusyBox versions of strings, dos2unix and unix2dos, plus the standalone package's versions of the last
  * two.
  */
-import { NO_BYTES, toRadix, wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { fromByteText, toByteText } from './byte-text';
-import { eachRun } from './lines';
-import { streamFile } from '../stream';
-import { type Context, type Tool } from '../tool';
+import { NO_BYTES, toRadix, wordTable } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { fromByteText, toByteText } from './byte-text.ts';
+import { eachRun } from './lines.ts';
+import { streamFile } from '../stream.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 const RADIX: Readonly<Record<string, number>> = wordTable({ o: 8, d: 10, x: 16 });
 

@@ -1,6 +1,6 @@
 /** grep, egrep, fgrep. Models GNU grep 3.8 and BusyBox `grep.c`. */
-import { LinearRegExp } from '../../../lib/base';
-import { deeper, errnoText, sys, SysError, type Sys } from '../../kernel';
+import { LinearRegExp } from '../../../lib/base/index.ts';
+import { deeper, errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
 import {
   bytesOf,
   readBytes,
@@ -10,10 +10,10 @@ import {
   translateRegex,
   RegexFault,
   append,
-} from '../../shell';
-import { joinPath, statOrNone } from '../files/paths';
-import { BY_LINES, eachChunk } from '../stream';
-import { linesOf, ToolExit, type Context, type Options, type Tool } from '../tool';
+} from '../../shell/index.ts';
+import { joinPath, statOrNone } from '../files/paths.ts';
+import { BY_LINES, eachChunk } from '../stream.ts';
+import { linesOf, ToolExit, type Context, type Options, type Tool } from '../tool.ts';
 
 interface Search {
   readonly tool: Context;

@@ -1,8 +1,8 @@
 /** head and tail, with `tail -f`. Models coreutils `head.c`, `tail.c` and BusyBox. */
-import { concatBytes, countLines, wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { eachChunk, type Cost } from '../stream';
-import { type Context, type Tool } from '../tool';
+import { concatBytes, countLines, wordTable } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { eachChunk, type Cost } from '../stream.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 /** The reads and writes already take their time. */
 const COPYING: Cost = { byte: 0 };

@@ -2,8 +2,8 @@
  * Format strings for `hexdump -e`. Models BSD's `hexdump/parse.c` and `display.c`, from which all
  * implementations derive.
  */
-import { wordTable } from '../../../lib/base';
-import { formatPrintf, checkedLength } from '../../shell';
+import { wordTable } from '../../../lib/base/index.ts';
+import { formatPrintf, checkedLength } from '../../shell/index.ts';
 
 /** One piece of a format string. It prints input bytes, an address or literal text. */
 interface Piece {

@@ -1,11 +1,11 @@
 /** fold, expand, unexpand, column, shuf: tools that rearrange lines. Models coreutils, util-linux. */
-import { NO_BYTES, concatBytes, RandomStream } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { eachRun, rewriteLines } from './lines';
-import { wholeNumber } from '../numbers';
-import { BY_LINES, streamFile } from '../stream';
-import { linesOf, type Context, type Tool } from '../tool';
-import { largest, checkedLength, checkedElementCount, readBytes } from '../../shell';
+import { NO_BYTES, concatBytes, RandomStream } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { eachRun, rewriteLines } from './lines.ts';
+import { wholeNumber } from '../numbers.ts';
+import { BY_LINES, streamFile } from '../stream.ts';
+import { linesOf, type Context, type Tool } from '../tool.ts';
+import { largest, checkedLength, checkedElementCount, readBytes } from '../../shell/index.ts';
 
 function* textOf(tool: Context, operands: readonly string[]): Sys<string> {
   let text = '';

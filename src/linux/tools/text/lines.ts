@@ -1,7 +1,7 @@
 /** Streaming line input, so that a tool produces output even when the program feeding it never ends. */
-import { NO_BYTES, concatBytes } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { readBytes } from '../../shell';
+import { NO_BYTES, concatBytes } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { readBytes } from '../../shell/index.ts';
 import {
   BY_LINES,
   openInput,
@@ -10,8 +10,8 @@ import {
   spendOnDecoding,
   streamFile,
   type Cost,
-} from '../stream';
-import type { Context } from '../tool';
+} from '../stream.ts';
+import type { Context } from '../tool.ts';
 
 export interface Line {
   readonly text: string;

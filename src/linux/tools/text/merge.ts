@@ -1,12 +1,12 @@
 /** comm, join, split: tools that combine sorted files or split a file. Models coreutils. */
-import { power } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { checkedElementCount } from '../../shell';
-import { ByteInput, ByteOutput, openOutput } from '../files/byte-streams';
-import { openReaders, repeatOver, type LineReader } from './lines';
-import { wholeNumber } from '../numbers';
-import { openInput, repeat, SCANNING } from '../stream';
-import type { Context, Tool } from '../tool';
+import { power } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { checkedElementCount } from '../../shell/index.ts';
+import { ByteInput, ByteOutput, openOutput } from '../files/byte-streams.ts';
+import { openReaders, repeatOver, type LineReader } from './lines.ts';
+import { wholeNumber } from '../numbers.ts';
+import { openInput, repeat, SCANNING } from '../stream.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* runComm(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({

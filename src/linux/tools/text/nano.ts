@@ -1,6 +1,6 @@
 /** nano 7.2: its screen layout and its common keys. */
-import { sys, type Sys } from '../../kernel';
-import { readKey, type Key } from '../../shell';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { readKey, type Key } from '../../shell/index.ts';
 import {
   body,
   Buffer,
@@ -10,8 +10,8 @@ import {
   nextKey,
   onScreen,
   store,
-} from './editor-buffer';
-import type { Context, Tool } from '../tool';
+} from './editor-buffer.ts';
+import type { Context, Tool } from '../tool.ts';
 
 function* drawNano(
   buffer: Buffer,

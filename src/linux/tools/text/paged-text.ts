@@ -1,9 +1,9 @@
 /** The text of a pager, which is read only as far as it is shown. */
-import { decodeUtf8 } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { BY_LINES, openInput, SHORT_BYTES, spendOn } from '../stream';
-import type { Context } from '../tool';
-import { wholeLines, type Rest } from './lines';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { BY_LINES, openInput, SHORT_BYTES, spendOn } from '../stream.ts';
+import type { Context } from '../tool.ts';
+import { wholeLines, type Rest } from './lines.ts';
 
 /** The memory that a line takes besides its text. */
 const LINE_BYTES = 32;

@@ -1,9 +1,9 @@
 /** less and more. Models the screen output of less 590 and BusyBox `less.c` for their common keys. */
-import { sys, SysError, type Sys } from '../../kernel';
-import { readKey } from '../../shell';
-import { eachChunk, openInput, SCANNING } from '../stream';
-import type { Context, Tool } from '../tool';
-import { PagedText } from './paged-text';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { readKey } from '../../shell/index.ts';
+import { eachChunk, openInput, SCANNING } from '../stream.ts';
+import type { Context, Tool } from '../tool.ts';
+import { PagedText } from './paged-text.ts';
 
 const LESS_VERSION = `less 590 (GNU regular expressions)
 Copyright (C) 1984-2021  Mark Nudelman

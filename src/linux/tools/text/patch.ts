@@ -1,6 +1,6 @@
 /** patch: applies a unified diff to files. Models BusyBox `patch.c`, which locates each hunk by its lines. */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { linesOf, type Context, type Options, type Tool } from '../tool';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { linesOf, type Context, type Options, type Tool } from '../tool.ts';
 
 interface Hunk {
   readonly from: number;

@@ -3,12 +3,12 @@
  * transliterate, select and print lines, and `-e` scripts that only print. Any other Perl program is
  * explicitly rejected.
  */
-import { LinearRegExp } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { bytesOf, readBytes } from '../../shell';
-import { eachRun } from './lines';
-import type { Context, Tool } from '../tool';
-import { printingTo, replaceFile, sibling } from '../files/replace';
+import { LinearRegExp } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { bytesOf, readBytes } from '../../shell/index.ts';
+import { eachRun } from './lines.ts';
+import type { Context, Tool } from '../tool.ts';
+import { printingTo, replaceFile, sibling } from '../files/replace.ts';
 
 const VERSION = `
 This is perl 5, version 36, subversion 0 (v5.36.0) built for x86_64-linux-gnu-thread-multi

@@ -1,9 +1,9 @@
 /** sort. Models coreutils `sort.c` and BusyBox `sort.c`: keys, comparison modes, -u, -c, -s. */
-import { decodeUtf8, MONTH_NAMES } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { compareText } from '../../shell';
-import { compareVersions } from '../files/ls';
-import { linesOf, type Context, type Options, type Tool } from '../tool';
+import { decodeUtf8, MONTH_NAMES } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { compareText } from '../../shell/index.ts';
+import { compareVersions } from '../files/ls.ts';
+import { linesOf, type Context, type Options, type Tool } from '../tool.ts';
 
 interface SortKey {
   readonly from: readonly [number, number];

@@ -1,11 +1,11 @@
 /** tac. Models coreutils, which reads a regular file backward, and BusyBox, which holds all of its input. */
-import { NO_BYTES, concatBytes } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { bytesOf, checkedLength, readBytes } from '../../shell';
-import { ByteInput, CHUNK_BYTES } from '../files/byte-streams';
-import { statOrNone } from '../files/paths';
-import { DECODING, openInput, repeat } from '../stream';
-import type { Context, Tool } from '../tool';
+import { NO_BYTES, concatBytes } from '../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../kernel/index.ts';
+import { bytesOf, checkedLength, readBytes } from '../../shell/index.ts';
+import { ByteInput, CHUNK_BYTES } from '../files/byte-streams.ts';
+import { statOrNone } from '../files/paths.ts';
+import { DECODING, openInput, repeat } from '../stream.ts';
+import type { Context, Tool } from '../tool.ts';
 
 type Split = (bytes: Uint8Array) => string[];
 

@@ -1,11 +1,11 @@
 /** fmt, pr, numfmt and envsubst: text formatting tools. Models coreutils 9.1 and gettext's envsubst. */
-import { power, wordTable } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
-import { formatTime, readBytes } from '../../shell';
-import { statOrNone } from '../files/paths';
-import { eachLine, eachRun, rewriteLines } from './lines';
-import { BY_LINES } from '../stream';
-import { linesOf, ToolExit, type Context, type Tool } from '../tool';
+import { power, wordTable } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
+import { formatTime, readBytes } from '../../shell/index.ts';
+import { statOrNone } from '../files/paths.ts';
+import { eachLine, eachRun, rewriteLines } from './lines.ts';
+import { BY_LINES } from '../stream.ts';
+import { linesOf, ToolExit, type Context, type Tool } from '../tool.ts';
 
 /** fmt fills a longer paragraph in parts. */
 const PARAGRAPH_WORDS = 1000;

@@ -1,16 +1,23 @@
 /** wc, tee, seq, rev, nl, paste. Models coreutils and BusyBox. */
-import { countLines } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { formatFloat, formatPrintf, inBytes, largest, checkedLength, textOf } from '../../shell';
-import { statOrNone } from '../files/paths';
-import { CUT_TOOLS } from './cut';
-import { eachLine, openReaders, repeatOver } from './lines';
-import { sort } from './sort';
-import { wholeNumber } from '../numbers';
-import { SCANNING, streamFile } from '../stream';
-import { type Context, type Tool } from '../tool';
-import { tac } from './tac';
-import { tr } from './tr';
+import { countLines } from '../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import {
+  formatFloat,
+  formatPrintf,
+  inBytes,
+  largest,
+  checkedLength,
+  textOf,
+} from '../../shell/index.ts';
+import { statOrNone } from '../files/paths.ts';
+import { CUT_TOOLS } from './cut.ts';
+import { eachLine, openReaders, repeatOver } from './lines.ts';
+import { sort } from './sort.ts';
+import { wholeNumber } from '../numbers.ts';
+import { SCANNING, streamFile } from '../stream.ts';
+import { type Context, type Tool } from '../tool.ts';
+import { tac } from './tac.ts';
+import { tr } from './tr.ts';
 
 const WC_ORDER = ['l', 'w', 'm', 'c', 'L'] as const;
 

@@ -1,9 +1,9 @@
 /** tr. Models coreutils `tr.c` and BusyBox `tr.c`, which parses sets less strictly. */
-import { wordTable } from '../../../lib/base';
-import { type Sys } from '../../kernel';
-import { bytesOf, inBytes, readBytes } from '../../shell';
-import { eachChunk, REWRITING } from '../stream';
-import { ToolExit, type Context, type Tool } from '../tool';
+import { wordTable } from '../../../lib/base/index.ts';
+import { type Sys } from '../../kernel/index.ts';
+import { bytesOf, inBytes, readBytes } from '../../shell/index.ts';
+import { eachChunk, REWRITING } from '../stream.ts';
+import { ToolExit, type Context, type Tool } from '../tool.ts';
 
 /** Each byte as a character of a set. */
 const LETTERS = Array.from({ length: 256 }, (_, byte) => inBytes(readBytes(Uint8Array.of(byte))));

@@ -1,7 +1,7 @@
 /** tsort: topological sort of pairs of names. Models coreutils `src/tsort.c`. */
-import { compareText } from '../../../lib/go-compat';
-import type { Sys } from '../../kernel';
-import { type Context, type Tool } from '../tool';
+import { compareText } from '../../../lib/go-compat/index.ts';
+import type { Sys } from '../../kernel/index.ts';
+import { type Context, type Tool } from '../tool.ts';
 
 interface Item {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** The keys of vi's command mode, with counts and the operators d, y and c. */
-import { wordTable } from '../../../lib/base';
-import type { Buffer } from './editor-buffer';
+import { wordTable } from '../../../lib/base/index.ts';
+import type { Buffer } from './editor-buffer.ts';
 
 function wordForward(buffer: Buffer): void {
   const rest = /^(?:\w+|[^\w\s]+)?\s*/.exec(buffer.line.slice(buffer.col))![0];

@@ -1,7 +1,7 @@
 /** vi with the common keys of command, insert and ex modes. Models BusyBox `vi.c`. */
-import { compileRegex, type Key } from '../../shell';
-import { encodeUtf8 } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
+import { compileRegex, type Key } from '../../shell/index.ts';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { sys, type Sys } from '../../kernel/index.ts';
 import {
   body,
   Buffer,
@@ -11,10 +11,10 @@ import {
   nextKey,
   onScreen,
   store,
-} from './editor-buffer';
-import type { Context, Tool } from '../tool';
-import { viCommand } from './vi-command';
-import { replaceFile } from '../files/replace';
+} from './editor-buffer.ts';
+import type { Context, Tool } from '../tool.ts';
+import { viCommand } from './vi-command.ts';
+import { replaceFile } from '../files/replace.ts';
 
 function* drawVi(
   buffer: Buffer,

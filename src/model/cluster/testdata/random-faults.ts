@@ -1,9 +1,9 @@
 /** Random faults, and a comparison of the model with what a copy of the cluster really does after them. */
-import type { ClusterReport } from '../../../host';
-import type { InlineCluster } from '../../../host/inline';
-import { RandomStream, SECOND_US } from '../../../lib/base';
-import { modelOf, type ClusterModel } from '../..';
-import { inject, must, swarmWith } from './swarm';
+import type { ClusterReport } from '../../../host/index.ts';
+import type { InlineCluster } from '../../../host/inline/index.ts';
+import { RandomStream, SECOND_US } from '../../../lib/base/index.ts';
+import { modelOf, type ClusterModel } from '../../index.ts';
+import { inject, must, swarmWith } from './swarm.ts';
 
 export interface Observation {
   readonly story: string;

@@ -1,11 +1,11 @@
 /** Random faults and changes, and a comparison of the countdowns and badges with what then happens. */
-import { BADGE_US, sumOfCounts, type RequestReport } from '../../../api';
-import { InlineCluster } from '../../../host/inline';
-import { MILLISECOND_US, RandomStream, SECOND_US } from '../../../lib/base';
-import { managerNamed, nodeNamed, serviceWithId, taskWithId, timersOn } from '../..';
-import type { ClusterModel, TimerFacts } from '../..';
-import { must } from './swarm';
-import { Watcher } from './watcher';
+import { BADGE_US, sumOfCounts, type RequestReport } from '../../../api/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { MILLISECOND_US, RandomStream, SECOND_US } from '../../../lib/base/index.ts';
+import { managerNamed, nodeNamed, serviceWithId, taskWithId, timersOn } from '../../index.ts';
+import type { ClusterModel, TimerFacts } from '../../index.ts';
+import { must } from './swarm.ts';
+import { Watcher } from './watcher.ts';
 
 const STEP_US = SECOND_US / 2;
 /** An effect can be brief: a node that is marked Down may register again at once. */

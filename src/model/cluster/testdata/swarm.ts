@@ -1,5 +1,5 @@
 /** Swarms for the tests of the model. */
-import { InlineCluster } from '../../../host/inline';
+import { InlineCluster } from '../../../host/inline/index.ts';
 
 export function must(cluster: InlineCluster, node: string, command: string): string {
   const { stdout, stderr, exitCode } = cluster.exec(node, command);

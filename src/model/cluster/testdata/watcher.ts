@@ -1,8 +1,8 @@
 /** A follower of an inline cluster, which derives its model as the page does. */
-import type { ClusterReport, XrayEvent } from '../../../host';
-import type { InlineCluster } from '../../../host/inline';
-import { SECOND_US } from '../../../lib/base';
-import { modelOf, type ClusterModel } from '../..';
+import type { ClusterReport, XrayEvent } from '../../../host/index.ts';
+import type { InlineCluster } from '../../../host/inline/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { modelOf, type ClusterModel } from '../../index.ts';
 
 export class Watcher {
   report!: ClusterReport;

@@ -1,6 +1,6 @@
 /** The warning about a name that resolves to a database and to another service. */
-import type { KnownService } from '../targets';
-import type { Located } from './warning';
+import type { KnownService } from '../targets.ts';
+import type { Located } from './warning.ts';
 
 /** Services without data often share an alias on purpose, as a canary and its stable version do. */
 export function* aliasWarnings(services: readonly KnownService[]): Iterable<Located> {

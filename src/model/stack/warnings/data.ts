@@ -1,11 +1,11 @@
 /** Warnings about data that servers share, split or leave outside their volumes. */
-import { cleanPath } from '../../../lib/go-compat';
-import { dataFolder, hasOldPostgresPath, storedMounts } from '../data';
-import { databaseFiles } from '../embedded';
-import { userPath } from '../load';
-import { publishedPorts, textOf } from '../service';
-import type { KnownService } from '../targets';
-import type { Located } from './warning';
+import { cleanPath } from '../../../lib/go-compat/index.ts';
+import { dataFolder, hasOldPostgresPath, storedMounts } from '../data.ts';
+import { databaseFiles } from '../embedded.ts';
+import { userPath } from '../load.ts';
+import { publishedPorts, textOf } from '../service.ts';
+import type { KnownService } from '../targets.ts';
+import type { Located } from './warning.ts';
 
 /** Signs, in an image's name or a service's settings, that its servers replicate their data or hold none. */
 const CLUSTERED =

@@ -1,10 +1,10 @@
 /** Warnings about images that nodes can't pull, or whose programs can't use the Docker socket that they get. */
-import { imageProblem } from '../../../api';
-import { NEWEST_VERSION } from '../../../api/versions';
-import { hasKnownTags, isLocalName } from '../official';
-import { traefikFlags } from '../proxies';
-import type { KnownService } from '../targets';
-import type { Located } from './warning';
+import { imageProblem } from '../../../api/index.ts';
+import { NEWEST_VERSION } from '../../../api/versions/index.ts';
+import { hasKnownTags, isLocalName } from '../official.ts';
+import { traefikFlags } from '../proxies.ts';
+import type { KnownService } from '../targets.ts';
+import type { Located } from './warning.ts';
 
 /** Programs that list a swarm's services, which only a manager's engine can do. */
 const SWARM_CLIENT =

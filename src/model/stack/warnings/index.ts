@@ -1,14 +1,14 @@
 /** Warnings: the hazards that a stack file shows by itself, and that no played failure would reveal. */
-import type { LoadedStack } from '../load';
-import type { KeyPath } from '../refusal';
-import type { KnownService } from '../targets';
-import { dict, variableUses } from '../variables';
-import { aliasWarnings } from './aliases';
-import { bindWarnings, dataWarnings } from './data';
-import { imageWarnings } from './images';
-import { nameWarnings, portWarnings } from './ports';
-import { traefikWarnings } from './traefik';
-import { WARNING_KINDS, type StackWarning } from './warning';
+import type { LoadedStack } from '../load.ts';
+import type { KeyPath } from '../refusal.ts';
+import type { KnownService } from '../targets.ts';
+import { dict, variableUses } from '../variables.ts';
+import { aliasWarnings } from './aliases.ts';
+import { bindWarnings, dataWarnings } from './data.ts';
+import { imageWarnings } from './images.ts';
+import { nameWarnings, portWarnings } from './ports.ts';
+import { traefikWarnings } from './traefik.ts';
+import { WARNING_KINDS, type StackWarning } from './warning.ts';
 
 /** `hasWorkers` is false only if the user has said that every node is a manager. */
 export function warningsOf(

@@ -1,11 +1,17 @@
 /** Warnings about addresses that disagree. A port that any setting of a service mentions counts as open. */
-import { addressesOf } from '../dependencies';
-import { isSimulated } from '../images';
-import { checkedPorts, isAuxiliary, mentionedPorts, publishedTargets, statedPort } from '../ports';
-import { proxiedPort } from '../proxies';
-import { publishedPorts } from '../service';
-import type { KnownService } from '../targets';
-import type { Listening, Located } from './warning';
+import { addressesOf } from '../dependencies.ts';
+import { isSimulated } from '../images.ts';
+import {
+  checkedPorts,
+  isAuxiliary,
+  mentionedPorts,
+  publishedTargets,
+  statedPort,
+} from '../ports.ts';
+import { proxiedPort } from '../proxies.ts';
+import { publishedPorts } from '../service.ts';
+import type { KnownService } from '../targets.ts';
+import type { Listening, Located } from './warning.ts';
 
 /** Images whose port changes only with a setting that the file would show. */
 const STOCK_PORTS: readonly (readonly [image: RegExp, port: number])[] = [

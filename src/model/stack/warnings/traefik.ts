@@ -1,8 +1,8 @@
 /** Warnings about labels that Traefik rejects or never reads. */
-import { traefikConfig, type TraefikProblem, type TraefikSetup } from '../../../api';
-import { traefikFlags } from '../proxies';
-import type { KnownService } from '../targets';
-import type { Located } from './warning';
+import { traefikConfig, type TraefikProblem, type TraefikSetup } from '../../../api/index.ts';
+import { traefikFlags } from '../proxies.ts';
+import type { KnownService } from '../targets.ts';
+import type { Located } from './warning.ts';
 
 const AT = ['deploy', 'labels'];
 /** A Traefik outside the file may get these from its own settings, or from other stacks. */

@@ -1,5 +1,5 @@
 /** Types for the hazards that a stack file shows by itself. */
-import type { KeyPath } from '../refusal';
+import type { KeyPath } from '../refusal.ts';
 
 /** Worst first. These names are public: the JSON report prints them, and `accept` takes them. */
 export const WARNING_KINDS = [

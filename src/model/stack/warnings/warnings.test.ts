@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { exampleStack, planOf, trickyStack } from '../../../testing/stack-trials';
-import { maskInput, readStack, warningGroups } from '..';
+import { exampleStack, planOf, trickyStack } from '../../../testing/stack-trials.ts';
+import { maskInput, readStack, warningGroups } from '../index.ts';
 
 const NFS = { driver_opts: { type: 'nfs', device: ':/data' } };
 const VOLUMES = { data: {}, nfs: NFS, slots: { name: 'db-{{.Task.Slot}}' } };

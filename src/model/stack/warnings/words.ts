@@ -1,7 +1,7 @@
 /** The sentences of warnings: what the file says, what follows from it, and what to do. */
-import { formatList, t } from '../../../i18n';
-import { word, type Wording } from '../../../lib/base';
-import type { Hazard, Listening, StackWarning, WarningKind } from './warning';
+import { formatList, t } from '../../../i18n/index.ts';
+import { word, type Wording } from '../../../lib/base/index.ts';
+import type { Hazard, Listening, StackWarning, WarningKind } from './warning.ts';
 
 function listens(service: string, { port, setting }: Listening): string {
   return setting === ''

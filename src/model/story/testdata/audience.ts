@@ -1,9 +1,9 @@
 /** A cluster that is followed as the page follows it, for the tests of stories. */
-import { beatsOf, protocolBeats, statementText } from '..';
-import { commandFacts, modelOf, withEvents, type Beat, type ClusterEvent } from '../..';
-import type { Protocol } from '../../../api';
-import type { XrayEvent } from '../../../host';
-import type { InlineCluster } from '../../../host/inline';
+import { beatsOf, protocolBeats, statementText } from '../index.ts';
+import { commandFacts, modelOf, withEvents, type Beat, type ClusterEvent } from '../../index.ts';
+import type { Protocol } from '../../../api/index.ts';
+import type { XrayEvent } from '../../../host/index.ts';
+import type { InlineCluster } from '../../../host/inline/index.ts';
 
 export const textOf = (beats: readonly Beat[]): string => beats.map(statementText).join(' | ');
 

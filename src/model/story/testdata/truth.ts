@@ -2,7 +2,7 @@
  * An oracle for the outcomes of stories. It reads the model's nodes and task records, and the story's English
  * sentences, and shares no code with the story.
  */
-import type { ClusterModel, ServiceFacts, TaskFacts } from '../../cluster/facts';
+import type { ClusterModel, ServiceFacts, TaskFacts } from '../../cluster/facts.ts';
 
 export interface Sentence {
   readonly text: string;

@@ -1,6 +1,6 @@
 /** Builds whose result an earlier step or command decided. */
-import { versionNamed } from '../../../api/versions';
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { versionNamed } from '../../../api/versions/index.ts';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const NEW = { engineVersion: versionNamed('29')! };
 const OLD = { engineVersion: '20.10.24' } as const;

@@ -1,10 +1,10 @@
 /** Earlier steps and commands that decided a build's result: discarded writes, a deleted cache, a reused tag. */
-import { plainImage, type EvidenceOf } from '../../../api';
-import { showLines, stageAt } from '../host/dockerfile';
-import { dockerfileFix, changeFix } from '../host/fixes';
-import { buildAt, callText, causeAt, isWithin, type Site } from '../host/site';
-import { rule, type Answer } from '../rule';
-import { instructionOf, replaceIn, resolvePath, rewrite, type Place } from '../settings';
+import { plainImage, type EvidenceOf } from '../../../api/index.ts';
+import { showLines, stageAt } from '../host/dockerfile.ts';
+import { dockerfileFix, changeFix } from '../host/fixes.ts';
+import { buildAt, callText, causeAt, isWithin, type Site } from '../host/site.ts';
+import { rule, type Answer } from '../rule.ts';
+import { instructionOf, replaceIn, resolvePath, rewrite, type Place } from '../settings.ts';
 
 interface Step {
   readonly lines: [Place, ...Place[]];

@@ -1,7 +1,7 @@
 /** A change that never took effect, and tests of its bearing on a failure. */
-import { because, follow, type Finding } from '../finding';
-import { shortName, type ContainerSite } from '../host/site';
-import type { Kinds } from './kinds';
+import { because, follow, type Finding } from '../finding.ts';
+import { shortName, type ContainerSite } from '../host/site.ts';
+import type { Kinds } from './kinds.ts';
 
 /** A finding that counts as a cause only if it touches what failed. */
 export interface Suspect extends Finding {

@@ -1,16 +1,23 @@
 /** Containers that are older than their Compose file, env file, image or mounted files. */
-import type { ProjectsXray, SettingChange } from '../../../api';
-import { baseOf, parseRfc3339 } from '../../../lib/go-compat';
-import { flagValues } from '../../commands/facts';
-import type { Finding } from '../finding';
-import { changeFix, commandFix } from '../host/fixes';
-import { explainStaleImage } from '../host/images';
-import { explainStaleMount } from '../host/mounts';
-import { causeAt, hostPathOf, inspect, statOf, variableOf, type ContainerSite } from '../host/site';
-import { commandLine, projectOf } from '../recreate';
-import { rule } from '../rule';
-import { linesOf, resolvePath } from '../settings';
-import { endsIn, mentions, suspectsOf, wordsOf, type Suspect } from './change';
+import type { ProjectsXray, SettingChange } from '../../../api/index.ts';
+import { baseOf, parseRfc3339 } from '../../../lib/go-compat/index.ts';
+import { flagValues } from '../../commands/facts.ts';
+import type { Finding } from '../finding.ts';
+import { changeFix, commandFix } from '../host/fixes.ts';
+import { explainStaleImage } from '../host/images.ts';
+import { explainStaleMount } from '../host/mounts.ts';
+import {
+  causeAt,
+  hostPathOf,
+  inspect,
+  statOf,
+  variableOf,
+  type ContainerSite,
+} from '../host/site.ts';
+import { commandLine, projectOf } from '../recreate.ts';
+import { rule } from '../rule.ts';
+import { linesOf, resolvePath } from '../settings.ts';
+import { endsIn, mentions, suspectsOf, wordsOf, type Suspect } from './change.ts';
 import {
   OF_HEALTH,
   OF_LOGIN,
@@ -20,8 +27,8 @@ import {
   OF_PROGRAM,
   OF_RIGHTS,
   type Kinds,
-} from './kinds';
-import { skippedByNginx } from './nginx';
+} from './kinds.ts';
+import { skippedByNginx } from './nginx.ts';
 
 /** The failures that a Compose key decides. */
 const DECIDES: readonly (readonly [key: RegExp, kinds: Kinds])[] = [

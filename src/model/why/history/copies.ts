@@ -1,13 +1,13 @@
 /** Images that came from `docker commit` or `docker import`, and what they lack of their originals. */
-import type { MountPoint } from '../../../api';
-import { flagValues, type DockerCall } from '../../commands/facts';
-import { changeFix } from '../host/fixes';
-import { causeAt, isWithin, mountAt, statOf, type ContainerSite, type Site } from '../host/site';
-import type { Inquiry } from '../inquiry';
-import { commandLine, isAnonymous } from '../recreate';
-import { retryFix } from '../retry';
-import { rule, type Answer } from '../rule';
-import { resolvePath } from '../settings';
+import type { MountPoint } from '../../../api/index.ts';
+import { flagValues, type DockerCall } from '../../commands/facts.ts';
+import { changeFix } from '../host/fixes.ts';
+import { causeAt, isWithin, mountAt, statOf, type ContainerSite, type Site } from '../host/site.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { commandLine, isAnonymous } from '../recreate.ts';
+import { retryFix } from '../retry.ts';
+import { rule, type Answer } from '../rule.ts';
+import { resolvePath } from '../settings.ts';
 
 /**
  * An image's origin, if it has one of these two. An archive doesn't name its container, so the

@@ -1,5 +1,5 @@
 /** Failures whose cause is something that happened earlier, or that a server skipped. */
-import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases.ts';
 
 const UP = 'docker compose up -d; sleep 5';
 const RESTART = 'docker compose restart -t 1; sleep 5';

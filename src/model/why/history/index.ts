@@ -1,13 +1,13 @@
 /** The last pass over a finding: changes that the user made, but that never reached a container in the chain. */
-import { nodeNamed } from '../../cluster/find';
-import { alsoSeen, because, type Finding } from '../finding';
-import { siteOf } from '../host/site';
-import type { Inquiry, Inspected } from '../inquiry';
-import { worksProbe } from '../net/fixes';
-import { joined } from './change';
-import { unappliedChanges } from './changes';
-import { explainLeftover } from './leftovers';
-import { withServices } from './services';
+import { nodeNamed } from '../../cluster/find.ts';
+import { alsoSeen, because, type Finding } from '../finding.ts';
+import { siteOf } from '../host/site.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { worksProbe } from '../net/fixes.ts';
+import { joined } from './change.ts';
+import { unappliedChanges } from './changes.ts';
+import { explainLeftover } from './leftovers.ts';
+import { withServices } from './services.ts';
 
 export async function withHistory(q: Inquiry, finding: Finding): Promise<Finding> {
   const leftover = await explainLeftover(q, finding);

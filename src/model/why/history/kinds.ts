@@ -1,5 +1,5 @@
 /** The kinds of failure that a setting can decide, even if their facts don't quote its value. */
-import type { Fact } from '../words';
+import type { Fact } from '../words.ts';
 
 export type Kinds = readonly Fact['kind'][];
 

@@ -1,4 +1,4 @@
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const UP = 'docker compose up -d';
 const DEPLOY = 'docker stack deploy -c compose.yaml shop';

@@ -1,17 +1,17 @@
 /** Services and containers that an earlier state of the same file left behind, and the change that did it. */
-import { baseOf } from '../../../lib/go-compat';
-import type { DockerCall } from '../../commands/facts';
-import type { Fix } from '../chain';
-import { because, disruptive, type Finding } from '../finding';
-import { composeFilesOf } from '../host/compose-files';
-import { causeAt, statOf, type Site } from '../host/site';
-import type { Inquiry, Inspected } from '../inquiry';
-import { projectOf } from '../recreate';
-import { retryFix } from '../retry';
-import { firstOf, rule, type Answer } from '../rule';
-import { yamlKey, type Place } from '../settings';
-import type { Fact } from '../words';
-import { notPruned } from './stack-file';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import type { DockerCall } from '../../commands/facts.ts';
+import type { Fix } from '../chain.ts';
+import { because, disruptive, type Finding } from '../finding.ts';
+import { composeFilesOf } from '../host/compose-files.ts';
+import { causeAt, statOf, type Site } from '../host/site.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { projectOf } from '../recreate.ts';
+import { retryFix } from '../retry.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { yamlKey, type Place } from '../settings.ts';
+import type { Fact } from '../words.ts';
+import { notPruned } from './stack-file.ts';
 
 /** The deeper cause of a name or a port that was taken. */
 export async function explainLeftover(q: Inquiry, { links }: Finding): Answer {

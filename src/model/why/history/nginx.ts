@@ -1,9 +1,9 @@
 /** Configuration that nginx doesn't use: changed since it was read, never included, or behind the default site. */
-import type { EvidenceOf } from '../../../api';
-import { baseOf } from '../../../lib/go-compat';
-import type { Finding } from '../finding';
-import { commandFix, copyOf, originOf } from '../host/fixes';
-import { explainStaleMount, moveFix } from '../host/mounts';
+import type { EvidenceOf } from '../../../api/index.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import type { Finding } from '../finding.ts';
+import { commandFix, copyOf, originOf } from '../host/fixes.ts';
+import { explainStaleMount, moveFix } from '../host/mounts.ts';
 import {
   buildAt,
   causeAt,
@@ -15,11 +15,11 @@ import {
   shortName,
   statOf,
   type ContainerSite,
-} from '../host/site';
-import { commandLine } from '../recreate';
-import { rule } from '../rule';
-import { endsIn, suspectsOf, type Suspect } from './change';
-import type { Kinds } from './kinds';
+} from '../host/site.ts';
+import { commandLine } from '../recreate.ts';
+import { rule } from '../rule.ts';
+import { endsIn, suspectsOf, type Suspect } from './change.ts';
+import type { Kinds } from './kinds.ts';
 
 const SITES = '/etc/nginx/conf.d';
 const DEFAULT_SITE = `${SITES}/default.conf`;

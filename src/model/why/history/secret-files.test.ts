@@ -1,5 +1,5 @@
 /** Variables that name the file of a secret. */
-import { whyCases } from '../../../testing/why-cases';
+import { whyCases } from '../../../testing/why-cases.ts';
 
 const OVERLAY = 'docker swarm init --advertise-addr eth0; docker network create -d overlay net';
 const SECRET = 'printf x | docker secret create pw -';

@@ -1,16 +1,16 @@
 /** The files of a service's secrets and configs: their paths, owners and modes. */
-import { baseOf } from '../../../lib/go-compat';
-import type { ServiceFacts } from '../../cluster/facts';
-import { cause, follow, link, type Finding } from '../finding';
-import { octal } from '../host/ownership';
-import type { Inquiry } from '../inquiry';
-import type { NetFact } from '../net/words';
-import { rule } from '../rule';
-import { resolvePath } from '../settings';
-import { updateFix } from '../swarm/fixes';
-import { managerOf } from '../swarm/nodes';
-import type { Suspect } from './change';
-import { isTaskOf } from './stack-file';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { cause, follow, link, type Finding } from '../finding.ts';
+import { octal } from '../host/ownership.ts';
+import type { Inquiry } from '../inquiry.ts';
+import type { NetFact } from '../net/words.ts';
+import { rule } from '../rule.ts';
+import { resolvePath } from '../settings.ts';
+import { updateFix } from '../swarm/fixes.ts';
+import { managerOf } from '../swarm/nodes.ts';
+import type { Suspect } from './change.ts';
+import { isTaskOf } from './stack-file.ts';
 
 function filesOf({ record }: ServiceFacts) {
   const { Secrets = [], Configs = [] } = record.Spec.TaskTemplate.ContainerSpec ?? {};

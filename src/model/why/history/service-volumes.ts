@@ -1,13 +1,13 @@
 /** A service's volumes: those that are older than its spec, shared by its tasks, or left on another node. */
-import type { ServiceFacts } from '../../cluster/facts';
-import { isEqual } from '../../cluster/share';
-import { cause, follow, hasFact, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { rule } from '../rule';
-import { managerOf } from '../swarm/nodes';
-import { lostVolume, strandedData } from '../swarm/surprises';
-import type { Suspect } from './change';
-import { OF_MOUNTS, type Kinds } from './kinds';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { isEqual } from '../../cluster/share.ts';
+import { cause, follow, hasFact, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { rule } from '../rule.ts';
+import { managerOf } from '../swarm/nodes.ts';
+import { lostVolume, strandedData } from '../swarm/surprises.ts';
+import type { Suspect } from './change.ts';
+import { OF_MOUNTS, type Kinds } from './kinds.ts';
 
 const OF_VOLUME: Kinds = [...OF_MOUNTS, 'task-error', 'engine-error'];
 

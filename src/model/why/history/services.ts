@@ -1,19 +1,25 @@
 /** A service's settings and past, as the deeper cause of a failure or as a surprise of their own. */
-import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
-import { nodeNamed } from '../../cluster/find';
-import { alsoSeen, cause, hasFact, link, type Finding } from '../finding';
-import { callText } from '../host/site';
-import type { Inquiry } from '../inquiry';
-import { sharedAliases } from '../net/overlays';
-import { priced } from '../prices';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { updateFix } from '../swarm/fixes';
-import { managerOf } from '../swarm/nodes';
-import { specWrites } from '../swarm/specs';
-import { lostButCounted, lostVolume, oldImage, skippedNode, unevenTasks } from '../swarm/surprises';
-import { joined, mentions, states, suspectsOf, wordsOf, type Suspect } from './change';
-import { decimalModes, ungrantedSecret, withFileOwner } from './secret-files';
-import { leftData, oldVolumes, withSharedData } from './service-volumes';
+import type { ServiceFacts, TaskFacts } from '../../cluster/facts.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { alsoSeen, cause, hasFact, link, type Finding } from '../finding.ts';
+import { callText } from '../host/site.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { sharedAliases } from '../net/overlays.ts';
+import { priced } from '../prices.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { updateFix } from '../swarm/fixes.ts';
+import { managerOf } from '../swarm/nodes.ts';
+import { specWrites } from '../swarm/specs.ts';
+import {
+  lostButCounted,
+  lostVolume,
+  oldImage,
+  skippedNode,
+  unevenTasks,
+} from '../swarm/surprises.ts';
+import { joined, mentions, states, suspectsOf, wordsOf, type Suspect } from './change.ts';
+import { decimalModes, ungrantedSecret, withFileOwner } from './secret-files.ts';
+import { leftData, oldVolumes, withSharedData } from './service-volumes.ts';
 import {
   composeInstead,
   deploymentOf,
@@ -24,7 +30,7 @@ import {
   notPruned,
   refusedDeployment,
   unsetVariables,
-} from './stack-file';
+} from './stack-file.ts';
 
 /** Undefined if no service has a part in the failure. */
 export async function withServices(q: Inquiry, failure: Finding): Answer {

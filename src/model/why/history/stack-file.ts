@@ -1,22 +1,22 @@
 /** Parts of a stack file that `docker stack deploy` treats differently than `docker compose` does. */
-import { SECOND_US } from '../../../lib/base';
-import { dirOf } from '../../../lib/go-compat';
-import type { ServiceFacts } from '../../cluster/facts';
-import { flagValues, type DockerCall } from '../../commands/facts';
-import type { Edit, Fix, NodeCommand } from '../chain';
-import { because, cause, hasFact, link, type Finding } from '../finding';
-import { showLines } from '../host/dockerfile';
-import { callText } from '../host/site';
-import type { Inquiry } from '../inquiry';
-import { nodeNetworks } from '../net/peers';
-import { commandLine, inFolder } from '../recreate';
-import { retryFix } from '../retry';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { linesOf, replaceIn, resolvePath, yamlKey, type Place } from '../settings';
-import { convergedProbe } from '../swarm/fixes';
-import { specWrites } from '../swarm/specs';
-import { mentions, wordsOf, type Suspect } from './change';
-import { OF_LOGIN, OF_NAMES, OF_SCRIPT, type Kinds } from './kinds';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { dirOf } from '../../../lib/go-compat/index.ts';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { flagValues, type DockerCall } from '../../commands/facts.ts';
+import type { Edit, Fix, NodeCommand } from '../chain.ts';
+import { because, cause, hasFact, link, type Finding } from '../finding.ts';
+import { showLines } from '../host/dockerfile.ts';
+import { callText } from '../host/site.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { nodeNetworks } from '../net/peers.ts';
+import { commandLine, inFolder } from '../recreate.ts';
+import { retryFix } from '../retry.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { linesOf, replaceIn, resolvePath, yamlKey, type Place } from '../settings.ts';
+import { convergedProbe } from '../swarm/fixes.ts';
+import { specWrites } from '../swarm/specs.ts';
+import { mentions, wordsOf, type Suspect } from './change.ts';
+import { OF_LOGIN, OF_NAMES, OF_SCRIPT, type Kinds } from './kinds.ts';
 
 async function filesOf(q: Inquiry, call: DockerCall): Promise<Place[][]> {
   const names = flagValues(call, 'compose-file').flatMap((value) => value.split(','));

@@ -1,6 +1,6 @@
 /** The text of facts about what came before a failure, and what a server skipped. */
-import { t } from '../../../i18n';
-import type { Values } from '../host/values';
+import { t } from '../../../i18n/index.ts';
+import type { Values } from '../host/values.ts';
 
 export const HISTORY_WORDS = {
   'env-file-changed': ({ key, path, name }: Values<'key' | 'path' | 'name'>) =>

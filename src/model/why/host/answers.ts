@@ -1,16 +1,16 @@
 /** The reason for a server's HTTP error. */
-import type { Evidence, EvidenceOf } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { because } from '../finding';
-import type { Inquiry, Inspected } from '../inquiry';
-import { rule, type Answer } from '../rule';
-import { explainBrokenConnection } from './connections';
-import { explainUnknownScript } from './fastcgi';
-import { explainFatal } from './php';
-import { explainReason } from './reasons';
-import { explainAbsentFile } from './secret-variables';
-import { explainRefusalBefore } from './servers';
-import { causeAt, evidenceAt, siteOf, type Site } from './site';
+import type { Evidence, EvidenceOf } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { because } from '../finding.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { rule, type Answer } from '../rule.ts';
+import { explainBrokenConnection } from './connections.ts';
+import { explainUnknownScript } from './fastcgi.ts';
+import { explainFatal } from './php.ts';
+import { explainReason } from './reasons.ts';
+import { explainAbsentFile } from './secret-variables.ts';
+import { explainRefusalBefore } from './servers.ts';
+import { causeAt, evidenceAt, siteOf, type Site } from './site.ts';
 
 /** `probe` repeats the request. */
 export async function explainAnswer(

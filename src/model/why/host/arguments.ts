@@ -1,14 +1,14 @@
 /** Mistakes in the way that a container's command is written. */
-import { parseRunFlags } from '../../../docker/cli/commands/container/run-flags';
-import { baseOf } from '../../../lib/go-compat';
-import { follow } from '../finding';
-import { worksProbe } from '../net/fixes';
-import { commandLine, projectOf, type RunChange } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import { replaceIn, serviceKey } from '../settings';
-import { argvFix, changeFix, dockerfileFix, optionFix } from './fixes';
-import { carriageReturn } from './missing-files';
-import { causeAt, excerpt, imagePaths, inspect, type Site } from './site';
+import { parseRunFlags } from '../../../docker/cli/commands/container/run-flags.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import { follow } from '../finding.ts';
+import { worksProbe } from '../net/fixes.ts';
+import { commandLine, projectOf, type RunChange } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { replaceIn, serviceKey } from '../settings.ts';
+import { argvFix, changeFix, dockerfileFix, optionFix } from './fixes.ts';
+import { carriageReturn } from './missing-files.ts';
+import { causeAt, excerpt, imagePaths, inspect, type Site } from './site.ts';
 
 /** The command as it was configured, without an entrypoint that only passes it on. */
 export function configuredCommand({ container, role }: Site): readonly string[] {

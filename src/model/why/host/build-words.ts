@@ -1,6 +1,6 @@
 /** The text of facts about builds and images. */
-import { t } from '../../../i18n';
-import type { Values } from './values';
+import { t } from '../../../i18n/index.ts';
+import type { Values } from './values.ts';
 
 export const BUILD_WORDS = {
   'build-failed': () => t`The build failed.`,

@@ -1,4 +1,4 @@
-import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases.ts';
 
 const BUILD_AND_RUN = 'docker build -qt app . && docker run -d --name app app; sleep 2';
 const UP = 'docker compose up -d; sleep 5';

@@ -1,18 +1,18 @@
 /** Builds that failed, or that lost their cache. */
-import { plainImage, type EvidenceOf, type FatalReason } from '../../../api';
-import { baseOf, dirOf, joinPath } from '../../../lib/go-compat';
-import { because, follow, type Finding } from '../finding';
-import { explainDeletedCache, explainLeftInMount, explainOwnBase } from '../history/builds';
-import type { Inquiry } from '../inquiry';
-import { commandLine } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import { buildOf, instructionOf, replaceIn, rewrite, type Build, type Place } from '../settings';
-import { explainIgnored, explainScope, showLines, variablesIn } from './dockerfile';
-import { changeFix, commandFix, copyOf, dockerfileFix } from './fixes';
-import { octal } from './ownership';
-import { explainProcess, explainReason } from './reasons';
-import { explainRejection } from './rejections';
-import { causeAt, excerpt, isWithin, messageOf, observed, statOf, type Site } from './site';
+import { plainImage, type EvidenceOf, type FatalReason } from '../../../api/index.ts';
+import { baseOf, dirOf, joinPath } from '../../../lib/go-compat/index.ts';
+import { because, follow, type Finding } from '../finding.ts';
+import { explainDeletedCache, explainLeftInMount, explainOwnBase } from '../history/builds.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { commandLine } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { buildOf, instructionOf, replaceIn, rewrite, type Build, type Place } from '../settings.ts';
+import { explainIgnored, explainScope, showLines, variablesIn } from './dockerfile.ts';
+import { changeFix, commandFix, copyOf, dockerfileFix } from './fixes.ts';
+import { octal } from './ownership.ts';
+import { explainProcess, explainReason } from './reasons.ts';
+import { explainRejection } from './rejections.ts';
+import { causeAt, excerpt, isWithin, messageOf, observed, statOf, type Site } from './site.ts';
 
 export async function explainBuild(
   q: Inquiry,

@@ -1,6 +1,6 @@
 /** The text of facts about commands and registries. */
-import { t } from '../../../i18n';
-import type { Values } from './values';
+import { t } from '../../../i18n/index.ts';
+import type { Values } from './values.ts';
 
 const hasTag = (image: string | number) => /:[^/]*$/.test(String(image));
 

@@ -1,21 +1,21 @@
 /** Commands that failed. */
-import type { Evidence } from '../../../api';
-import type { CommandFacts, DockerCall } from '../../commands/facts';
-import { because, follow, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { commandLine, inFolder } from '../recreate';
-import { retryFix, unattended } from '../retry';
-import { firstOf, rule, type Answer } from '../rule';
-import { explainBuild } from './builds';
-import { explainFiles } from './compose-files';
-import type { FailedCall } from './failed';
-import { processLimit } from './limits';
-import { explainMovedField } from './moved-fields';
-import { renameProgram } from './programs';
-import { explainProcess, explainReason } from './reasons';
-import { explainRefusal } from './refused-calls';
-import { excerpt, messageOf, observed, type Site } from './site';
-import { explainUsage } from './usage';
+import type { Evidence } from '../../../api/index.ts';
+import type { CommandFacts, DockerCall } from '../../commands/facts.ts';
+import { because, follow, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { commandLine, inFolder } from '../recreate.ts';
+import { retryFix, unattended } from '../retry.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { explainBuild } from './builds.ts';
+import { explainFiles } from './compose-files.ts';
+import type { FailedCall } from './failed.ts';
+import { processLimit } from './limits.ts';
+import { explainMovedField } from './moved-fields.ts';
+import { renameProgram } from './programs.ts';
+import { explainProcess, explainReason } from './reasons.ts';
+import { explainRefusal } from './refused-calls.ts';
+import { excerpt, messageOf, observed, type Site } from './site.ts';
+import { explainUsage } from './usage.ts';
 
 /** The part of a command that failed. A later success, as in `docker ... | tail`, doesn't undo it. */
 export function failedPart({ docker, lines }: CommandFacts) {

@@ -1,10 +1,10 @@
 /** Commands that refused their Compose or stack files. */
-import type { EvidenceOf } from '../../../api';
-import type { DockerCall } from '../../commands/facts';
-import { because, follow, type Finding } from '../finding';
-import { rule, type Answer } from '../rule';
-import { linesOf, resolvePath, type Place } from '../settings';
-import { messageOf, observed, type Site } from './site';
+import type { EvidenceOf } from '../../../api/index.ts';
+import type { DockerCall } from '../../commands/facts.ts';
+import { because, follow, type Finding } from '../finding.ts';
+import { rule, type Answer } from '../rule.ts';
+import { linesOf, resolvePath, type Place } from '../settings.ts';
+import { messageOf, observed, type Site } from './site.ts';
 
 export const loadsFiles = ({ command, usage }: DockerCall): boolean =>
   !usage && /^(compose (?!ls|version)|stack (deploy|config))/.test(command);
@@ -31,7 +31,7 @@ export async function explainFiles(
   if (!loadsFiles(call)) return undefined;
   const stated = refusal?.kind === 'config-invalid' ? refusal.message : undefined;
   // The search brings both loaders with it, which few questions need.
-  const { explainMistakes } = await import('../mistakes/explain');
+  const { explainMistakes } = await import('../mistakes/explain.ts');
   const found = await explainMistakes(site, call, stated);
   if (found?.isCause) return because(symptom, found);
   if (stated === undefined) return undefined;

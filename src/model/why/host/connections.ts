@@ -1,10 +1,10 @@
 /** Connections that broke after they had been set up. A client records no failed request for those. */
-import type { Evidence } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { because, cause, follow, open, type Finding } from '../finding';
-import { about, peersOf, sharedNetworks } from '../net/peers';
-import { rule, type Answer } from '../rule';
-import type { Site } from './site';
+import type { Evidence } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { because, cause, follow, open, type Finding } from '../finding.ts';
+import { about, peersOf, sharedNetworks } from '../net/peers.ts';
+import { rule, type Answer } from '../rule.ts';
+import type { Site } from './site.ts';
 
 const NETWORK_ERROR = new RegExp(
   'reset by peer|ECONNRESET|EPIPE|broken pipe|timed out|ETIMEDOUT|hang up|gone away|' +

@@ -1,15 +1,15 @@
 /** Names for which the daemon found no container. */
-import type { ContainerSummary } from '../../../api';
-import { nearest } from '../../../lib/base';
-import type { DockerCall } from '../../commands/facts';
-import { because } from '../finding';
-import type { Inspected } from '../inquiry';
-import { retryFix, withArgument } from '../retry';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { resolvePath } from '../settings';
-import { explainMissing } from './missing-files';
-import { causeAt, nameOf, type Site } from './site';
-import { explainTypo } from './typos';
+import type { ContainerSummary } from '../../../api/index.ts';
+import { nearest } from '../../../lib/base/index.ts';
+import type { DockerCall } from '../../commands/facts.ts';
+import { because } from '../finding.ts';
+import type { Inspected } from '../inquiry.ts';
+import { retryFix, withArgument } from '../retry.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { resolvePath } from '../settings.ts';
+import { explainMissing } from './missing-files.ts';
+import { causeAt, nameOf, type Site } from './site.ts';
+import { explainTypo } from './typos.ts';
 
 export async function explainNoContainer(site: Site, name: string, call: DockerCall): Answer {
   const known = await site.q.container(site.node, name);

@@ -1,6 +1,6 @@
 /** The text of facts about containers and their processes. */
-import { t } from '../../../i18n';
-import type { Values } from './values';
+import { t } from '../../../i18n/index.ts';
+import type { Values } from './values.ts';
 
 type Death = Values<'name' | 'program' | 'status' | 'signal'>;
 

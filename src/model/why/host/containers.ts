@@ -1,19 +1,19 @@
 /** Containers that didn't start, exited, are unhealthy, or were slow to stop. */
-import type { EvidenceOf } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { because, follow, type Finding } from '../finding';
-import type { Inquiry, Inspected } from '../inquiry';
-import { projectOf } from '../recreate';
-import { showEvents } from '../removed';
-import { firstOf, rule, type Answer } from '../rule';
-import { takenPort } from '../unrecorded/ports';
-import { wasDeleted } from './container-names';
-import { commandAt } from './data';
-import { explainFinish } from './finishes';
-import { commandFix } from './fixes';
-import { explainHealth, isKilledAsUnhealthy } from './health';
-import { killsContainer } from './kills';
-import { explainMemory, explainProcess, explainReason } from './reasons';
+import type { EvidenceOf } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { because, follow, type Finding } from '../finding.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { projectOf } from '../recreate.ts';
+import { showEvents } from '../removed.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { takenPort } from '../unrecorded/ports.ts';
+import { wasDeleted } from './container-names.ts';
+import { commandAt } from './data.ts';
+import { explainFinish } from './finishes.ts';
+import { commandFix } from './fixes.ts';
+import { explainHealth, isKilledAsUnhealthy } from './health.ts';
+import { killsContainer } from './kills.ts';
+import { explainMemory, explainProcess, explainReason } from './reasons.ts';
 import {
   causeAt,
   evidenceAt,
@@ -23,9 +23,9 @@ import {
   shortName,
   siteOf,
   type ContainerSite,
-} from './site';
-import { explainSlowStop } from './stops';
-import { explainSurprise } from './surprises';
+} from './site.ts';
+import { explainSlowStop } from './stops.ts';
+import { explainSurprise } from './surprises.ts';
 
 const stateIs = ({ name }: Inspected, states: string) =>
   `docker inspect -f '{{.State.Status}} {{.State.ExitCode}} {{.RestartCount}}' ${name} | grep -qE '^(${states}) 0 0$'`;

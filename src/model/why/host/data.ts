@@ -1,12 +1,12 @@
 /** Data that is gone: a comparison of a container with the ones that came before it. */
-import type { ContainerDetails, MountPoint, StorageXray } from '../../../api';
-import { parseRfc3339 } from '../../../lib/go-compat';
-import { because } from '../finding';
-import { explainLeftOut } from '../history/copies';
-import { movedFolder } from '../history/leftovers';
-import type { Inspected } from '../inquiry';
-import { isAnonymous, projectOf } from '../recreate';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
+import type { ContainerDetails, MountPoint, StorageXray } from '../../../api/index.ts';
+import { parseRfc3339 } from '../../../lib/go-compat/index.ts';
+import { because } from '../finding.ts';
+import { explainLeftOut } from '../history/copies.ts';
+import { movedFolder } from '../history/leftovers.ts';
+import type { Inspected } from '../inquiry.ts';
+import { isAnonymous, projectOf } from '../recreate.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
 import {
   callText,
   causeAt,
@@ -18,7 +18,7 @@ import {
   statOf,
   type ContainerSite,
   type Site,
-} from './site';
+} from './site.ts';
 
 const MAX_SIBLINGS = 4;
 const SWARM_SERVICE = 'com.docker.swarm.service.name';

@@ -1,9 +1,9 @@
 /** Databases, their clients and PHP: default names, removed options and missing parts. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { sample } from '../../../testing/sample';
-import { whyCases, type WhyCase } from '../../../testing/why-cases';
-import { compose } from '../../../testing/why-rows';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { sample } from '../../../testing/sample.ts';
+import { whyCases, type WhyCase } from '../../../testing/why-cases.ts';
+import { compose } from '../../../testing/why-rows.ts';
 
 const UP = 'docker compose up -d; sleep 10';
 const db = (rest: string) => `docker run -d --name db ${rest}; sleep 10`;

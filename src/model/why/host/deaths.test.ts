@@ -1,5 +1,5 @@
 /** Workers that die or are busy, while their container keeps running. */
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const files = {
   'api/app.py': `import os, time

@@ -1,14 +1,14 @@
 /** Processes that died in a container that kept running, such as a server's workers. */
-import type { ContainerXray, EvidenceOf, XrayProcess } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import type { ServiceFacts } from '../../cluster/facts';
-import { because } from '../finding';
-import type { Inquiry } from '../inquiry';
-import type { Request } from '../net/peers';
-import { isDialed } from '../overload';
-import { firstFor, rule, type Answer } from '../rule';
-import { explainReason } from './reasons';
-import { evidenceAt, observed, shortName, siteOf, type ContainerSite } from './site';
+import type { ContainerXray, EvidenceOf, XrayProcess } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { because } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import type { Request } from '../net/peers.ts';
+import { isDialed } from '../overload.ts';
+import { firstFor, rule, type Answer } from '../rule.ts';
+import { explainReason } from './reasons.ts';
+import { evidenceAt, observed, shortName, siteOf, type ContainerSite } from './site.ts';
 
 type Death = EvidenceOf<'process-died'>;
 

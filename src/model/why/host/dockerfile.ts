@@ -5,9 +5,9 @@ import {
   readIgnoreFile,
   shellPattern,
   type PathFacts,
-} from '../../../api';
-import { baseOf, dirOf, joinPath } from '../../../lib/go-compat';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
+} from '../../../api/index.ts';
+import { baseOf, dirOf, joinPath } from '../../../lib/go-compat/index.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
 import {
   instructionOf,
   linesOf,
@@ -16,9 +16,9 @@ import {
   rewrite,
   type Build,
   type Place,
-} from '../settings';
-import { copyOf, dockerfileFix, originOf } from './fixes';
-import { buildAt, causeAt, isWithin, statOf, type Site } from './site';
+} from '../settings.ts';
+import { copyOf, dockerfileFix, originOf } from './fixes.ts';
+import { buildAt, causeAt, isWithin, statOf, type Site } from './site.ts';
 
 export const showLines = (path: string): string => `cat -n ${path}`;
 

@@ -1,8 +1,8 @@
 /** A failed command under examination. */
-import type { Evidence, EvidenceOf } from '../../../api';
-import type { CommandFacts, DockerCall } from '../../commands/facts';
-import type { Finding } from '../finding';
-import type { Site } from './site';
+import type { Evidence, EvidenceOf } from '../../../api/index.ts';
+import type { CommandFacts, DockerCall } from '../../commands/facts.ts';
+import type { Finding } from '../finding.ts';
+import type { Site } from './site.ts';
 
 /** A failed command, with the evidence that it caused. */
 interface Failed {

@@ -1,11 +1,11 @@
 /** A web server that sent php-fpm the path of a script that php-fpm doesn't have. */
-import { SECOND_US } from '../../../lib/base';
-import { because } from '../finding';
-import { applyEdit } from '../net/fixes';
-import { rule, type Answer } from '../rule';
-import { findSetting, replaceIn } from '../settings';
-import { explainMissing } from './missing-files';
-import { optionFix } from './fixes';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { because } from '../finding.ts';
+import { applyEdit } from '../net/fixes.ts';
+import { rule, type Answer } from '../rule.ts';
+import { findSetting, replaceIn } from '../settings.ts';
+import { explainMissing } from './missing-files.ts';
+import { optionFix } from './fixes.ts';
 import {
   causeAt,
   hostPathOf,
@@ -19,7 +19,7 @@ import {
   sourceName,
   statOf,
   type ContainerSite,
-} from './site';
+} from './site.ts';
 
 /** php-fpm recorded a script that it doesn't have, at the time of the 404 at `web`. */
 export const explainUnknownScript = rule(

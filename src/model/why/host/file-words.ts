@@ -1,6 +1,6 @@
 /** The text of facts about files, mounts and volumes. */
-import { t } from '../../../i18n';
-import type { Values } from './values';
+import { t } from '../../../i18n/index.ts';
+import type { Values } from './values.ts';
 
 export const FILE_WORDS = {
   'rename-in-layer': ({ path }: Values<'path'>) =>

@@ -1,11 +1,11 @@
 /** Causes of a failed file operation. */
-import type { FileFailure, PathFacts } from '../../../api';
-import { because } from '../finding';
-import { firstOf, rule, type Answer } from '../rule';
-import { explainMissing } from './missing-files';
-import { tmpfsAt, explainSource } from './mounts';
-import { explainDenied, explainReadOnly } from './permissions';
-import { causeAt, imagePaths, inside, isWithin, mountAt, observed, type Site } from './site';
+import type { FileFailure, PathFacts } from '../../../api/index.ts';
+import { because } from '../finding.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { explainMissing } from './missing-files.ts';
+import { tmpfsAt, explainSource } from './mounts.ts';
+import { explainDenied, explainReadOnly } from './permissions.ts';
+import { causeAt, imagePaths, inside, isWithin, mountAt, observed, type Site } from './site.ts';
 
 export async function explainFile(site: Site, failure: FileFailure, program = 'dockerd'): Answer {
   const { errno, file } = failure;

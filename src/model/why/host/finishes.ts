@@ -1,16 +1,16 @@
 /** Containers whose main process finished with status 0. */
-import type { EvidenceOf } from '../../../api';
-import { isShell } from '../../../lib/base';
-import { baseOf } from '../../../lib/go-compat';
-import { because, follow } from '../finding';
-import { commandLine } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import { instructionOf, linesOf, resolvePath, rewrite } from '../settings';
-import { configuredCommand, explainDroppedWords, explainJsonForm } from './arguments';
-import { showLines, stageAt } from './dockerfile';
-import { argvFix, changeFix, optionFix, originOf } from './fixes';
-import { causeAt, evidenceAt, excerpt, inspect, type ContainerSite } from './site';
-import { explainOddRun } from './surprises';
+import type { EvidenceOf } from '../../../api/index.ts';
+import { isShell } from '../../../lib/base/index.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import { because, follow } from '../finding.ts';
+import { commandLine } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { instructionOf, linesOf, resolvePath, rewrite } from '../settings.ts';
+import { configuredCommand, explainDroppedWords, explainJsonForm } from './arguments.ts';
+import { showLines, stageAt } from './dockerfile.ts';
+import { argvFix, changeFix, optionFix, originOf } from './fixes.ts';
+import { causeAt, evidenceAt, excerpt, inspect, type ContainerSite } from './site.ts';
+import { explainOddRun } from './surprises.ts';
 
 export const isInteractive = (argv: readonly string[]): boolean =>
   argv.length === 1 &&

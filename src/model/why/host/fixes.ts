@@ -1,8 +1,8 @@
 /** Fixes for a container or a build. Each returns no fix if it has no way to make its change. */
-import { baseOf } from '../../../lib/go-compat';
-import type { Edit, Fix } from '../chain';
-import { priced } from '../prices';
-import { projectOf, recreate, type RunChange } from '../recreate';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import type { Edit, Fix } from '../chain.ts';
+import { priced } from '../prices.ts';
+import { projectOf, recreate, type RunChange } from '../recreate.ts';
 import {
   findSetting,
   indentOf,
@@ -11,8 +11,8 @@ import {
   rewrite,
   serviceKey,
   type Place,
-} from '../settings';
-import { buildAt, mountAt, statOf, type Site } from './site';
+} from '../settings.ts';
+import { buildAt, mountAt, statOf, type Site } from './site.ts';
 
 export function commandFix(
   { node, probe }: Site,

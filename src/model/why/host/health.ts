@@ -1,17 +1,17 @@
 /** Health checks that fail, and tasks that Swarm stopped for it. */
-import { isShell, SECOND_US } from '../../../lib/base';
-import { alsoSeen, because, follow, hasFact, type Finding } from '../finding';
-import type { Inquiry, Inspected } from '../inquiry';
-import { peersOf, type Peer } from '../net/peers';
-import { queuedProbe } from '../overload';
-import { commandLine } from '../recreate';
-import { rule } from '../rule';
-import { decisiveCheck } from '../unrecorded/containers';
-import { configuredCommand, isOperator } from './arguments';
-import { argvFix, changeFix } from './fixes';
-import { processLimit } from './limits';
-import { explainExec } from './programs';
-import { explainProcess } from './reasons';
+import { isShell, SECOND_US } from '../../../lib/base/index.ts';
+import { alsoSeen, because, follow, hasFact, type Finding } from '../finding.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { peersOf, type Peer } from '../net/peers.ts';
+import { queuedProbe } from '../overload.ts';
+import { commandLine } from '../recreate.ts';
+import { rule } from '../rule.ts';
+import { decisiveCheck } from '../unrecorded/containers.ts';
+import { configuredCommand, isOperator } from './arguments.ts';
+import { argvFix, changeFix } from './fixes.ts';
+import { processLimit } from './limits.ts';
+import { explainExec } from './programs.ts';
+import { explainProcess } from './reasons.ts';
 import {
   causeAt,
   evidenceAt,
@@ -22,7 +22,7 @@ import {
   shortName,
   siteOf,
   type ContainerSite,
-} from './site';
+} from './site.ts';
 
 /** A check that passes during the stop's grace period resets the streak, so the evidence counts too. */
 export async function isKilledAsUnhealthy(q: Inquiry, container: Inspected): Promise<boolean> {

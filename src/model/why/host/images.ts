@@ -1,12 +1,12 @@
 /** Images that are missing, refused or out of date. */
-import type { EvidenceOf, ImageSummary, RegistryFailure } from '../../../api';
-import { baseOf, joinPath } from '../../../lib/go-compat';
-import { cause, link, type Finding } from '../finding';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { buildOfImage } from '../settings';
-import { changeFix } from './fixes';
-import { explainRemovedImage } from './retired';
-import { causeAt, hasContainer, inspect, statOf, type ContainerSite, type Site } from './site';
+import type { EvidenceOf, ImageSummary, RegistryFailure } from '../../../api/index.ts';
+import { baseOf, joinPath } from '../../../lib/go-compat/index.ts';
+import { cause, link, type Finding } from '../finding.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { buildOfImage } from '../settings.ts';
+import { changeFix } from './fixes.ts';
+import { explainRemovedImage } from './retired.ts';
+import { causeAt, hasContainer, inspect, statOf, type ContainerSite, type Site } from './site.ts';
 
 export async function explainRegistry(site: Site, failure: RegistryFailure): Promise<Finding> {
   const { why, image } = failure;

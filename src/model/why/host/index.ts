@@ -1,18 +1,18 @@
 /** The rules for commands, containers, builds and volumes. */
-import type { EvidenceOf } from '../../../api';
-import type { Subject } from '../chain';
-import { explainEffects } from '../effects';
-import type { Area, Failure, Inquiry, Inspected } from '../inquiry';
-import type { Answer } from '../rule';
-import { explainBuild, explainCacheMiss } from './builds';
-import { explainCommand, failedPart } from './commands';
-import { explainContainer } from './containers';
-import { explainLostData, explainVolume } from './data';
-import { isInteractive } from './finishes';
-import { explainReason } from './reasons';
-import { explainRefusal } from './servers';
-import { nameOf, siteOf, type Site } from './site';
-import { explainOddRun } from './surprises';
+import type { EvidenceOf } from '../../../api/index.ts';
+import type { Subject } from '../chain.ts';
+import { explainEffects } from '../effects.ts';
+import type { Area, Failure, Inquiry, Inspected } from '../inquiry.ts';
+import type { Answer } from '../rule.ts';
+import { explainBuild, explainCacheMiss } from './builds.ts';
+import { explainCommand, failedPart } from './commands.ts';
+import { explainContainer } from './containers.ts';
+import { explainLostData, explainVolume } from './data.ts';
+import { isInteractive } from './finishes.ts';
+import { explainReason } from './reasons.ts';
+import { explainRefusal } from './servers.ts';
+import { nameOf, siteOf, type Site } from './site.ts';
+import { explainOddRun } from './surprises.ts';
 
 /** The exit statuses of a command that the user interrupted or suspended. */
 const INTERRUPTED = new Set([130, 148]);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { killsContainer } from './kills';
+import { killsContainer } from './kills.ts';
 
 const APP = { name: 'app', Id: 'abc123', Path: '/bin/sleep' };
 

@@ -1,7 +1,7 @@
 /** Signals that didn't go through Docker. A trace lacks shell built-ins such as `kill`, so the line is parsed. */
-import { baseOf } from '../../../lib/go-compat';
-import { commandsOfScript, scriptsIn } from '../../../linux/shell/syntax/script-commands';
-import type { Inspected } from '../inquiry';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import { commandsOfScript, scriptsIn } from '../../../linux/shell/syntax/script-commands.ts';
+import type { Inspected } from '../inquiry.ts';
 
 const KILLERS = ['kill', 'pkill', 'killall'];
 /** Words after which a program's name starts that program. */

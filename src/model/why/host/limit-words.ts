@@ -1,6 +1,6 @@
 /** The text of facts about limits on memory, CPUs and processes. */
-import { form, plural, t } from '../../../i18n';
-import type { Values } from './values';
+import { form, plural, t } from '../../../i18n/index.ts';
+import type { Values } from './values.ts';
 
 type Given = Values<'setting' | 'value'>;
 

@@ -1,5 +1,5 @@
 /** Limits on memory, CPUs and processes: those that the daemon refuses, and those that a container reaches. */
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const compose = (...lines: string[]) => ({
   'compose.yaml': `services:\n  idle:\n    image: nginx\n    cpus: 1\n  web:\n    image: nginx\n${lines.map((line) => `    ${line}\n`).join('')}`,

@@ -1,9 +1,9 @@
 /** Processes that the kernel refused to create. */
-import type { Evidence } from '../../../api';
-import { rule, type Answer } from '../rule';
-import { serviceKey } from '../settings';
-import { optionFix } from './fixes';
-import { causeAt, evidenceAt, inspect, type Site } from './site';
+import type { Evidence } from '../../../api/index.ts';
+import { rule, type Answer } from '../rule.ts';
+import { serviceKey } from '../settings.ts';
+import { optionFix } from './fixes.ts';
+import { causeAt, evidenceAt, inspect, type Site } from './site.ts';
 
 /** The kernel recorded that it refused a new process at one of the container's limits. */
 export const processLimit = rule(

@@ -1,16 +1,16 @@
 /** Logins that a server refused because of a default: a name that the client left out, or protected mode. */
-import type { EvidenceOf } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { baseOf } from '../../../lib/go-compat';
-import type { Edit, Fix } from '../chain';
-import { follow } from '../finding';
-import type { Inquiry, Inspected } from '../inquiry';
-import { applyEdit } from '../net/fixes';
-import { commandLine } from '../recreate';
-import { retryFix } from '../retry';
-import { rule, type Answer } from '../rule';
-import { findSetting, replaceIn } from '../settings';
-import { argvFix, variableFix } from './fixes';
+import type { EvidenceOf } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import type { Edit, Fix } from '../chain.ts';
+import { follow } from '../finding.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { applyEdit } from '../net/fixes.ts';
+import { commandLine } from '../recreate.ts';
+import { retryFix } from '../retry.ts';
+import { rule, type Answer } from '../rule.ts';
+import { findSetting, replaceIn } from '../settings.ts';
+import { argvFix, variableFix } from './fixes.ts';
 import {
   causeAt,
   excerpt,
@@ -19,7 +19,7 @@ import {
   variableOf,
   type ContainerSite,
   type Site,
-} from './site';
+} from './site.ts';
 
 /** The interval of a health check that sets none, in seconds. */
 const DEFAULT_INTERVAL = 30;

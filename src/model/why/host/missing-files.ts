@@ -1,15 +1,15 @@
 /** Files that a process didn't find, and where they are instead. */
-import type { PathFacts } from '../../../api';
-import { baseOf, dirOf } from '../../../lib/go-compat';
-import { because, type Finding } from '../finding';
-import { explainDiscarded } from '../history/builds';
-import { commandLine, projectOf } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import { explainLostData } from './data';
-import { explainNotInImage, stageAt } from './dockerfile';
-import { argvFix, optionFix } from './fixes';
-import { explainStaleImage } from './images';
-import { explainHidden, explainSource, explainStaleMount, tmpfsAt } from './mounts';
+import type { PathFacts } from '../../../api/index.ts';
+import { baseOf, dirOf } from '../../../lib/go-compat/index.ts';
+import { because, type Finding } from '../finding.ts';
+import { explainDiscarded } from '../history/builds.ts';
+import { commandLine, projectOf } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { explainLostData } from './data.ts';
+import { explainNotInImage, stageAt } from './dockerfile.ts';
+import { argvFix, optionFix } from './fixes.ts';
+import { explainStaleImage } from './images.ts';
+import { explainHidden, explainSource, explainStaleMount, tmpfsAt } from './mounts.ts';
 import {
   causeAt,
   hasContainer,
@@ -22,7 +22,7 @@ import {
   statOf,
   type ContainerSite,
   type Site,
-} from './site';
+} from './site.ts';
 
 type File = Pick<PathFacts, 'path' | 'cwd'> & Partial<Pick<PathFacts, 'reached'>>;
 

@@ -1,14 +1,23 @@
 /** Mounts that don't hold what the user meant, and their fixes. */
-import type { MountPoint } from '../../../api';
-import { dirOf } from '../../../lib/go-compat';
-import { because } from '../finding';
-import { commandLine, isAnonymous, projectOf } from '../recreate';
-import { rule, type Answer } from '../rule';
-import { findSetting, replaceIn, rewrite, serviceKey } from '../settings';
-import { storageOf } from './data';
-import { stageAt } from './dockerfile';
-import { changeFix, commandFix, copyOf, dockerfileFix, optionFix } from './fixes';
-import { causeAt, inside, inspect, isWithin, mountAt, sourceName, statOf, type Site } from './site';
+import type { MountPoint } from '../../../api/index.ts';
+import { dirOf } from '../../../lib/go-compat/index.ts';
+import { because } from '../finding.ts';
+import { commandLine, isAnonymous, projectOf } from '../recreate.ts';
+import { rule, type Answer } from '../rule.ts';
+import { findSetting, replaceIn, rewrite, serviceKey } from '../settings.ts';
+import { storageOf } from './data.ts';
+import { stageAt } from './dockerfile.ts';
+import { changeFix, commandFix, copyOf, dockerfileFix, optionFix } from './fixes.ts';
+import {
+  causeAt,
+  inside,
+  inspect,
+  isWithin,
+  mountAt,
+  sourceName,
+  statOf,
+  type Site,
+} from './site.ts';
 
 export const tmpfsAt = ({ container }: Site, path: string) =>
   [...Object.keys(container?.HostConfig.Tmpfs ?? {}), '/dev/shm'].find((target) =>

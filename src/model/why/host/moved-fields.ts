@@ -1,8 +1,8 @@
 /** Templates that read the default bridge's fields from the top of `NetworkSettings`, as before Docker 29. */
-import { flagValues, type DockerCall } from '../../commands/facts';
-import { retryFix } from '../retry';
-import { rule, type Answer } from '../rule';
-import { causeAt, inspect, type Site } from './site';
+import { flagValues, type DockerCall } from '../../commands/facts.ts';
+import { retryFix } from '../retry.ts';
+import { rule, type Answer } from '../rule.ts';
+import { causeAt, inspect, type Site } from './site.ts';
 
 const MOVED =
   /\.NetworkSettings\.(IPAddress|IPPrefixLen|(?:IPv6)?Gateway|MacAddress|EndpointID|GlobalIPv6(?:Address|PrefixLen))\b/g;

@@ -1,5 +1,5 @@
 /** Wrong names and pasted characters in commands, and the ways in which a container or a build ends. */
-import { sampledWhyCases, whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases, whyCases } from '../../../testing/why-cases.ts';
 
 const WEB = 'docker run -d --name web nginx:alpine; sleep 2';
 const app = (rest: string) => `docker run -d --name app ${rest}; sleep 2`;

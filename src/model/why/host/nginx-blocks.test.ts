@@ -1,4 +1,4 @@
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const SERVER = 'server {\n  listen 80;\n}\n';
 const MAIN = `events {}\nhttp {\n${SERVER}}\n`;

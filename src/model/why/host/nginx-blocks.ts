@@ -1,10 +1,10 @@
 /** Directives that nginx refused because they are outside their block. */
-import type { Edit } from '../chain';
-import { rule, type Answer } from '../rule';
-import { replaceIn, rewrite, type Place } from '../settings';
-import { showLines, stageAt } from './dockerfile';
-import { changeFix, dockerfileFix } from './fixes';
-import { causeAt, type Site } from './site';
+import type { Edit } from '../chain.ts';
+import { rule, type Answer } from '../rule.ts';
+import { replaceIn, rewrite, type Place } from '../settings.ts';
+import { showLines, stageAt } from './dockerfile.ts';
+import { changeFix, dockerfileFix } from './fixes.ts';
+import { causeAt, type Site } from './site.ts';
 
 export const NGINX_MAIN = '/etc/nginx/nginx.conf';
 export const NGINX_SITES = '/etc/nginx/conf.d';

@@ -2,8 +2,8 @@
  * The paths whose owner and mode a fix may change. A trial can't show this kind of damage, which appears only at
  * the next login, boot or start of another container.
  */
-import { baseOf, dirOf, joinPath } from '../../../lib/go-compat';
-import { isWithin, type Site } from './site';
+import { baseOf, dirOf, joinPath } from '../../../lib/go-compat/index.ts';
+import { isWithin, type Site } from './site.ts';
 
 const SYSTEM_TREE = /^\/(etc|usr|s?bin|lib(32|64)?|boot|dev|proc|sys|run|snap|var)\//;
 /** The places for users' own data within those trees. */

@@ -1,16 +1,16 @@
 /** Files that a process may not write or read. */
-import type { FileFailure, PathFacts } from '../../../api';
-import type { Fix } from '../chain';
-import { because } from '../finding';
-import { explainLeftInVolume } from '../history/builds';
-import { priced } from '../prices';
-import { commandLine } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import { instructionOf, replaceIn, resolvePath, rewrite } from '../settings';
-import { destinationOf, showLines, stageAt } from './dockerfile';
-import { capabilityFix, changeFix, commandFix, copyOf, dockerfileFix, optionFix } from './fixes';
-import { mountFix } from './mounts';
-import { octal, isOwnData, isStandardFolder } from './ownership';
+import type { FileFailure, PathFacts } from '../../../api/index.ts';
+import type { Fix } from '../chain.ts';
+import { because } from '../finding.ts';
+import { explainLeftInVolume } from '../history/builds.ts';
+import { priced } from '../prices.ts';
+import { commandLine } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { instructionOf, replaceIn, resolvePath, rewrite } from '../settings.ts';
+import { destinationOf, showLines, stageAt } from './dockerfile.ts';
+import { capabilityFix, changeFix, commandFix, copyOf, dockerfileFix, optionFix } from './fixes.ts';
+import { mountFix } from './mounts.ts';
+import { octal, isOwnData, isStandardFolder } from './ownership.ts';
 import {
   causeAt,
   hasContainer,
@@ -22,7 +22,7 @@ import {
   sourceName,
   type ContainerSite,
   type Site,
-} from './site';
+} from './site.ts';
 
 export async function explainReadOnly(site: Site, file: PathFacts): Answer {
   // The innermost mount decides.

@@ -1,9 +1,9 @@
 /** Fatal errors of PHP scripts. With `display_errors`, the page has status 200, so no request fails. */
-import type { EvidenceOf } from '../../../api';
-import { because, follow, type Finding } from '../finding';
-import { rule } from '../rule';
-import { explainRefusalBefore } from './servers';
-import { causeAt, inside, messageOf, observed, shortName, type ContainerSite } from './site';
+import type { EvidenceOf } from '../../../api/index.ts';
+import { because, follow, type Finding } from '../finding.ts';
+import { rule } from '../rule.ts';
+import { explainRefusalBefore } from './servers.ts';
+import { causeAt, inside, messageOf, observed, shortName, type ContainerSite } from './site.ts';
 
 /** PHP recorded a fatal error, and the extension that it lacks if that is the reason. */
 export const explainFatal = rule(

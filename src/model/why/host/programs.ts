@@ -1,31 +1,31 @@
 /** Programs and modules that can't be loaded. */
-import type { EvidenceOf, ExecFailure, PathFacts } from '../../../api';
-import { isShell } from '../../../lib/base';
-import { baseOf } from '../../../lib/go-compat';
-import { because, type Finding } from '../finding';
-import { explainLeftInMount } from '../history/builds';
-import { explainImport, explainSavedArchive } from '../history/copies';
-import { commandLine } from '../recreate';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { builtInName, explainBuiltIn, type Origin } from '../server/built-in';
-import { instructionOf, linesOf, resolvePath, rewrite } from '../settings';
-import { configuredCommand, explainName } from './arguments';
-import { explainLostData } from './data';
+import type { EvidenceOf, ExecFailure, PathFacts } from '../../../api/index.ts';
+import { isShell } from '../../../lib/base/index.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import { because, type Finding } from '../finding.ts';
+import { explainLeftInMount } from '../history/builds.ts';
+import { explainImport, explainSavedArchive } from '../history/copies.ts';
+import { commandLine } from '../recreate.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { builtInName, explainBuiltIn, type Origin } from '../server/built-in.ts';
+import { instructionOf, linesOf, resolvePath, rewrite } from '../settings.ts';
+import { configuredCommand, explainName } from './arguments.ts';
+import { explainLostData } from './data.ts';
 import {
   explainNotInImage,
   explainOtherStage,
   explainScope,
   installLine,
   stageAt,
-} from './dockerfile';
-import { wrongType } from './files';
-import { argvFix, changeFix, dockerfileFix, originOf } from './fixes';
-import { explainStaleImage } from './images';
-import { explainMissing } from './missing-files';
-import { explainHidden, explainSource } from './mounts';
-import { octal, isSystemPath } from './ownership';
-import { removedFeature } from './retired';
-import { causeAt, imagePaths, inside, mountAt, observed, type Site } from './site';
+} from './dockerfile.ts';
+import { wrongType } from './files.ts';
+import { argvFix, changeFix, dockerfileFix, originOf } from './fixes.ts';
+import { explainStaleImage } from './images.ts';
+import { explainMissing } from './missing-files.ts';
+import { explainHidden, explainSource } from './mounts.ts';
+import { octal, isSystemPath } from './ownership.ts';
+import { removedFeature } from './retired.ts';
+import { causeAt, imagePaths, inside, mountAt, observed, type Site } from './site.ts';
 
 /** The kernel or the shell found a carriage return at the end of one of the script's lines. */
 export const explainCrlf = rule(

@@ -1,22 +1,22 @@
 /** From a failed process to the reason for which it gave up. */
-import { rejection, type Evidence, type EvidenceOf, type FatalReason } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { because, follow, type Finding } from '../finding';
-import { commandLine } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import { resolvePath, serviceKey } from '../settings';
-import { explainJsonForm, explainLateFlag, isShellText } from './arguments';
-import { explainBrokenConnection, withStoppedServer } from './connections';
-import { explainFile } from './files';
-import { optionFix, originOf } from './fixes';
-import { explainRegistry, plainRegistry } from './images';
-import { processLimit } from './limits';
-import { explainCrlf, explainExec, explainModule } from './programs';
-import { explainArguments } from './received-arguments';
-import { explainRejection } from './rejections';
-import { explainRemovedOption } from './retired';
-import { explainAbsentFile, explainPathAsValue } from './secret-variables';
-import { explainConfig, explainRefusalBefore } from './servers';
+import { rejection, type Evidence, type EvidenceOf, type FatalReason } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { because, follow, type Finding } from '../finding.ts';
+import { commandLine } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { resolvePath, serviceKey } from '../settings.ts';
+import { explainJsonForm, explainLateFlag, isShellText } from './arguments.ts';
+import { explainBrokenConnection, withStoppedServer } from './connections.ts';
+import { explainFile } from './files.ts';
+import { optionFix, originOf } from './fixes.ts';
+import { explainRegistry, plainRegistry } from './images.ts';
+import { processLimit } from './limits.ts';
+import { explainCrlf, explainExec, explainModule } from './programs.ts';
+import { explainArguments } from './received-arguments.ts';
+import { explainRejection } from './rejections.ts';
+import { explainRemovedOption } from './retired.ts';
+import { explainAbsentFile, explainPathAsValue } from './secret-variables.ts';
+import { explainConfig, explainRefusalBefore } from './servers.ts';
 import {
   causeAt,
   evidenceAt,
@@ -26,8 +26,8 @@ import {
   observed,
   variableOf,
   type Site,
-} from './site';
-import { explainUnset } from './variables';
+} from './site.ts';
+import { explainUnset } from './variables.ts';
 
 type Failure = EvidenceOf<'process-failed'>;
 

@@ -1,13 +1,13 @@
 /** Arguments that a running program failed on. */
-import { parseRunFlags } from '../../../docker/cli/commands/container/run-flags';
-import { isShell } from '../../../lib/base';
-import { baseOf } from '../../../lib/go-compat';
-import { commandLine } from '../recreate';
-import { rule, type Answer } from '../rule';
-import { configuredCommand, isOperator, inShell, explainLateFlag } from './arguments';
-import { variablesIn } from './dockerfile';
-import { optionFix } from './fixes';
-import { explainNotFound } from './programs';
+import { parseRunFlags } from '../../../docker/cli/commands/container/run-flags.ts';
+import { isShell } from '../../../lib/base/index.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import { commandLine } from '../recreate.ts';
+import { rule, type Answer } from '../rule.ts';
+import { configuredCommand, isOperator, inShell, explainLateFlag } from './arguments.ts';
+import { variablesIn } from './dockerfile.ts';
+import { optionFix } from './fixes.ts';
+import { explainNotFound } from './programs.ts';
 import {
   buildAt,
   causeAt,
@@ -19,7 +19,7 @@ import {
   variableOf,
   type ContainerSite,
   type Site,
-} from './site';
+} from './site.ts';
 
 /** A command with the process that it became. With `path`, only arguments that name it count. */
 interface Started {

@@ -1,23 +1,23 @@
 /** Calls that the client, a registry or the daemon refused. */
-import { nodeNamed } from '../../cluster/find';
-import type { ApiFailure, CommandFacts, DockerCall } from '../../commands/facts';
-import type { Fix } from '../chain';
-import { because, disruptive, type Finding } from '../finding';
-import { explainImport } from '../history/copies';
-import { retryFix, stopFirstFix } from '../retry';
-import { firstOf, rule, type Answer } from '../rule';
-import { rewrite, yamlKey } from '../settings';
-import { composeFilesOf } from './compose-files';
-import { explainNoContainer } from './container-names';
-import { explainVolume } from './data';
-import type { FailedCall } from './failed';
-import { commandFix } from './fixes';
-import { hiddenImage } from './images';
-import { explainReason } from './reasons';
-import { explainLimit } from './refused-limits';
-import { causeAt, messageOf, nameOf, type Site } from './site';
-import { explainSplitValue } from './split-argument';
-import { explainSwarmName, explainTypo, meantImage } from './typos';
+import { nodeNamed } from '../../cluster/find.ts';
+import type { ApiFailure, CommandFacts, DockerCall } from '../../commands/facts.ts';
+import type { Fix } from '../chain.ts';
+import { because, disruptive, type Finding } from '../finding.ts';
+import { explainImport } from '../history/copies.ts';
+import { retryFix, stopFirstFix } from '../retry.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { rewrite, yamlKey } from '../settings.ts';
+import { composeFilesOf } from './compose-files.ts';
+import { explainNoContainer } from './container-names.ts';
+import { explainVolume } from './data.ts';
+import type { FailedCall } from './failed.ts';
+import { commandFix } from './fixes.ts';
+import { hiddenImage } from './images.ts';
+import { explainReason } from './reasons.ts';
+import { explainLimit } from './refused-limits.ts';
+import { causeAt, messageOf, nameOf, type Site } from './site.ts';
+import { explainSplitValue } from './split-argument.ts';
+import { explainSwarmName, explainTypo, meantImage } from './typos.ts';
 
 export async function explainRefusal(failed: FailedCall): Answer {
   const { site, command, call } = failed;

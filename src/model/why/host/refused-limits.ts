@@ -2,17 +2,17 @@
  * Limits on memory and CPUs that the daemon refused. They go by its message, which real nodes report too.
  * Untranslated: the strings are Docker's messages and settings.
  */
-import { flagValues, type ApiFailure, type DockerCall } from '../../commands/facts';
-import type { Fix } from '../chain';
-import { follow, type Finding } from '../finding';
-import { commandLine } from '../recreate';
-import { retryWithFlag } from '../refusals/refused';
-import { retryFix } from '../retry';
-import { firstOf, rule, type Answer } from '../rule';
-import { replaceIn, yamlKey, type Place } from '../settings';
-import { composeFilesOf } from './compose-files';
-import { causeAt, inspect, type Site } from './site';
-import type { HostFact } from './words';
+import { flagValues, type ApiFailure, type DockerCall } from '../../commands/facts.ts';
+import type { Fix } from '../chain.ts';
+import { follow, type Finding } from '../finding.ts';
+import { commandLine } from '../recreate.ts';
+import { retryWithFlag } from '../refusals/refused.ts';
+import { retryFix } from '../retry.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { replaceIn, yamlKey, type Place } from '../settings.ts';
+import { composeFilesOf } from './compose-files.ts';
+import { causeAt, inspect, type Site } from './site.ts';
+import type { HostFact } from './words.ts';
 
 interface RefusedLimit extends ApiFailure {
   readonly site: Site;

@@ -1,14 +1,14 @@
 /** The deeper causes of a refusal, and its fixes. */
-import type { Rejection } from '../../../api';
-import { baseOf } from '../../../lib/go-compat';
-import type { Fix } from '../chain';
-import { because, follow, type Finding } from '../finding';
-import { explainImport } from '../history/copies';
-import { projectOf } from '../recreate';
-import { rule, type Answer } from '../rule';
-import { linesOf, replaceIn, rewrite } from '../settings';
-import { explainLateFlag } from './arguments';
-import { explainNotInImage, installLine, stageAt } from './dockerfile';
+import type { Rejection } from '../../../api/index.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import type { Fix } from '../chain.ts';
+import { because, follow, type Finding } from '../finding.ts';
+import { explainImport } from '../history/copies.ts';
+import { projectOf } from '../recreate.ts';
+import { rule, type Answer } from '../rule.ts';
+import { linesOf, replaceIn, rewrite } from '../settings.ts';
+import { explainLateFlag } from './arguments.ts';
+import { explainNotInImage, installLine, stageAt } from './dockerfile.ts';
 import {
   capabilityFix,
   changeFix,
@@ -16,13 +16,13 @@ import {
   dockerfileFix,
   optionFix,
   variableFix,
-} from './fixes';
-import { explainSource, mountFix } from './mounts';
-import { userSetting } from './permissions';
-import { retiredFixes, withFreshData } from './retired';
-import { causeAt, inspect, messageOf, mountAt, type Site } from './site';
-import { explainVariable } from './variables';
-import type { HostFact } from './words';
+} from './fixes.ts';
+import { explainSource, mountFix } from './mounts.ts';
+import { userSetting } from './permissions.ts';
+import { retiredFixes, withFreshData } from './retired.ts';
+import { causeAt, inspect, messageOf, mountAt, type Site } from './site.ts';
+import { explainVariable } from './variables.ts';
+import type { HostFact } from './words.ts';
 
 export async function explainRejection(site: Site, rejected: Rejection): Promise<Finding> {
   const { why, subject, other } = rejected;

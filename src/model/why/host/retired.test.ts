@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases.ts';
 
 const options = { engineVersion: '29.7.2' };
 const install = (names: string) => `RUN apt-get update && apt-get install -y ${names}`;

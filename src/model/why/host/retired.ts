@@ -1,12 +1,17 @@
 /** Removed images, releases, packages, programs and options (api/retired.ts), with their replacements. */
-import { REMOVED_FEATURES, VERSION_VARIABLES, imageProblem, type Rejection } from '../../../api';
-import { NEWEST_VERSION } from '../../../api/versions';
-import type { Fix } from '../chain';
-import { projectOf } from '../recreate';
-import { rule, type Answer } from '../rule';
-import { findSetting, instructionOf, replaceIn, rewrite } from '../settings';
-import { argvFix, changeFix, dockerfileFix, originOf } from './fixes';
-import { causeAt, evidenceAt, inspect, variableOf, type Site } from './site';
+import {
+  REMOVED_FEATURES,
+  VERSION_VARIABLES,
+  imageProblem,
+  type Rejection,
+} from '../../../api/index.ts';
+import { NEWEST_VERSION } from '../../../api/versions/index.ts';
+import type { Fix } from '../chain.ts';
+import { projectOf } from '../recreate.ts';
+import { rule, type Answer } from '../rule.ts';
+import { findSetting, instructionOf, replaceIn, rewrite } from '../settings.ts';
+import { argvFix, changeFix, dockerfileFix, originOf } from './fixes.ts';
+import { causeAt, evidenceAt, inspect, variableOf, type Site } from './site.ts';
 
 /** The fact that the publisher has deleted an image that couldn't be pulled, if that is so. */
 export function removedImage(image: string) {

@@ -1,10 +1,10 @@
 /** Variables that hold the path of a secret. */
-import { fixBy } from '../finding';
-import { serviceOf } from '../net/peers';
-import { commandLine, projectOf, type RunChange } from '../recreate';
-import { rule, type Answer } from '../rule';
-import { findSetting, replaceIn, resolvePath } from '../settings';
-import { changeFix } from './fixes';
+import { fixBy } from '../finding.ts';
+import { serviceOf } from '../net/peers.ts';
+import { commandLine, projectOf, type RunChange } from '../recreate.ts';
+import { rule, type Answer } from '../rule.ts';
+import { findSetting, replaceIn, resolvePath } from '../settings.ts';
+import { changeFix } from './fixes.ts';
 import {
   causeAt,
   hasContainer,
@@ -13,7 +13,7 @@ import {
   mountAt,
   type ContainerSite,
   type Site,
-} from './site';
+} from './site.ts';
 
 const SECRETS = '/run/secrets';
 /** Names of settings that a program expects as text. Others, such as TLS_KEY, may well be paths. */

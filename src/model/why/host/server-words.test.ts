@@ -1,6 +1,6 @@
 /** Tests that sentences with several values put each in its place. */
 import { expect, test } from 'vitest';
-import { SERVER_WORDS } from './server-words';
+import { SERVER_WORDS } from './server-words.ts';
 
 const VALUES = {
   subject: '16',

@@ -1,6 +1,6 @@
 /** The text of facts about databases and web servers. */
-import { t } from '../../../i18n';
-import type { Values } from './values';
+import { t } from '../../../i18n/index.ts';
+import type { Values } from './values.ts';
 
 type Removal = Values<'product' | 'version' | 'name' | 'successor'>;
 

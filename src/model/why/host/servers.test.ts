@@ -1,4 +1,4 @@
-import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases.ts';
 
 const UP = 'docker compose up -d; sleep 5';
 

@@ -1,26 +1,26 @@
 /** A server's refusal of its configuration, of a login or of a query. */
-import type { Evidence, EvidenceOf } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { baseOf } from '../../../lib/go-compat';
-import { because, type Finding } from '../finding';
-import { explainLeftOut } from '../history/copies';
-import { sandboxesOf } from '../net/peers';
-import { commandLine } from '../recreate';
-import { rule, type Answer } from '../rule';
-import { buildOfImage, linesOf, rewrite, type Place } from '../settings';
-import { explainLostData } from './data';
-import { showLines } from './dockerfile';
-import { changeFix, commandFix, originOf, variableFix } from './fixes';
-import { explainDefaultName, unprotectFix } from './logins';
-import { explainSource, moveFix } from './mounts';
+import type { Evidence, EvidenceOf } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import { because, type Finding } from '../finding.ts';
+import { explainLeftOut } from '../history/copies.ts';
+import { sandboxesOf } from '../net/peers.ts';
+import { commandLine } from '../recreate.ts';
+import { rule, type Answer } from '../rule.ts';
+import { buildOfImage, linesOf, rewrite, type Place } from '../settings.ts';
+import { explainLostData } from './data.ts';
+import { showLines } from './dockerfile.ts';
+import { changeFix, commandFix, originOf, variableFix } from './fixes.ts';
+import { explainDefaultName, unprotectFix } from './logins.ts';
+import { explainSource, moveFix } from './mounts.ts';
 import {
   appendedDirective,
   NGINX_MAIN,
   NGINX_SITES,
   outsideBlock,
   refusedDirective,
-} from './nginx-blocks';
-import { explainAbsentFile, explainPathAsValue } from './secret-variables';
+} from './nginx-blocks.ts';
+import { explainAbsentFile, explainPathAsValue } from './secret-variables.ts';
 import {
   causeAt,
   evidenceAt,
@@ -37,8 +37,8 @@ import {
   variableOf,
   type ContainerSite,
   type Site,
-} from './site';
-import { explainVariable } from './variables';
+} from './site.ts';
+import { explainVariable } from './variables.ts';
 
 const SCRIPTS = '/docker-entrypoint-initdb.d';
 

@@ -5,14 +5,14 @@ import type {
   EvidenceFact,
   EvidenceOf,
   MountPoint,
-} from '../../../api';
-import type { Fix } from '../chain';
-import { cause, link, type Finding } from '../finding';
-import type { Inquiry, Inspected } from '../inquiry';
-import { commandLine, isAnonymous } from '../recreate';
-import { buildOfImage, type Build, type Place } from '../settings';
-import { inferredEvidence } from '../unrecorded/containers';
-import type { HostFact } from './words';
+} from '../../../api/index.ts';
+import type { Fix } from '../chain.ts';
+import { cause, link, type Finding } from '../finding.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { commandLine, isAnonymous } from '../recreate.ts';
+import { buildOfImage, type Build, type Place } from '../settings.ts';
+import { inferredEvidence } from '../unrecorded/containers.ts';
+import type { HostFact } from './words.ts';
 
 export interface Site {
   readonly q: Inquiry;

@@ -1,10 +1,10 @@
 /** A flag's value with an unquoted space, whose rest Docker took as the image. */
-import type { DockerCall } from '../../commands/facts';
-import type { Finding } from '../finding';
-import { retryFix } from '../retry';
-import { rule } from '../rule';
-import { causeAt, type Site } from './site';
-import { isKnownImage, meantImage } from './typos';
+import type { DockerCall } from '../../commands/facts.ts';
+import type { Finding } from '../finding.ts';
+import { retryFix } from '../retry.ts';
+import { rule } from '../rule.ts';
+import { causeAt, type Site } from './site.ts';
+import { isKnownImage, meantImage } from './typos.ts';
 
 /** The flags of `docker run` and `docker service create` whose values may have spaces. */
 const FREE_TEXT =

@@ -1,5 +1,5 @@
 /** Containers that fail at startup: health checks, mounts, shell syntax and secrets. */
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const BUILD_AND_RUN = 'docker build -t app . && docker run -d --name app -p 80:80 app; sleep 3';

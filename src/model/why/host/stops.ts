@@ -1,12 +1,12 @@
 /** Containers that were slow to stop. */
-import type { EvidenceOf } from '../../../api';
-import { isShell } from '../../../lib/base';
-import { baseOf } from '../../../lib/go-compat';
-import { because } from '../finding';
-import { firstOf, rule, type Answer } from '../rule';
-import { linesOf, replaceIn, resolvePath } from '../settings';
-import { isInteractive } from './finishes';
-import { argvFix, changeFix, optionFix, originOf } from './fixes';
+import type { EvidenceOf } from '../../../api/index.ts';
+import { isShell } from '../../../lib/base/index.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import { because } from '../finding.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { linesOf, replaceIn, resolvePath } from '../settings.ts';
+import { isInteractive } from './finishes.ts';
+import { argvFix, changeFix, optionFix, originOf } from './fixes.ts';
 import {
   causeAt,
   evidenceAt,
@@ -15,7 +15,7 @@ import {
   observed,
   shortName,
   type ContainerSite,
-} from './site';
+} from './site.ts';
 
 type Timeout = EvidenceOf<'stop-timeout'>['fact'];
 

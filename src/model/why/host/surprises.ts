@@ -1,21 +1,21 @@
 /** Containers that run, but not with the files, settings or data that the user gave them. */
-import type { MountPoint } from '../../../api';
-import { isHandled } from '../handled';
-import { unappliedChanges } from '../history/changes';
-import { commandLine } from '../recreate';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { configuredCommand, explainLateFlag } from './arguments';
-import { explainLostData, storageOf } from './data';
-import { survivedDeath } from './deaths';
-import { variablesIn } from './dockerfile';
-import { explainFile } from './files';
-import { variableFix } from './fixes';
-import { explainStaleImage } from './images';
-import { processLimit } from './limits';
-import { explainHidden, explainSource, explainStaleMount } from './mounts';
-import { explainFatal } from './php';
-import { explainArguments } from './received-arguments';
-import { explainRefusal, explainSkippedScripts, namesOf } from './servers';
+import type { MountPoint } from '../../../api/index.ts';
+import { isHandled } from '../handled.ts';
+import { unappliedChanges } from '../history/changes.ts';
+import { commandLine } from '../recreate.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { configuredCommand, explainLateFlag } from './arguments.ts';
+import { explainLostData, storageOf } from './data.ts';
+import { survivedDeath } from './deaths.ts';
+import { variablesIn } from './dockerfile.ts';
+import { explainFile } from './files.ts';
+import { variableFix } from './fixes.ts';
+import { explainStaleImage } from './images.ts';
+import { processLimit } from './limits.ts';
+import { explainHidden, explainSource, explainStaleMount } from './mounts.ts';
+import { explainFatal } from './php.ts';
+import { explainArguments } from './received-arguments.ts';
+import { explainRefusal, explainSkippedScripts, namesOf } from './servers.ts';
 import {
   buildAt,
   causeAt,
@@ -27,8 +27,8 @@ import {
   variableOf,
   type ContainerSite,
   type Site,
-} from './site';
-import { explainUnset, explainVariable } from './variables';
+} from './site.ts';
+import { explainUnset, explainVariable } from './variables.ts';
 
 export function explainSurprise(site: ContainerSite): Answer {
   return firstOf(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { hubNamed, isHubRepository } from '../../../docker/hub';
-import { WELL_KNOWN } from './typos';
+import { hubNamed, isHubRepository } from '../../../docker/hub/index.ts';
+import { WELL_KNOWN } from './typos.ts';
 
 test('the well-known images are on Docker Hub', () => {
   const hub = hubNamed('real');

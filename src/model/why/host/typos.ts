@@ -1,12 +1,12 @@
 /** Names that are one or two keystrokes away from an existing one. */
-import { nearest } from '../../../lib/base';
-import { managerNamed, nodeNamed } from '../../cluster/find';
-import type { DockerCall } from '../../commands/facts';
-import type { Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { retryFix, withArgument } from '../retry';
-import { rule } from '../rule';
-import { causeAt, type Site } from './site';
+import { nearest } from '../../../lib/base/index.ts';
+import { managerNamed, nodeNamed } from '../../cluster/find.ts';
+import type { DockerCall } from '../../commands/facts.ts';
+import type { Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { retryFix, withArgument } from '../retry.ts';
+import { rule } from '../rule.ts';
+import { causeAt, type Site } from './site.ts';
 
 /** Images that beginners use. */
 // untranslated: image names

@@ -1,4 +1,4 @@
-import { whyCases } from '../../../testing/why-cases';
+import { whyCases } from '../../../testing/why-cases.ts';
 
 const UP = 'docker compose up -d; sleep 5';
 

@@ -1,9 +1,9 @@
 /** Calls that failed for the way they were written. */
-import { commandLine } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import type { FailedCall } from './failed';
-import { causeAt } from './site';
-import { explainSplitValue } from './split-argument';
+import { commandLine } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import type { FailedCall } from './failed.ts';
+import { causeAt } from './site.ts';
+import { explainSplitValue } from './split-argument.ts';
 
 export function explainUsage(failed: FailedCall): Answer {
   // A pasted dash or a split value causes the parser's errors too, so those come last.

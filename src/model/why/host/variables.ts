@@ -1,11 +1,18 @@
 /** Causes of a variable that is missing or has an unexpected value. */
-import { because } from '../finding';
-import { projectOf } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import { findSetting, linesOf, serviceKey, type Place } from '../settings';
-import { explainScope, showLines, variablesIn } from './dockerfile';
-import { optionFix, variableFix } from './fixes';
-import { causeAt, hasContainer, inspect, variableOf, type ContainerSite, type Site } from './site';
+import { because } from '../finding.ts';
+import { projectOf } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { findSetting, linesOf, serviceKey, type Place } from '../settings.ts';
+import { explainScope, showLines, variablesIn } from './dockerfile.ts';
+import { optionFix, variableFix } from './fixes.ts';
+import {
+  causeAt,
+  hasContainer,
+  inspect,
+  variableOf,
+  type ContainerSite,
+  type Site,
+} from './site.ts';
 
 /** Compose recorded that a variable on one of the lines, by default the service's, was unset. */
 export const explainUnset = rule(

@@ -1,13 +1,13 @@
 /** Facts about one host. A fact has the values that its sentence takes. */
-import type { Wording } from '../../../lib/base';
-import { HISTORY_WORDS } from '../history/words';
-import { MISTAKE_WORDS } from '../mistakes/words';
-import { BUILD_WORDS } from './build-words';
-import { COMMAND_WORDS } from './command-words';
-import { CONTAINER_WORDS } from './container-words';
-import { FILE_WORDS } from './file-words';
-import { LIMIT_WORDS } from './limit-words';
-import { SERVER_WORDS } from './server-words';
+import type { Wording } from '../../../lib/base/index.ts';
+import { HISTORY_WORDS } from '../history/words.ts';
+import { MISTAKE_WORDS } from '../mistakes/words.ts';
+import { BUILD_WORDS } from './build-words.ts';
+import { COMMAND_WORDS } from './command-words.ts';
+import { CONTAINER_WORDS } from './container-words.ts';
+import { FILE_WORDS } from './file-words.ts';
+import { LIMIT_WORDS } from './limit-words.ts';
+import { SERVER_WORDS } from './server-words.ts';
 
 const WORDS = {
   ...BUILD_WORDS,

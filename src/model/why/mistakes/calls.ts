@@ -1,12 +1,12 @@
 /** The files that a `docker compose` or `docker stack` command has loaded, and their mistakes. */
-import { releaseOf, NEWEST_VERSION } from '../../../api/versions';
-import type { KnownDaemon } from '../../../host/objections';
-import { oncePer } from '../../../lib/base';
-import { nodeNamed } from '../../cluster/find';
-import { flagValues, type DockerCall } from '../../commands/facts';
-import type { Inquiry } from '../inquiry';
-import { verdictOn, type Project, type Read } from './project';
-import { diagnose } from './search';
+import { releaseOf, NEWEST_VERSION } from '../../../api/versions/index.ts';
+import type { KnownDaemon } from '../../../host/objections.ts';
+import { oncePer } from '../../../lib/base/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { flagValues, type DockerCall } from '../../commands/facts.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { verdictOn, type Project, type Read } from './project.ts';
+import { diagnose } from './search.ts';
 
 export async function daemonOn(q: Inquiry, node: string): Promise<KnownDaemon> {
   const info = nodeNamed(q.model, node)?.engine?.info;

@@ -1,13 +1,13 @@
 /** The mistakes in a file that is being edited, before any command has read it. */
-import { encodeUtf8, nearest } from '../../../lib/base';
-import { baseOf, dirOf } from '../../../lib/go-compat';
-import { loadsFiles } from '../host/compose-files';
-import { Inquiry, type Source } from '../inquiry';
-import { daemonOn, NodeFiles, projectOfCall } from './calls';
-import type { Mistake } from './mistake';
-import type { Project } from './project';
-import { childrenOf, neighbor, rowsOf, bodyAt } from './rows';
-import { isTooLarge } from './search';
+import { encodeUtf8, nearest } from '../../../lib/base/index.ts';
+import { baseOf, dirOf } from '../../../lib/go-compat/index.ts';
+import { loadsFiles } from '../host/compose-files.ts';
+import { Inquiry, type Source } from '../inquiry.ts';
+import { daemonOn, NodeFiles, projectOfCall } from './calls.ts';
+import type { Mistake } from './mistake.ts';
+import type { Project } from './project.ts';
+import { childrenOf, neighbor, rowsOf, bodyAt } from './rows.ts';
+import { isTooLarge } from './search.ts';
 
 export interface FileDraft {
   readonly node: string;

@@ -1,11 +1,11 @@
 /** Tests of Why? and of the editor's marks for Compose and stack files, on whole nodes. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { sample } from '../../../testing/sample';
-import { sourceOf, whyCases, type WhyCase } from '../../../testing/why-cases';
-import { compose } from '../../../testing/why-rows';
-import { explain, tryFixes } from '..';
-import { mistakesInDraft } from './draft';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { sample } from '../../../testing/sample.ts';
+import { sourceOf, whyCases, type WhyCase } from '../../../testing/why-cases.ts';
+import { compose } from '../../../testing/why-rows.ts';
+import { explain, tryFixes } from '../index.ts';
+import { mistakesInDraft } from './draft.ts';
 
 const UP = 'docker compose up -d';
 const WEB = 'services:\n  web:\n    image: nginx\n';

@@ -1,17 +1,17 @@
 /** The client's or the daemon's refusal of Compose or stack files, as a part of a chain. */
-import { yamlText } from '../../../docker/cli/stack/loader';
-import { decodeUtf8, differences } from '../../../lib/base';
-import type { DockerCall } from '../../commands/facts';
-import type { Edit, Fix } from '../chain';
-import { cause, follow, link, type Finding } from '../finding';
-import { causeAt, messageOf, observed, type Site } from '../host/site';
-import { commandLine, inFolder } from '../recreate';
-import { retryFix, unattended } from '../retry';
-import { rule, type Answer } from '../rule';
-import { NodeFiles, projectOfCall } from './calls';
-import { isExplained, type Mistake, type Remedy } from './mistake';
-import { TYPOGRAPHIC_QUOTE, type Project } from './project';
-import type { Diagnosis } from './search';
+import { yamlText } from '../../../docker/cli/stack/loader.ts';
+import { decodeUtf8, differences } from '../../../lib/base/index.ts';
+import type { DockerCall } from '../../commands/facts.ts';
+import type { Edit, Fix } from '../chain.ts';
+import { cause, follow, link, type Finding } from '../finding.ts';
+import { causeAt, messageOf, observed, type Site } from '../host/site.ts';
+import { commandLine, inFolder } from '../recreate.ts';
+import { retryFix, unattended } from '../retry.ts';
+import { rule, type Answer } from '../rule.ts';
+import { NodeFiles, projectOfCall } from './calls.ts';
+import { isExplained, type Mistake, type Remedy } from './mistake.ts';
+import { TYPOGRAPHIC_QUOTE, type Project } from './project.ts';
+import type { Diagnosis } from './search.ts';
 
 /** A longer chain would bury its fix, which has the others too. */
 const SHOWN_MAX = 3;

@@ -1,7 +1,7 @@
 /** The first place at which a file isn't YAML, or doesn't have the structure that the schema asks for. */
-import { YamlDocuments, YamlError, type YamlNode } from '../../../lib/go-compat';
-import { textOf, newRow, type Row, type Rows } from './rows';
-import { isFree, shapeUnder, type Shape } from './shapes';
+import { YamlDocuments, YamlError, type YamlNode } from '../../../lib/go-compat/index.ts';
+import { textOf, newRow, type Row, type Rows } from './rows.ts';
+import { isFree, shapeUnder, type Shape } from './shapes.ts';
 
 export interface Fault {
   readonly row: Row;

@@ -1,7 +1,7 @@
 /** Repairs of a line's place: another indentation, or a move to where the schema allows its key. */
-import type { Fault } from './faults';
-import type { Remark } from './mistake';
-import type { Repair, Suspect } from './repair';
+import type { Fault } from './faults.ts';
+import type { Remark } from './mistake.ts';
+import type { Repair, Suspect } from './repair.ts';
 import {
   childNamed,
   childrenOf,
@@ -24,8 +24,8 @@ import {
   bodyAt,
   type Row,
   type Rows,
-} from './rows';
-import { isFree, shapeInside, shapeUnder, type Shape } from './shapes';
+} from './rows.ts';
+import { isFree, shapeInside, shapeUnder, type Shape } from './shapes.ts';
 
 /** The depth to which a key's place is searched below each of its ancestors. */
 const SEARCH_DEPTH = 3;

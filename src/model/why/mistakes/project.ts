@@ -1,7 +1,7 @@
 /** Docker's verdict on a set of files. It comes from the commands' loaders and the daemon's validation. */
-import type { ComposeInput } from '../../../api';
-import { SERVICE_NEEDS_IMAGE, valueIn } from '../../../api/versions';
-import { projectFrom, requestFor, type Outside } from '../../../docker/cli/compose/loader';
+import type { ComposeInput } from '../../../api/index.ts';
+import { SERVICE_NEEDS_IMAGE, valueIn } from '../../../api/versions/index.ts';
+import { projectFrom, requestFor, type Outside } from '../../../docker/cli/compose/loader.ts';
 import {
   absolute,
   CliError,
@@ -12,9 +12,13 @@ import {
   ValueError,
   withRelease,
   yamlText,
-} from '../../../docker/cli/stack/loader';
-import { containerObjection, serviceObjection, type KnownDaemon } from '../../../host/objections';
-import { dirOf } from '../../../lib/go-compat';
+} from '../../../docker/cli/stack/loader.ts';
+import {
+  containerObjection,
+  serviceObjection,
+  type KnownDaemon,
+} from '../../../host/objections.ts';
+import { dirOf } from '../../../lib/go-compat/index.ts';
 
 export interface Project extends ComposeInput, KnownDaemon {
   readonly cwd: string;

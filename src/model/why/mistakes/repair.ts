@@ -1,7 +1,7 @@
 /** A candidate for the correction of a file. */
-import type { Remark } from './mistake';
-import type { Rows, Row } from './rows';
-import type { Shape } from './shapes';
+import type { Remark } from './mistake.ts';
+import type { Rows, Row } from './rows.ts';
+import type { Shape } from './shapes.ts';
 
 export interface Repair {
   /** The whole file after the edit. */

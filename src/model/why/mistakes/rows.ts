@@ -1,5 +1,5 @@
 /** A YAML file as lines with their indentation. Unlike a parse, this outline also exists for a broken file. */
-import { oncePer } from '../../../lib/base';
+import { oncePer } from '../../../lib/base/index.ts';
 
 export interface Row {
   readonly text: string;

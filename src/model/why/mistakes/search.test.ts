@@ -1,9 +1,9 @@
 /** Tests of the search for mistakes, on text alone. */
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../lib/base';
-import type { Project } from './project';
-import { diagnose } from './search';
-import { mistakeText } from './words';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import type { Project } from './project.ts';
+import { diagnose } from './search.ts';
+import { mistakeText } from './words.ts';
 
 const PATH = '/root/compose.yaml';
 const COMPOSE: Project = {

@@ -3,13 +3,13 @@
  * likeliest one after which Docker reads furthest. That edit is the explanation. It repeats until the daemon would
  * accept the files.
  */
-import { CliError, yamlText } from '../../../docker/cli/stack/loader';
-import { encodeUtf8 } from '../../../lib/base';
-import { survey, type Fault, type Grammar } from './faults';
-import type { Remark, Mistake } from './mistake';
-import { placementRepairs, reductions } from './placement';
-import { verdictOn, type Objection, type Project, type Read, type Verdict } from './project';
-import type { Repair } from './repair';
+import { CliError, yamlText } from '../../../docker/cli/stack/loader.ts';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { survey, type Fault, type Grammar } from './faults.ts';
+import type { Remark, Mistake } from './mistake.ts';
+import { placementRepairs, reductions } from './placement.ts';
+import { verdictOn, type Objection, type Project, type Read, type Verdict } from './project.ts';
+import type { Repair } from './repair.ts';
 import {
   childrenOf,
   endOf,
@@ -26,9 +26,9 @@ import {
   rowsAt,
   type Rows,
   type Row,
-} from './rows';
-import { schemaOf } from './shapes';
-import { spellingRepairs } from './spelling';
+} from './rows.ts';
+import { schemaOf } from './shapes.ts';
+import { spellingRepairs } from './spelling.ts';
 import {
   rowsLike,
   settingsLike,
@@ -36,7 +36,7 @@ import {
   valueRepairs,
   versionRepair,
   without,
-} from './values';
+} from './values.ts';
 
 export interface Diagnosis {
   /** Docker's error for the files as they are. */

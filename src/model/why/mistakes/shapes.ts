@@ -1,9 +1,9 @@
 /** The schemas of both loaders in one form, which says what may be written where. */
-import type { ComposeInput } from '../../../api';
-import { COMPOSE_SPEC, type ComposeRule } from '../../../docker/cli/compose/loader';
-import { STACK_SCHEMA, type StackRule } from '../../../docker/cli/stack/loader';
-import { oncePer } from '../../../lib/base';
-import { lineage, rowsAt, type Rows } from './rows';
+import type { ComposeInput } from '../../../api/index.ts';
+import { COMPOSE_SPEC, type ComposeRule } from '../../../docker/cli/compose/loader.ts';
+import { STACK_SCHEMA, type StackRule } from '../../../docker/cli/stack/loader.ts';
+import { oncePer } from '../../../lib/base/index.ts';
+import { lineage, rowsAt, type Rows } from './rows.ts';
 
 /** A value's alternatives, merged. */
 export interface Shape {

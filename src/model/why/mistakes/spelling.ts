@@ -1,7 +1,7 @@
 /** Repairs within a line: punctuation, quotes, spaces and misspelled keys. */
-import { distance, nearest } from '../../../lib/base';
-import type { Remark, Reading, Remedy } from './mistake';
-import type { Repair, Suspect } from './repair';
+import { distance, nearest } from '../../../lib/base/index.ts';
+import type { Remark, Reading, Remedy } from './mistake.ts';
+import type { Repair, Suspect } from './repair.ts';
 import {
   childrenOf,
   isOpen,
@@ -14,8 +14,8 @@ import {
   rowsAt,
   type Row,
   type Rows,
-} from './rows';
-import { shapeInside, shapeUnder, type Shape } from './shapes';
+} from './rows.ts';
+import { shapeInside, shapeUnder, type Shape } from './shapes.ts';
 
 interface Rewrite {
   readonly cost: number;

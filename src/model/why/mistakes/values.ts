@@ -1,9 +1,9 @@
 /** Errors in a file whose structure is right: a value that Docker can't use, or a name that isn't declared. */
-import { RESTART_POLICIES } from '../../../api';
-import { nearest } from '../../../lib/base';
-import type { Remark } from './mistake';
-import type { Objection, RefusedVerdict } from './project';
-import type { Repair, Suspect } from './repair';
+import { RESTART_POLICIES } from '../../../api/index.ts';
+import { nearest } from '../../../lib/base/index.ts';
+import type { Remark } from './mistake.ts';
+import type { Objection, RefusedVerdict } from './project.ts';
+import type { Repair, Suspect } from './repair.ts';
 import {
   childNamed,
   childrenOf,
@@ -21,9 +21,9 @@ import {
   rowsAt,
   keyAt,
   type Rows,
-} from './rows';
-import { shapeInside, shapeUnder } from './shapes';
-import { quoted, unquoted, withValue } from './spelling';
+} from './rows.ts';
+import { shapeInside, shapeUnder } from './shapes.ts';
+import { quoted, unquoted, withValue } from './spelling.ts';
 
 /** The newest format that every simulated release of `docker stack` reads. */
 // untranslated: YAML

@@ -1,6 +1,6 @@
 /** The text of a mistake: what Docker took its line to mean, and what to do. Code is in backticks. */
-import { form, plural, t } from '../../../i18n';
-import type { Mistake, Remark, Reading, Remedy } from './mistake';
+import { form, plural, t } from '../../../i18n/index.ts';
+import type { Mistake, Remark, Reading, Remedy } from './mistake.ts';
 
 type Sentence = (remark: Remark) => string;
 

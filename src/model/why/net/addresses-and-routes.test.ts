@@ -1,5 +1,5 @@
 /** Requests to the wrong address, and problems with subnets and routes. */
-import { whyCases } from '../../../testing/why-cases';
+import { whyCases } from '../../../testing/why-cases.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const NET = 'docker network create net';

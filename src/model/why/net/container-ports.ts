@@ -1,10 +1,10 @@
 /** Requests that reached a container, but no socket in it. */
-import type { Listening, Stop } from '../../../api';
-import { because, cause, follow, link } from '../finding';
-import { unprotect } from '../host/logins';
-import type { Inquiry } from '../inquiry';
-import { firstOf, rule, type Answer } from '../rule';
-import { editSource, publish, redirect, replaceValue, rerun } from './fixes';
+import type { Listening, Stop } from '../../../api/index.ts';
+import { because, cause, follow, link } from '../finding.ts';
+import { unprotect } from '../host/logins.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { editSource, publish, redirect, replaceValue, rerun } from './fixes.ts';
 import {
   about,
   exposes,
@@ -20,10 +20,10 @@ import {
   sharedNetworks,
   type Peer,
   type Request,
-} from './peers';
-import { absentSidecar } from './sidecars';
-import { tooEarly, withoutServer } from './startup';
-import { bracketed } from './values';
+} from './peers.ts';
+import { absentSidecar } from './sidecars.ts';
+import { tooEarly, withoutServer } from './startup.ts';
+import { bracketed } from './values.ts';
 
 export type ClosedPort = Extract<Stop, { why: 'no-listener' }>;
 

@@ -1,12 +1,12 @@
 /** Dropped packets. */
-import type { DropCause, Stop } from '../../../api';
-import { nodeNamed } from '../../cluster/find';
-import type { Link, NodeCommand } from '../chain';
-import { because, cause, fixBy, link, open, type Finding } from '../finding';
-import type { Inquiry, Inspected } from '../inquiry';
-import { rule, type Answer } from '../rule';
-import type { Fact } from '../words';
-import { networksOf, nodeNetworks } from './peers';
+import type { DropCause, Stop } from '../../../api/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import type { Link, NodeCommand } from '../chain.ts';
+import { because, cause, fixBy, link, open, type Finding } from '../finding.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { rule, type Answer } from '../rule.ts';
+import type { Fact } from '../words.ts';
+import { networksOf, nodeNetworks } from './peers.ts';
 
 export async function droppedPacket(
   q: Inquiry,

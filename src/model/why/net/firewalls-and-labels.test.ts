@@ -1,5 +1,5 @@
 /** Requests that fail because of a firewall, Traefik's labels or a network's settings. */
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const JOIN =

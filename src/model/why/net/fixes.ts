@@ -1,8 +1,8 @@
 /** Candidate fixes for failed requests. */
-import type { Edit, Fix, NodeCommand } from '../chain';
-import { fixBy } from '../finding';
-import type { Inquiry, Inspected } from '../inquiry';
-import { commandLine, projectOf, recreate, type RunChange } from '../recreate';
+import type { Edit, Fix, NodeCommand } from '../chain.ts';
+import { fixBy } from '../finding.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { commandLine, projectOf, recreate, type RunChange } from '../recreate.ts';
 import {
   buildOfImage,
   linesOf,
@@ -11,9 +11,9 @@ import {
   replaceIn,
   rewrite,
   serviceKey,
-} from '../settings';
-import { hasDns, networksOf, serviceOf, type Peer, type Request } from './peers';
-import { joinHostPort } from './values';
+} from '../settings.ts';
+import { hasDns, networksOf, serviceOf, type Peer, type Request } from './peers.ts';
+import { joinHostPort } from './values.ts';
 
 export type Trial = Pick<Request, 'q' | 'probe'> & Partial<Pick<Request, 'client'>>;
 

@@ -1,12 +1,12 @@
 /** Requests to a closed port of a host. */
-import type { Listening } from '../../../api';
-import { nodeNamed } from '../../cluster/find';
-import { because, cause, link } from '../finding';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { blockedGossip, withoutTasks } from '../swarm/mesh';
-import { managerOf, nodeOutage } from '../swarm/nodes';
-import type { ClosedPort } from './container-ports';
-import { publish, rerun } from './fixes';
+import type { Listening } from '../../../api/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { because, cause, link } from '../finding.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { blockedGossip, withoutTasks } from '../swarm/mesh.ts';
+import { managerOf, nodeOutage } from '../swarm/nodes.ts';
+import type { ClosedPort } from './container-ports.ts';
+import { publish, rerun } from './fixes.ts';
 import {
   NOT_HTTP,
   about,
@@ -20,9 +20,9 @@ import {
   serviceOf,
   type Peer,
   type Request,
-} from './peers';
-import { sealed, stoppedServer } from './targets';
-import { bracketed, joinHostPort } from './values';
+} from './peers.ts';
+import { sealed, stoppedServer } from './targets.ts';
+import { bracketed, joinHostPort } from './values.ts';
 
 /** A request to a host's port on which nothing listened. */
 interface Closed extends Request, Pick<ClosedPort, 'port' | 'listening'> {

@@ -1,12 +1,12 @@
 /** Names that don't resolve. */
-import type { ServiceFacts } from '../../cluster/facts';
-import { cause, fixBy, link } from '../finding';
-import { projectOf } from '../recreate';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { linesOf, yamlKey } from '../settings';
-import { blockedGossip, withoutTasks } from '../swarm/mesh';
-import { addHostAlias, redirect, shareNetwork } from './fixes';
-import { attachmentsOf, nodeName, serviceNames, taskName } from './overlays';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { cause, fixBy, link } from '../finding.ts';
+import { projectOf } from '../recreate.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { linesOf, yamlKey } from '../settings.ts';
+import { blockedGossip, withoutTasks } from '../swarm/mesh.ts';
+import { addHostAlias, redirect, shareNetwork } from './fixes.ts';
+import { attachmentsOf, nodeName, serviceNames, taskName } from './overlays.ts';
 import {
   about,
   hasDns,
@@ -19,8 +19,8 @@ import {
   sharedNetworks,
   type Peer,
   type Request,
-} from './peers';
-import { sealed, separated, stoppedServer } from './targets';
+} from './peers.ts';
+import { sealed, separated, stoppedServer } from './targets.ts';
 
 /** The most names that are tried in place of an unknown one. */
 const MAX_TRIED = 3;

@@ -1,12 +1,12 @@
 /** Requests that went wrong because of how a swarm names and addresses its services. */
-import type { ServiceFacts } from '../../cluster/facts';
-import { nodeNamed } from '../../cluster/find';
-import { cause, link } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { rule, type Answer } from '../rule';
-import { managerOf } from '../swarm/nodes';
-import type { Fact } from '../words';
-import { networksOf, type Peer, type Request } from './peers';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { cause, link } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { rule, type Answer } from '../rule.ts';
+import { managerOf } from '../swarm/nodes.ts';
+import type { Fact } from '../words.ts';
+import { networksOf, type Peer, type Request } from './peers.ts';
 
 function isInSubnet(address: string, subnet = ''): boolean {
   const [base = '', bits] = subnet.split('/');

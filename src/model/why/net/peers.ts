@@ -1,13 +1,13 @@
 /** A node's containers as the network saw them at one moment. */
-import type { Dial, Evidence, FailedRequest, SandboxXray } from '../../../api';
-import { nodeNamed } from '../../cluster/find';
-import type { Link, NodeCommand } from '../chain';
-import { link } from '../finding';
-import type { Inquiry, Inspected } from '../inquiry';
-import { commandLine, projectOf } from '../recreate';
-import type { Fact } from '../words';
-import { joinHostPort } from './values';
-import type { NetFact } from './words';
+import type { Dial, Evidence, FailedRequest, SandboxXray } from '../../../api/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import type { Link, NodeCommand } from '../chain.ts';
+import { link } from '../finding.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { commandLine, projectOf } from '../recreate.ts';
+import type { Fact } from '../words.ts';
+import { joinHostPort } from './values.ts';
+import type { NetFact } from './words.ts';
 
 export interface Peer extends Inspected {
   /** The name that the user knows: that of its Compose service, its task or itself. */

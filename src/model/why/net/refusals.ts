@@ -1,13 +1,13 @@
 /** Ports, networks and subnets that the kernel or the daemon refused. */
-import type { EvidenceOf, NetEvidence, NetworkResource } from '../../../api';
-import type { NodeCommand } from '../chain';
-import { because, cause, fixBy, link, type Finding } from '../finding';
-import type { Inquiry, Inspected } from '../inquiry';
-import { commandLine } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import { managerOf } from '../swarm/nodes';
-import { publish, replaceValue, rerun, worksProbe, type Trial } from './fixes';
-import { about, mappingsOf, nodeNetworks, sandboxesOf } from './peers';
+import type { EvidenceOf, NetEvidence, NetworkResource } from '../../../api/index.ts';
+import type { NodeCommand } from '../chain.ts';
+import { because, cause, fixBy, link, type Finding } from '../finding.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { commandLine } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { managerOf } from '../swarm/nodes.ts';
+import { publish, replaceValue, rerun, worksProbe, type Trial } from './fixes.ts';
+import { about, mappingsOf, nodeNetworks, sandboxesOf } from './peers.ts';
 
 type FactOf<Kind> = NetEvidence & { readonly kind: Kind };
 type Who = Pick<EvidenceOf<'request-failed'>, 'container' | 'program'>;

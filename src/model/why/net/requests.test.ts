@@ -1,5 +1,5 @@
 /** Explanations of mistakes with ports, names and networks on one host. */
-import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases.ts';
 
 const web = (flags = '') => `docker run -d --name web ${flags} nginx:alpine; sleep 2`;
 const python = (flags: string, args: string) =>

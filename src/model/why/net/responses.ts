@@ -1,14 +1,14 @@
 /** Error responses of servers, and of the proxies in front of them. */
-import { splitVersion, withoutDigest, type Stop } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import type { Link } from '../chain';
-import { because, cause, follow, link, open, type Finding } from '../finding';
-import { explainAnswer } from '../host/answers';
-import type { Inquiry } from '../inquiry';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { cutBetween, nodeOutage } from '../swarm/nodes';
-import type { Fact } from '../words';
-import { unreadLabels } from './labels';
+import { splitVersion, withoutDigest, type Stop } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { Link } from '../chain.ts';
+import { because, cause, follow, link, open, type Finding } from '../finding.ts';
+import { explainAnswer } from '../host/answers.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { cutBetween, nodeOutage } from '../swarm/nodes.ts';
+import type { Fact } from '../words.ts';
+import { unreadLabels } from './labels.ts';
 import {
   isSame,
   targetOf,
@@ -18,7 +18,7 @@ import {
   type Failed,
   type Peer,
   type Request,
-} from './peers';
+} from './peers.ts';
 
 type Response = Stop & { why: 'http' };
 

@@ -1,4 +1,4 @@
-import { whyCases, type WhyCase } from '../../../testing/why-cases';
+import { whyCases, type WhyCase } from '../../../testing/why-cases.ts';
 
 const SOCKET = '/var/run/docker.sock:/var/run/docker.sock';
 const RULE = 'traefik.http.routers.web.rule=Host(`shop.test`)';

@@ -1,15 +1,15 @@
 /** Routes that Traefik drops, or sends to the wrong network. */
-import { withoutDigest, type RequestOutcome, type RouteRefusal } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import type { NodeCommand } from '../chain';
-import { cause } from '../finding';
-import { optionFix } from '../host/fixes';
-import { messageOf, siteOf } from '../host/site';
-import type { Inquiry } from '../inquiry';
-import { rule, type Answer } from '../rule';
-import { updateFix } from '../swarm/fixes';
-import { about, peerOf, serviceOf, type Peer, type Request } from './peers';
-import type { NetFact } from './words';
+import { withoutDigest, type RequestOutcome, type RouteRefusal } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { NodeCommand } from '../chain.ts';
+import { cause } from '../finding.ts';
+import { optionFix } from '../host/fixes.ts';
+import { messageOf, siteOf } from '../host/site.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { rule, type Answer } from '../rule.ts';
+import { updateFix } from '../swarm/fixes.ts';
+import { about, peerOf, serviceOf, type Peer, type Request } from './peers.ts';
+import type { NetFact } from './words.ts';
 
 /** How long Traefik waits for a server to accept a connection. */
 const DIAL_TIMEOUT_US = 30 * SECOND_US;

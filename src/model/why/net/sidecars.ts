@@ -1,11 +1,11 @@
 /** Containers that joined another container's network namespace, and stayed behind in an old one. */
-import { parseRfc3339 } from '../../../lib/go-compat';
-import { cause, fixBy } from '../finding';
-import { projectOf } from '../recreate';
-import { rule, type Answer } from '../rule';
-import { rerun } from './fixes';
-import { about, exposes, peerOf, peersOf, sandboxesOf, type Peer, type Request } from './peers';
-import { stoppedServer } from './targets';
+import { parseRfc3339 } from '../../../lib/go-compat/index.ts';
+import { cause, fixBy } from '../finding.ts';
+import { projectOf } from '../recreate.ts';
+import { rule, type Answer } from '../rule.ts';
+import { rerun } from './fixes.ts';
+import { about, exposes, peerOf, peersOf, sandboxesOf, type Peer, type Request } from './peers.ts';
+import { stoppedServer } from './targets.ts';
 
 /** The container whose network a sidecar joined or, if that was recreated, its successor. */
 async function ownerOf({ q, at }: Request, { node, HostConfig }: Peer) {

@@ -1,14 +1,14 @@
 /** Failed requests for which no node recorded a stop. */
-import type { FailedRequest } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { nodeNamed } from '../../cluster/find';
-import { cause, fixBy, link } from '../finding';
-import { explainAnswer } from '../host/answers';
-import { diedServing } from '../host/deaths';
-import { overloadBehind } from '../overload';
-import { firstOf, rule, type Answer } from '../rule';
-import { silentPeer } from '../swarm/mesh';
-import { deletedMeshRule } from './drops';
+import type { FailedRequest } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { cause, fixBy, link } from '../finding.ts';
+import { explainAnswer } from '../host/answers.ts';
+import { diedServing } from '../host/deaths.ts';
+import { overloadBehind } from '../overload.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { silentPeer } from '../swarm/mesh.ts';
+import { deletedMeshRule } from './drops.ts';
 import {
   targetOf,
   NOT_HTTP,
@@ -19,7 +19,7 @@ import {
   peersOf,
   type Peer,
   type Request,
-} from './peers';
+} from './peers.ts';
 
 export async function withoutStop(request: Request, failed: FailedRequest): Answer {
   // The client's own error decides the first two. An overload outranks the state of one server.

@@ -1,14 +1,14 @@
 /** Containers that didn't listen yet, or never would. */
-import type { ContainerXray } from '../../../api';
-import { SECOND_US, isShell } from '../../../lib/base';
-import { because, cause, follow, link, open, type Finding } from '../finding';
-import { storageOf } from '../host/data';
-import { explainHidden } from '../host/mounts';
-import { siteOf } from '../host/site';
-import { commandLine } from '../recreate';
-import { rule, type Answer } from '../rule';
-import { replaceValue, rerun, waitForHealth } from './fixes';
-import { about, exposes, listensOn, peersOf, serviceOf, type Peer, type Request } from './peers';
+import type { ContainerXray } from '../../../api/index.ts';
+import { SECOND_US, isShell } from '../../../lib/base/index.ts';
+import { because, cause, follow, link, open, type Finding } from '../finding.ts';
+import { storageOf } from '../host/data.ts';
+import { explainHidden } from '../host/mounts.ts';
+import { siteOf } from '../host/site.ts';
+import { commandLine } from '../recreate.ts';
+import { rule, type Answer } from '../rule.ts';
+import { replaceValue, rerun, waitForHealth } from './fixes.ts';
+import { about, exposes, listensOn, peersOf, serviceOf, type Peer, type Request } from './peers.ts';
 
 /** The time after its start in which a container's own server may still be initializing. */
 const STARTUP_US = 30 * SECOND_US;

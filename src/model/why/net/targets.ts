@@ -1,8 +1,8 @@
 /** Servers that a client can't reach: stopped, moved, or on another network. */
-import { because, cause, fixBy, link } from '../finding';
-import { projectOf } from '../recreate';
-import { firstOf, rule, type Answer } from '../rule';
-import { addOpenNetwork, shareNetwork } from './fixes';
+import { because, cause, fixBy, link } from '../finding.ts';
+import { projectOf } from '../recreate.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { addOpenNetwork, shareNetwork } from './fixes.ts';
 import {
   about,
   isNamed,
@@ -14,7 +14,7 @@ import {
   sharedNetworks,
   type Peer,
   type Request,
-} from './peers';
+} from './peers.ts';
 
 /** A container that wasn't running at the time of a request. */
 export async function stoppedServer(request: Request, server: Peer): Answer {

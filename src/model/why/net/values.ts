@@ -1,5 +1,5 @@
 /** Helpers for tables of sentences. */
-import { language, t } from '../../../i18n';
+import { language, t } from '../../../i18n/index.ts';
 
 /** The values of a fact: the names of its strings and of its numbers. */
 export type Values<Text extends string, Count extends string = never> = Record<Text, string> &

@@ -1,10 +1,10 @@
 /** The text of facts about requests and networks. Each entry's parameter defines its fact's values. */
-import { REFUSAL_WORDS } from '../refusals/words';
-import { t } from '../../../i18n';
-import type { RequestOutcome } from '../../../api';
-import { SERVICE_WORDS } from '../swarm/service-words';
-import { SWARM_WORDS } from '../swarm/words';
-import { list, names, type FactsOf, type Values } from './values';
+import { REFUSAL_WORDS } from '../refusals/words.ts';
+import { t } from '../../../i18n/index.ts';
+import type { RequestOutcome } from '../../../api/index.ts';
+import { SERVICE_WORDS } from '../swarm/service-words.ts';
+import { SWARM_WORDS } from '../swarm/words.ts';
+import { list, names, type FactsOf, type Values } from './values.ts';
 
 type Failed = Values<'client' | 'target', 'status'> & { outcome: RequestOutcome | 'reset' };
 type Ports = { ports: readonly number[] };

@@ -1,6 +1,6 @@
 /** Beginners' mistakes that Swarm refuses, each explained from the command that made it. */
-import { sampledWhyCases } from '../../../testing/why-cases';
-import { slips } from '../../../testing/why-rows';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
+import { slips } from '../../../testing/why-rows.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const CREATE = 'docker service create -d --name web';

@@ -1,16 +1,16 @@
 /** The rules for each of swarm mode's refusals. A refusal without one doesn't compile. */
-import type { SwarmRefusal } from '../../../api';
-import type { Answer } from '../rule';
-import { JOIN_EXPLANATIONS } from './joins';
-import { LEADER_EXPLANATIONS } from './leader';
-import { LOCK_EXPLANATIONS } from './locks';
-import { NETWORK_EXPLANATIONS } from './networks';
-import { NODE_EXPLANATIONS } from './nodes';
-import { OBJECT_EXPLANATIONS } from './objects';
-import type { Explanations, Refused } from './refused';
-import { ROLE_EXPLANATIONS } from './roles';
-import { SECRET_EXPLANATIONS } from './secrets';
-import { SERVICE_EXPLANATIONS } from './services';
+import type { SwarmRefusal } from '../../../api/index.ts';
+import type { Answer } from '../rule.ts';
+import { JOIN_EXPLANATIONS } from './joins.ts';
+import { LEADER_EXPLANATIONS } from './leader.ts';
+import { LOCK_EXPLANATIONS } from './locks.ts';
+import { NETWORK_EXPLANATIONS } from './networks.ts';
+import { NODE_EXPLANATIONS } from './nodes.ts';
+import { OBJECT_EXPLANATIONS } from './objects.ts';
+import type { Explanations, Refused } from './refused.ts';
+import { ROLE_EXPLANATIONS } from './roles.ts';
+import { SECRET_EXPLANATIONS } from './secrets.ts';
+import { SERVICE_EXPLANATIONS } from './services.ts';
 
 const EXPLANATIONS: Explanations = {
   ...ROLE_EXPLANATIONS,

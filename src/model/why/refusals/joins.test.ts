@@ -1,5 +1,5 @@
 /** Refusals of `swarm init` and `swarm join`. */
-import { whyCases } from '../../../testing/why-cases';
+import { whyCases } from '../../../testing/why-cases.ts';
 import {
   INIT,
   join,
@@ -8,8 +8,8 @@ import {
   small,
   three,
   token,
-} from '../../../testing/why-refusals';
-import { JOIN_EXPLANATIONS } from './joins';
+} from '../../../testing/why-refusals.ts';
+import { JOIN_EXPLANATIONS } from './joins.ts';
 
 const SAVE_TOKEN = `node3: echo ${token()} > token`;
 const JOIN_SAVED = 'node3: docker swarm join --token $(cat token) node1:2377';

@@ -1,25 +1,25 @@
 /** Refusals of `swarm init` and `swarm join`, and joins that fail in the background. */
-import type { EvidenceOf, JoinRefusal } from '../../../api';
-import type { NodeFacts } from '../../cluster/facts';
-import { nodeNamed } from '../../cluster/find';
-import { flagValues, type DockerCall } from '../../commands/facts';
-import type { Fix, NodeCommand } from '../chain';
-import { because, cause, fixBy, follow, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { sandboxesOf } from '../net/peers';
-import { freePort } from '../net/refusals';
-import { commandLine } from '../recreate';
-import { retryFix } from '../retry';
-import { firstOf, rule, type Answer } from '../rule';
-import { linesOf, replaceIn } from '../settings';
+import type { EvidenceOf, JoinRefusal } from '../../../api/index.ts';
+import type { NodeFacts } from '../../cluster/facts.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { flagValues, type DockerCall } from '../../commands/facts.ts';
+import type { Fix, NodeCommand } from '../chain.ts';
+import { because, cause, fixBy, follow, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { sandboxesOf } from '../net/peers.ts';
+import { freePort } from '../net/refusals.ts';
+import { commandLine } from '../recreate.ts';
+import { retryFix } from '../retry.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { linesOf, replaceIn } from '../settings.ts';
 import {
   lostQuorum,
   managerOf,
   noCallback,
   unreachableNode,
   wrongAdvertiseAddress,
-} from '../swarm/nodes';
-import type { Fact } from '../words';
+} from '../swarm/nodes.ts';
+import type { Fact } from '../words.ts';
 import {
   earlier,
   hostAt,
@@ -32,7 +32,7 @@ import {
   swarmOf,
   type Explanations,
   type Refused,
-} from './refused';
+} from './refused.ts';
 
 const SHOW_TOKEN = 'docker swarm join-token worker';
 const CONFIGURATION = '/etc/docker/daemon.json';

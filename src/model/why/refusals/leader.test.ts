@@ -1,6 +1,6 @@
 /** Requests that don't reach a working leader. */
-import { create, join, refusalCases, small, three } from '../../../testing/why-refusals';
-import { LEADER_EXPLANATIONS } from './leader';
+import { create, join, refusalCases, small, three } from '../../../testing/why-refusals.ts';
+import { LEADER_EXPLANATIONS } from './leader.ts';
 
 const LOSE_TWO = 'chaos crash node2; chaos crash node3';
 

@@ -1,10 +1,10 @@
 /** Requests that didn't reach a working leader. */
-import { managerNamed } from '../../cluster/find';
-import { cause, link, open } from '../finding';
-import { rule, type Answer } from '../rule';
-import { lostQuorum } from '../swarm/nodes';
-import { refusedJoin } from './joins';
-import { retryAfter, swarmOf, type Explanations, type Refused } from './refused';
+import { managerNamed } from '../../cluster/find.ts';
+import { cause, link, open } from '../finding.ts';
+import { rule, type Answer } from '../rule.ts';
+import { lostQuorum } from '../swarm/nodes.ts';
+import { refusedJoin } from './joins.ts';
+import { retryAfter, swarmOf, type Explanations, type Refused } from './refused.ts';
 
 export const LEADER_EXPLANATIONS = {
   'no-connection': unanswered,

@@ -1,6 +1,6 @@
 /** Refusals of a locked manager. */
-import { refusalCases, RESTART, small, three } from '../../../testing/why-refusals';
-import { LOCK_EXPLANATIONS } from './locks';
+import { refusalCases, RESTART, small, three } from '../../../testing/why-refusals.ts';
+import { LOCK_EXPLANATIONS } from './locks.ts';
 
 const LOCK =
   'docker swarm update --autolock; docker swarm unlock-key -q | ssh node3 tee key; sleep 2';

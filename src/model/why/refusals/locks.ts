@@ -1,11 +1,19 @@
 /** Refusals of a manager that autolock has locked. */
-import { managerNamed, nodeNamed } from '../../cluster/find';
-import { flagValues, type DockerCall } from '../../commands/facts';
-import type { NodeCommand } from '../chain';
-import { because, cause, link, type Finding } from '../finding';
-import { rule } from '../rule';
-import { instead, on, retryAfter, say, swarmOf, type Explanations, type Refused } from './refused';
-import { joinCommand } from './steps';
+import { managerNamed, nodeNamed } from '../../cluster/find.ts';
+import { flagValues, type DockerCall } from '../../commands/facts.ts';
+import type { NodeCommand } from '../chain.ts';
+import { because, cause, link, type Finding } from '../finding.ts';
+import { rule } from '../rule.ts';
+import {
+  instead,
+  on,
+  retryAfter,
+  say,
+  swarmOf,
+  type Explanations,
+  type Refused,
+} from './refused.ts';
+import { joinCommand } from './steps.ts';
 
 /** The daemon reports that its swarm is locked. */
 export const lockedNode = rule('manager is locked', (refused: Refused) => {

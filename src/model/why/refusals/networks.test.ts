@@ -7,8 +7,8 @@ import {
   SPEC,
   stack,
   three,
-} from '../../../testing/why-refusals';
-import { NETWORK_EXPLANATIONS } from './networks';
+} from '../../../testing/why-refusals.ts';
+import { NETWORK_EXPLANATIONS } from './networks.ts';
 
 const NO_INGRESS = 'echo y | docker network rm ingress; sleep 3';
 const ATTACHED = [

@@ -1,9 +1,9 @@
 /** Refusals about overlay networks and the ingress network. */
-import { because, type Finding, cause, link } from '../finding';
-import { nodeNetworks } from '../net/peers';
-import { refusedNetwork } from '../net/refusals';
-import { rule } from '../rule';
-import { on, recordsOf, retryAfter, say, type Explanations, type Refused } from './refused';
+import { because, type Finding, cause, link } from '../finding.ts';
+import { nodeNetworks } from '../net/peers.ts';
+import { refusedNetwork } from '../net/refusals.ts';
+import { rule } from '../rule.ts';
+import { on, recordsOf, retryAfter, say, type Explanations, type Refused } from './refused.ts';
 
 const LIST = 'docker network ls';
 

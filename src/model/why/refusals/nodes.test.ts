@@ -1,6 +1,6 @@
 /** Refusals to demote or remove a node. */
-import { join, refusalCases, small, three } from '../../../testing/why-refusals';
-import { NODE_EXPLANATIONS } from './nodes';
+import { join, refusalCases, small, three } from '../../../testing/why-refusals.ts';
+import { NODE_EXPLANATIONS } from './nodes.ts';
 
 refusalCases(NODE_EXPLANATIONS, [
   [

@@ -1,13 +1,13 @@
 /** Refusals to demote or remove a node, and names that fit several nodes. */
-import type { Node } from '../../../api';
-import { isRunningNode } from '../../cluster/find';
-import type { NodeCommand } from '../chain';
-import { disruptive, because, cause, follow, link, type Finding } from '../finding';
-import { commandLine } from '../recreate';
-import { rule } from '../rule';
-import type { Fact } from '../words';
-import { together, unreachableNode } from '../swarm/nodes';
-import { instead, on, retryAfter, say, type Explanations, type Refused } from './refused';
+import type { Node } from '../../../api/index.ts';
+import { isRunningNode } from '../../cluster/find.ts';
+import type { NodeCommand } from '../chain.ts';
+import { disruptive, because, cause, follow, link, type Finding } from '../finding.ts';
+import { commandLine } from '../recreate.ts';
+import { rule } from '../rule.ts';
+import type { Fact } from '../words.ts';
+import { together, unreachableNode } from '../swarm/nodes.ts';
+import { instead, on, retryAfter, say, type Explanations, type Refused } from './refused.ts';
 import {
   entriesOf,
   leaveSafely,
@@ -15,7 +15,7 @@ import {
   referenceTo,
   unreachableManagers,
   untilDown,
-} from './steps';
+} from './steps.ts';
 
 const LIST = 'docker node ls';
 

@@ -7,8 +7,8 @@ import {
   small,
   SPEC,
   three,
-} from '../../../testing/why-refusals';
-import { OBJECT_EXPLANATIONS } from './objects';
+} from '../../../testing/why-refusals.ts';
+import { OBJECT_EXPLANATIONS } from './objects.ts';
 
 const REJOIN = `node2: docker swarm leave; ${join()}`;
 const SHARED_PREFIX = '$(docker config ls -q | cut -c1 | sort | uniq -d | head -1)';

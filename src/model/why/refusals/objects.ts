@@ -1,9 +1,9 @@
 /** Refusals that apply to any of a swarm's objects. */
-import { nearest } from '../../../lib/base';
-import { messageOf } from '../host/site';
-import { firstOf, rule } from '../rule';
-import { takenNetworkName, unknownNetwork } from './networks';
-import { ambiguousNode } from './nodes';
+import { nearest } from '../../../lib/base/index.ts';
+import { messageOf } from '../host/site.ts';
+import { firstOf, rule } from '../rule.ts';
+import { takenNetworkName, unknownNetwork } from './networks.ts';
+import { ambiguousNode } from './nodes.ts';
 import {
   retryAfter,
   retryWith,
@@ -11,8 +11,8 @@ import {
   say,
   type Explanations,
   type Refused,
-} from './refused';
-import { namesOf } from './secrets';
+} from './refused.ts';
+import { namesOf } from './secrets.ts';
 
 const listOf = (kind: string) => (kind === 'task' ? 'docker node ps' : `docker ${kind} ls`);
 const helpOf = ({ call }: Refused) => `docker ${call.command} --help`;

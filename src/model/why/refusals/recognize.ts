@@ -2,7 +2,7 @@
  * The rule behind a message, for real nodes and older simulator builds, which report only the text.
  * Untranslated: the strings are Docker's messages.
  */
-import { REFUSALS, type SwarmRefusal, type RefusalRule } from '../../../api';
+import { REFUSALS, type SwarmRefusal, type RefusalRule } from '../../../api/index.ts';
 
 /** Other releases' wordings, the client's additions, and the recognizable part of a free-form message. */
 const VARIANTS: readonly (readonly [RefusalRule, string])[] = [

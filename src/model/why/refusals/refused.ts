@@ -1,13 +1,13 @@
 /** A refused command, and the parts from which the rules build its explanation. */
-import type { SwarmRefusal, RefusalRule } from '../../../api';
-import { nodeNamed } from '../../cluster/find';
-import type { DockerCall } from '../../commands/facts';
-import type { Fix, NodeCommand } from '../chain';
-import { cause, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { retryFix } from '../retry';
-import type { Answer } from '../rule';
-import type { Fact } from '../words';
+import type { SwarmRefusal, RefusalRule } from '../../../api/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import type { DockerCall } from '../../commands/facts.ts';
+import type { Fix, NodeCommand } from '../chain.ts';
+import { cause, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { retryFix } from '../retry.ts';
+import type { Answer } from '../rule.ts';
+import type { Fact } from '../words.ts';
 
 export interface Refused {
   readonly q: Inquiry;

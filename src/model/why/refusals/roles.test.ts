@@ -1,7 +1,7 @@
 /** Refusals of a node that is in no swarm, in the wrong one, or has the wrong role. */
 import { expect, test } from 'vitest';
-import { rpcError, toApiError } from '../../../cluster/swarm';
-import { sourceOf } from '../../../testing/why-cases';
+import { rpcError, toApiError } from '../../../cluster/swarm/index.ts';
+import { sourceOf } from '../../../testing/why-cases.ts';
 import {
   INIT,
   join,
@@ -13,9 +13,9 @@ import {
   SPEC,
   stack,
   three,
-} from '../../../testing/why-refusals';
-import { explain } from '..';
-import { ROLE_EXPLANATIONS } from './roles';
+} from '../../../testing/why-refusals.ts';
+import { explain } from '../index.ts';
+import { ROLE_EXPLANATIONS } from './roles.ts';
 
 /** A join that is typed on a manager. */
 const joinOther = [

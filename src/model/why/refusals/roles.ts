@@ -1,15 +1,15 @@
 /** Refusals of a node that is in no swarm, in the wrong one, or has the wrong role. */
-import { nodeNamed } from '../../cluster/find';
-import { flagValues } from '../../commands/facts';
-import type { Fix } from '../chain';
-import { because, cause, disruptive, follow, link, open, type Finding } from '../finding';
-import { retryFix } from '../retry';
-import { firstOf, rule, type Answer } from '../rule';
-import type { Fact } from '../words';
-import { unreachableNode, INIT, lostQuorum } from '../swarm/nodes';
-import { isEmpty } from '../erasures';
-import { lockedNode } from './locks';
-import { refusalIn } from './recognize';
+import { nodeNamed } from '../../cluster/find.ts';
+import { flagValues } from '../../commands/facts.ts';
+import type { Fix } from '../chain.ts';
+import { because, cause, disruptive, follow, link, open, type Finding } from '../finding.ts';
+import { retryFix } from '../retry.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import type { Fact } from '../words.ts';
+import { unreachableNode, INIT, lostQuorum } from '../swarm/nodes.ts';
+import { isEmpty } from '../erasures.ts';
+import { lockedNode } from './locks.ts';
+import { refusalIn } from './recognize.ts';
 import {
   earlier,
   hostAt,
@@ -20,8 +20,8 @@ import {
   swarmOf,
   type Explanations,
   type Refused,
-} from './refused';
-import { joinCommand, leaveSafely } from './steps';
+} from './refused.ts';
+import { joinCommand, leaveSafely } from './steps.ts';
 
 const FORCE_LEAVE = 'docker swarm leave --force';
 

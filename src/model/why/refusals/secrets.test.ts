@@ -1,6 +1,6 @@
 /** Refusals about secrets and configs. */
-import { create, refusalCases, small, stack } from '../../../testing/why-refusals';
-import { SECRET_EXPLANATIONS } from './secrets';
+import { create, refusalCases, small, stack } from '../../../testing/why-refusals.ts';
+import { SECRET_EXPLANATIONS } from './secrets.ts';
 
 const DEPLOY = 'docker stack deploy -c s.yml s';
 const changed = (rest: string, service: string) => [

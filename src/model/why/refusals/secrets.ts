@@ -1,10 +1,10 @@
 /** Refusals about secrets and configs. */
-import { nearest } from '../../../lib/base';
-import { flagValues } from '../../commands/facts';
-import type { Edit } from '../chain';
-import { because, type Finding } from '../finding';
-import { rule } from '../rule';
-import { indentOf, linesOf, replaceIn, resolvePath, rewrite, yamlKey } from '../settings';
+import { nearest } from '../../../lib/base/index.ts';
+import { flagValues } from '../../commands/facts.ts';
+import type { Edit } from '../chain.ts';
+import { because, type Finding } from '../finding.ts';
+import { rule } from '../rule.ts';
+import { indentOf, linesOf, replaceIn, resolvePath, rewrite, yamlKey } from '../settings.ts';
 import {
   on,
   recordsOf,
@@ -13,7 +13,7 @@ import {
   say,
   type Explanations,
   type Refused,
-} from './refused';
+} from './refused.ts';
 
 const typeOf = (kind = 'secret') => (kind.startsWith('config') ? 'config' : 'secret');
 

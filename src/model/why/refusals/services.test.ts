@@ -1,6 +1,6 @@
 /** Refusals of a service's spec. */
-import { create, post, refusalCases, small, SPEC, stack } from '../../../testing/why-refusals';
-import { SERVICE_EXPLANATIONS } from './services';
+import { create, post, refusalCases, small, SPEC, stack } from '../../../testing/why-refusals.ts';
+import { SERVICE_EXPLANATIONS } from './services.ts';
 
 refusalCases(SERVICE_EXPLANATIONS, [
   [

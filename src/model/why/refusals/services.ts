@@ -1,11 +1,11 @@
 /** Refusals of a service's spec. */
-import { flagValues } from '../../commands/facts';
-import { disruptive } from '../finding';
-import { messageOf } from '../host/site';
-import { freePort } from '../net/refusals';
-import { commandLine } from '../recreate';
-import { retryFix } from '../retry';
-import { rule } from '../rule';
+import { flagValues } from '../../commands/facts.ts';
+import { disruptive } from '../finding.ts';
+import { messageOf } from '../host/site.ts';
+import { freePort } from '../net/refusals.ts';
+import { commandLine } from '../recreate.ts';
+import { retryFix } from '../retry.ts';
+import { rule } from '../rule.ts';
 import {
   on,
   recordsOf,
@@ -15,7 +15,7 @@ import {
   say,
   type Explanations,
   type Refused,
-} from './refused';
+} from './refused.ts';
 
 const LIST = 'docker service ls';
 const HELP = 'docker service create --help';

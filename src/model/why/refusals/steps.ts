@@ -2,11 +2,11 @@
  * The safe order of steps for changes to a swarm's membership.
  * Untranslated: the strings are commands.
  */
-import type { Node } from '../../../api';
-import { nodeNamed } from '../../cluster/find';
-import type { NodeCommand } from '../chain';
-import type { Inquiry } from '../inquiry';
-import { on, recordsOf, swarmOf, type Refused } from './refused';
+import type { Node } from '../../../api/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import type { NodeCommand } from '../chain.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { on, recordsOf, swarmOf, type Refused } from './refused.ts';
 
 type Place = Pick<Refused, 'q' | 'node'>;
 

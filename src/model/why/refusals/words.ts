@@ -1,6 +1,6 @@
 /** The text of facts about swarm mode's rules. */
-import { t } from '../../../i18n';
-import { names, type Values } from '../net/values';
+import { t } from '../../../i18n/index.ts';
+import { names, type Values } from '../net/values.ts';
 
 type OnNode = Values<'node'>;
 type Services = { services: readonly string[] };

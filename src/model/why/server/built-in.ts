@@ -1,11 +1,11 @@
 /** Real mode's built-in images, which lack the package managers of the official ones. */
-import { BUILT_IN_LABEL, plainImage } from '../../../api';
-import type { CommandFacts } from '../../commands/facts';
-import { because, cause, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { rule } from '../rule';
-import { imageOf, pullsDuring, recordedPulls } from './pull-record';
-import type { ServerFact } from './words';
+import { BUILT_IN_LABEL, plainImage } from '../../../api/index.ts';
+import type { CommandFacts } from '../../commands/facts.ts';
+import { because, cause, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { rule } from '../rule.ts';
+import { imageOf, pullsDuring, recordedPulls } from './pull-record.ts';
+import type { ServerFact } from './words.ts';
 
 /** A container's image, and the labels that it got from there. */
 export type Origin =

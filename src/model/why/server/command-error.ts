@@ -1,9 +1,9 @@
 /** The command behind a question, and its error. A build's containers keep no log, so only it has their output. */
-import { SECOND_US } from '../../../lib/base';
-import type { CommandFacts } from '../../commands/facts';
-import type { Subject } from '../chain';
-import { failedPart } from '../host/commands';
-import type { Inquiry } from '../inquiry';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { CommandFacts } from '../../commands/facts.ts';
+import type { Subject } from '../chain.ts';
+import { failedPart } from '../host/commands.ts';
+import type { Inquiry } from '../inquiry.ts';
 
 /** The most time between the end of a container and that of the client that waited for it. */
 const ENDS_WITHIN_US = 5 * SECOND_US;

@@ -1,15 +1,15 @@
 /** Causes that lie in a real-mode server: what it lets nodes reach, and the limits of its nodes. */
-import { isPublicName, registryHost, unresolvedHost } from '../../../api';
-import { nodeNamed } from '../../cluster/find';
-import type { CommandFacts } from '../../commands/facts';
-import type { Link, Subject } from '../chain';
-import { alsoSeen, because, cause, link, open, type Finding } from '../finding';
-import type { Inquiry, Reach } from '../inquiry';
-import { firstOf, rule } from '../rule';
-import type { Fact } from '../words';
-import { builtInBaseOf, explainBuiltIn } from './built-in';
-import { commandBehind, errorOf } from './command-error';
-import type { ServerFact } from './words';
+import { isPublicName, registryHost, unresolvedHost } from '../../../api/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import type { CommandFacts } from '../../commands/facts.ts';
+import type { Link, Subject } from '../chain.ts';
+import { alsoSeen, because, cause, link, open, type Finding } from '../finding.ts';
+import type { Inquiry, Reach } from '../inquiry.ts';
+import { firstOf, rule } from '../rule.ts';
+import type { Fact } from '../words.ts';
+import { builtInBaseOf, explainBuiltIn } from './built-in.ts';
+import { commandBehind, errorOf } from './command-error.ts';
+import type { ServerFact } from './words.ts';
 
 interface Clues {
   readonly q: Inquiry;

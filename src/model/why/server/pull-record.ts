@@ -1,7 +1,7 @@
 /** The record that a real cluster's Docker Hub keeps of pulls that failed or got a built-in image. */
-import { plainImage, type TimedPull } from '../../../api';
-import type { CommandFacts } from '../../commands/facts';
-import type { Inquiry } from '../inquiry';
+import { plainImage, type TimedPull } from '../../../api/index.ts';
+import type { CommandFacts } from '../../commands/facts.ts';
+import type { Inquiry } from '../inquiry.ts';
 
 /** The backend may see a request a moment before or after the terminal's output. */
 const SLACK_US = 100_000;

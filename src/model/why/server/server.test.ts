@@ -1,16 +1,16 @@
 /** A real-mode server's part in a failure. The errors come from real nodes with Docker 20.10. */
 import { expect, test } from 'vitest';
-import { explain, factText } from '..';
-import type { CommandEvent, HubPull } from '../../../api';
-import { readDockerLine } from '../../../docker/cli';
-import { InlineCluster } from '../../../host/inline';
-import { sourceOf } from '../../../testing/why-cases';
-import { encodeUtf8, SECOND_US } from '../../../lib/base';
-import { commandFacts } from '../../commands/facts';
-import { cause, link, open } from '../finding';
-import { Inquiry, type Reach, type Source } from '../inquiry';
-import type { Fact } from '../words';
-import { withServerCause } from '.';
+import { explain, factText } from '../index.ts';
+import type { CommandEvent, HubPull } from '../../../api/index.ts';
+import { readDockerLine } from '../../../docker/cli/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { sourceOf } from '../../../testing/why-cases.ts';
+import { encodeUtf8, SECOND_US } from '../../../lib/base/index.ts';
+import { commandFacts } from '../../commands/facts.ts';
+import { cause, link, open } from '../finding.ts';
+import { Inquiry, type Reach, type Source } from '../inquiry.ts';
+import type { Fact } from '../words.ts';
+import { withServerCause } from './index.ts';
 
 const { model } = sourceOf(new InlineCluster({ nodes: 1 }));
 const look: Source['look'] = () => Promise.reject(new Error('not available in real mode'));

@@ -1,6 +1,6 @@
 /** The sentences about a real-mode server's options and limits. */
-import { t } from '../../../i18n';
-import type { FactsOf, Values } from '../net/values';
+import { t } from '../../../i18n/index.ts';
+import type { FactsOf, Values } from '../net/values.ts';
 
 export const SERVER_WORDS = {
   'server-lacks-images': () =>

@@ -1,15 +1,15 @@
 /** Swarm and network commands that failed. */
-import type { SwarmRefusal } from '../../../api';
-import type { CommandFacts, DockerCall } from '../../commands/facts';
-import { because, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { commandLine } from '../recreate';
-import { explainRule } from '../refusals';
-import { unknownNetwork } from '../refusals/networks';
-import { refusalIn } from '../refusals/recognize';
-import type { Refused } from '../refusals/refused';
-import { firstOf, rule, type Answer } from '../rule';
-import { lostQuorum } from './nodes';
+import type { SwarmRefusal } from '../../../api/index.ts';
+import type { CommandFacts, DockerCall } from '../../commands/facts.ts';
+import { because, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { commandLine } from '../recreate.ts';
+import { explainRule } from '../refusals/index.ts';
+import { unknownNetwork } from '../refusals/networks.ts';
+import { refusalIn } from '../refusals/recognize.ts';
+import type { Refused } from '../refusals/refused.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { lostQuorum } from './nodes.ts';
 
 const NEEDS_SWARM = /^((service|stack|node|secret|config|swarm) |network create$)/;
 

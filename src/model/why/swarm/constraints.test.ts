@@ -1,5 +1,5 @@
 /** Placement constraints that no node meets. */
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const constrained = (constraint: string) => [
   'docker swarm init --advertise-addr eth0',

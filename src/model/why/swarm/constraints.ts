@@ -1,15 +1,15 @@
 /** Placement constraints that no node meets. */
-import type { Objection } from '../../../api';
-import { nearest } from '../../../lib/base';
-import { nodeNamed } from '../../cluster/find';
-import { because, cause, fixBy, link } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { commandLine } from '../recreate';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { onNode, type Rejected } from './examined';
-import { convergedProbe, updateFix } from './fixes';
-import { managerOf } from './nodes';
-import { oldEntries, removalOf } from './rejoined';
+import type { Objection } from '../../../api/index.ts';
+import { nearest } from '../../../lib/base/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { because, cause, fixBy, link } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { commandLine } from '../recreate.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { onNode, type Rejected } from './examined.ts';
+import { convergedProbe, updateFix } from './fixes.ts';
+import { managerOf } from './nodes.ts';
+import { oldEntries, removalOf } from './rejoined.ts';
 
 const CONSTRAINT_KEY =
   /^(node\.(id|ip|hostname|role|platform\.(os|arch))|(node|engine)\.labels\..+)$/i;

@@ -1,5 +1,5 @@
 /** Services and nodes whose state follows from an earlier event. */
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const join = (node: string, role = 'worker') =>

@@ -1,10 +1,10 @@
 /** A task under examination. */
-import type { Objection } from '../../../api';
-import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
-import { link } from '../finding';
-import type { Inquiry } from '../inquiry';
-import type { Fact } from '../words';
-import { managerOf } from './nodes';
+import type { Objection } from '../../../api/index.ts';
+import type { ServiceFacts, TaskFacts } from '../../cluster/facts.ts';
+import { link } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import type { Fact } from '../words.ts';
+import { managerOf } from './nodes.ts';
 
 /** A task, with its service. */
 export interface Examined {

@@ -1,10 +1,10 @@
 /** Fixes that update a service, and their test. */
-import type { ServiceFacts } from '../../cluster/facts';
-import type { NodeCommand } from '../chain';
-import { fixBy } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { commandLine } from '../recreate';
-import { managerOf } from './nodes';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import type { NodeCommand } from '../chain.ts';
+import { fixBy } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { commandLine } from '../recreate.ts';
+import { managerOf } from './nodes.ts';
 
 /** Succeeds if a service has all its replicas, and keeps the same ones. */
 export function convergedProbe(q: Inquiry, { name }: ServiceFacts): NodeCommand {

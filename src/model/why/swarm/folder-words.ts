@@ -1,7 +1,7 @@
 /** The text of facts about a node's swarm folder. */
-import { t } from '../../../i18n';
-import type { SwarmFileFault } from '../../../api';
-import type { Values } from '../net/values';
+import { t } from '../../../i18n/index.ts';
+import type { SwarmFileFault } from '../../../api/index.ts';
+import type { Values } from '../net/values.ts';
 
 export type Cure = 'repair' | 'rejoin' | 'backup';
 type Start = Values<'node' | 'error'> & Pick<SwarmFileFault, 'effect'>;

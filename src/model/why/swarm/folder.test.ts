@@ -1,5 +1,5 @@
 /** Explanations of nodes with a missing, damaged or old file in their swarm folder. */
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const FOLDER = '/var/lib/docker/swarm';
 const INIT = 'docker swarm init --advertise-addr eth0';

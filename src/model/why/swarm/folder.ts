@@ -1,13 +1,13 @@
 /** Nodes whose swarm folder has a missing, damaged, old or foreign file. */
-import { SWARM_FILES, type SwarmFolderXray } from '../../../api';
-import { singleQuote } from '../../../lib/base';
-import { nodeNamed } from '../../cluster/find';
-import type { CommandFacts } from '../../commands/facts';
-import type { NodeCommand } from '../chain';
-import { because, cause, link } from '../finding';
-import type { Area, Failure, Inquiry } from '../inquiry';
-import { firstOf, rule, type Answer } from '../rule';
-import type { Cure } from './folder-words';
+import { SWARM_FILES, type SwarmFolderXray } from '../../../api/index.ts';
+import { singleQuote } from '../../../lib/base/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import type { CommandFacts } from '../../commands/facts.ts';
+import type { NodeCommand } from '../chain.ts';
+import { because, cause, link } from '../finding.ts';
+import type { Area, Failure, Inquiry } from '../inquiry.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import type { Cure } from './folder-words.ts';
 
 const FOLDER = '/var/lib/docker/swarm';
 const SWARM_COMMAND = /^(service|stack|node|secret|config|swarm) /;

@@ -1,10 +1,10 @@
 /** Network faults that touch a node, which may well be Ready. */
-import { nodeNamed } from '../../cluster/find';
-import { alsoSeen, cause, fixBy, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { droppedBetween, droppedPacket } from '../net/drops';
-import { firstFor, rule, type Answer } from '../rule';
-import { cutBetween, together } from './nodes';
+import { nodeNamed } from '../../cluster/find.ts';
+import { alsoSeen, cause, fixBy, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { droppedBetween, droppedPacket } from '../net/drops.ts';
+import { firstFor, rule, type Answer } from '../rule.ts';
+import { cutBetween, together } from './nodes.ts';
 
 async function networkFault(q: Inquiry, node: string): Answer {
   const found = [faultyLink(q, node)];

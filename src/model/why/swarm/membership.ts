@@ -1,12 +1,12 @@
 /** Changes of membership that succeeded, but left a node in the wrong swarm or a swarm without its quorum. */
-import { nodeNamed } from '../../cluster/find';
-import { flagValues, type DockerCall } from '../../commands/facts';
-import { because, cause, disruptive, fixBy, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { rule, type Answer } from '../rule';
-import { listed } from './listed';
-import { lostQuorum } from './nodes';
-import { joinCommand } from '../refusals/steps';
+import { nodeNamed } from '../../cluster/find.ts';
+import { flagValues, type DockerCall } from '../../commands/facts.ts';
+import { because, cause, disruptive, fixBy, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { rule, type Answer } from '../rule.ts';
+import { listed } from './listed.ts';
+import { lostQuorum } from './nodes.ts';
+import { joinCommand } from '../refusals/steps.ts';
 
 const LEAVE = 'docker swarm leave --force';
 

@@ -1,16 +1,16 @@
 /** Requests that the routing mesh or an overlay network couldn't deliver. */
-import type { GossipXray } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
-import { nodeNamed } from '../../cluster/find';
-import { because, cause, follow, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { droppedBetween } from '../net/drops';
-import { sandboxesOf, type Peer, type Request } from '../net/peers';
-import { rule, type Answer } from '../rule';
-import type { Fact } from '../words';
-import { cutBetween, managerOf, nodeOutage, wrongAdvertiseAddress } from './nodes';
-import { hasEnded, isSuperseded } from './tasks';
+import type { GossipXray } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { ServiceFacts, TaskFacts } from '../../cluster/facts.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { because, cause, follow, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { droppedBetween } from '../net/drops.ts';
+import { sandboxesOf, type Peer, type Request } from '../net/peers.ts';
+import { rule, type Answer } from '../rule.ts';
+import type { Fact } from '../words.ts';
+import { cutBetween, managerOf, nodeOutage, wrongAdvertiseAddress } from './nodes.ts';
+import { hasEnded, isSuperseded } from './tasks.ts';
 
 const JOINING_US = SECOND_US;
 

@@ -1,5 +1,5 @@
 /** Unhealthy nodes, empty slots, waits, and tasks that an engine rejects. */
-import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases.ts';
 
 type Expected = Partial<WhyCase> & { readonly rule: string };
 

@@ -1,19 +1,19 @@
 /** Nodes that are down, cut off or without a quorum. */
-import type { Node } from '../../../api';
-import { parseDuration } from '../../../lib/go-compat';
-import type { NodeFacts } from '../../cluster/facts';
-import { managerNamed, nodeNamed } from '../../cluster/find';
-import { reaches } from '../../cluster/network';
-import { majorityOf } from '../../cluster/quorum';
-import type { NodeCommand } from '../chain';
-import { because, cause, fixBy, hasFact, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { droppedBetween } from '../net/drops';
-import { joinCommand } from '../refusals/steps';
-import { firstOf, rule, type Answer } from '../rule';
-import { brokenFolder } from './folder';
-import { listed } from './listed';
-import { oldEntries, oldEntry } from './rejoined';
+import type { Node } from '../../../api/index.ts';
+import { parseDuration } from '../../../lib/go-compat/index.ts';
+import type { NodeFacts } from '../../cluster/facts.ts';
+import { managerNamed, nodeNamed } from '../../cluster/find.ts';
+import { reaches } from '../../cluster/network.ts';
+import { majorityOf } from '../../cluster/quorum.ts';
+import type { NodeCommand } from '../chain.ts';
+import { because, cause, fixBy, hasFact, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { droppedBetween } from '../net/drops.ts';
+import { joinCommand } from '../refusals/steps.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { brokenFolder } from './folder.ts';
+import { listed } from './listed.ts';
+import { oldEntries, oldEntry } from './rejoined.ts';
 
 /** How long the leader waits for a new manager to answer its call. */
 const CALLBACK_US = 6_000_000;

@@ -1,16 +1,16 @@
 /** Tasks that have no node. */
-import type { FilterName, Objection, PlacementXray } from '../../../api';
-import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
-import { nodeNamed } from '../../cluster/find';
-import { groupBy } from '../../cluster/groups';
-import { because, cause, follow, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { rule, type Answer } from '../rule';
-import type { Fact } from '../words';
-import { unmetConstraint } from './constraints';
-import { onNode, type Examined, type Rejected } from './examined';
-import { updateFix } from './fixes';
-import { explainNode, managerOf, together } from './nodes';
+import type { FilterName, Objection, PlacementXray } from '../../../api/index.ts';
+import type { ServiceFacts, TaskFacts } from '../../cluster/facts.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { groupBy } from '../../cluster/groups.ts';
+import { because, cause, follow, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { rule, type Answer } from '../rule.ts';
+import type { Fact } from '../words.ts';
+import { unmetConstraint } from './constraints.ts';
+import { onNode, type Examined, type Rejected } from './examined.ts';
+import { updateFix } from './fixes.ts';
+import { explainNode, managerOf, together } from './nodes.ts';
 
 interface Rejection {
   readonly node: string;

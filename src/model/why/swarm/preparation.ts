@@ -1,18 +1,18 @@
 /** The things that a task needs before its container can start: networks, its image, paths and secrets. */
-import { jsonRequest, type EvidenceOf, type PullFailure } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { nodeNamed } from '../../cluster/find';
-import { because, cause, fixBy, link, type Finding } from '../finding';
-import { hiddenImage } from '../host/images';
-import { removedImage } from '../host/retired';
-import { meantImage } from '../host/typos';
-import { commandLine } from '../recreate';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { explainHubFailure, taskPull } from '../unrecorded/pulls';
-import type { Fact } from '../words';
-import type { Examined } from './examined';
-import { convergedProbe, updateFix } from './fixes';
-import { managerOf } from './nodes';
+import { jsonRequest, type EvidenceOf, type PullFailure } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { because, cause, fixBy, link, type Finding } from '../finding.ts';
+import { hiddenImage } from '../host/images.ts';
+import { removedImage } from '../host/retired.ts';
+import { meantImage } from '../host/typos.ts';
+import { commandLine } from '../recreate.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { explainHubFailure, taskPull } from '../unrecorded/pulls.ts';
+import type { Fact } from '../words.ts';
+import type { Examined } from './examined.ts';
+import { convergedProbe, updateFix } from './fixes.ts';
+import { managerOf } from './nodes.ts';
 
 export async function unprepared(examined: Examined): Answer {
   const { believed, actual, record } = examined.task;

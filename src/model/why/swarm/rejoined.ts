@@ -1,9 +1,9 @@
 /** The entries that nodes left behind when they joined the swarm again. */
-import { nodeNamed } from '../../cluster/find';
-import { cause, fixBy, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { rule } from '../rule';
-import { listed } from './listed';
+import { nodeNamed } from '../../cluster/find.ts';
+import { cause, fixBy, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { rule } from '../rule.ts';
+import { listed } from './listed.ts';
 
 export function oldEntries({ model }: Inquiry, records = model.records) {
   return (records?.nodes ?? []).flatMap((record) => {

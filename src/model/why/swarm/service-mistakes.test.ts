@@ -1,6 +1,6 @@
 /** Beginners' mistakes with services and nodes, each explained from the command that made it. */
-import { sampledWhyCases } from '../../../testing/why-cases';
-import { slips } from '../../../testing/why-rows';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
+import { slips } from '../../../testing/why-rows.ts';
 
 const WEB = 'docker run -d --name web -p 80:80 nginx:alpine';
 const INIT = 'docker swarm init --advertise-addr eth0';

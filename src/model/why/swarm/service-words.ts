@@ -1,6 +1,6 @@
 /** The text of facts about the earlier events and the settings that a service's state follows from. */
-import { t } from '../../../i18n';
-import { names, type Values } from '../net/values';
+import { t } from '../../../i18n/index.ts';
+import { names, type Values } from '../net/values.ts';
 
 export const SERVICE_WORDS = {
   'service-surplus': (f: Values<'service', 'running' | 'desired'>) =>

@@ -1,15 +1,15 @@
 /** Services that lack replicas, or failed to update. */
-import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
-import { because, cause, link, open, type Finding } from '../finding';
-import type { Failure, Inquiry } from '../inquiry';
-import type { NetFact } from '../net/words';
-import { firstOf, rule, type Answer } from '../rule';
-import { updateFix } from './fixes';
-import { explainNode, managerOf } from './nodes';
-import { oldEntries } from './rejoined';
-import { leftVacancy, unreplaced } from './slots';
-import { isRollback, specWrites, withRollback } from './specs';
-import { explainTask, hasEnded, isSuperseded } from './tasks';
+import type { ServiceFacts, TaskFacts } from '../../cluster/facts.ts';
+import { because, cause, link, open, type Finding } from '../finding.ts';
+import type { Failure, Inquiry } from '../inquiry.ts';
+import type { NetFact } from '../net/words.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { updateFix } from './fixes.ts';
+import { explainNode, managerOf } from './nodes.ts';
+import { oldEntries } from './rejoined.ts';
+import { leftVacancy, unreplaced } from './slots.ts';
+import { isRollback, specWrites, withRollback } from './specs.ts';
+import { explainTask, hasEnded, isSuperseded } from './tasks.ts';
 
 /** The most tasks of a service that are examined. */
 const MAX_TASKS = 6;

@@ -1,6 +1,6 @@
 /** Services that fail because of a setting in their spec or their stack file. */
-import { versionNamed } from '../../../api/versions';
-import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
+import { versionNamed } from '../../../api/versions/index.ts';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const PAIR = [

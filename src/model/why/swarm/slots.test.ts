@@ -1,5 +1,5 @@
 /** Slots that stay empty after a task has ended. */
-import { whyCases } from '../../../testing/why-cases';
+import { whyCases } from '../../../testing/why-cases.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const DEPLOY = 'docker stack deploy -d -c stack.yml shop; sleep 30';

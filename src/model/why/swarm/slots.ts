@@ -1,14 +1,14 @@
 /** Slots that stay empty: the restart policy that leaves them so, and the event that emptied them. */
-import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
-import { serviceWithId } from '../../cluster/find';
-import { flagValues, type CommandFacts } from '../../commands/facts';
-import { cause, follow, hasFact, link, type Finding } from '../finding';
-import { callText } from '../host/site';
-import type { Inquiry } from '../inquiry';
-import type { NetFact } from '../net/words';
-import { rule } from '../rule';
-import { updateFix } from './fixes';
-import { managerOf } from './nodes';
+import type { ServiceFacts, TaskFacts } from '../../cluster/facts.ts';
+import { serviceWithId } from '../../cluster/find.ts';
+import { flagValues, type CommandFacts } from '../../commands/facts.ts';
+import { cause, follow, hasFact, link, type Finding } from '../finding.ts';
+import { callText } from '../host/site.ts';
+import type { Inquiry } from '../inquiry.ts';
+import type { NetFact } from '../net/words.ts';
+import { rule } from '../rule.ts';
+import { updateFix } from './fixes.ts';
+import { managerOf } from './nodes.ts';
 
 /** Whether a task is the last one of a slot that the service still wants filled. */
 export function leftVacancy({ history, running, desired }: ServiceFacts, task: TaskFacts): boolean {

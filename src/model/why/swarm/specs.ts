@@ -1,15 +1,15 @@
 /** The commands that wrote a service's spec, and rollbacks that didn't reach a working one. */
-import { withoutDigest } from '../../../api';
-import type { ServiceFacts } from '../../cluster/facts';
-import { isEqual } from '../../cluster/share';
-import { flagValues, type DockerCall } from '../../commands/facts';
-import { hasFact, link, type Finding } from '../finding';
-import { callText } from '../host/site';
-import type { Inquiry } from '../inquiry';
-import { commandLine } from '../recreate';
-import { rule } from '../rule';
-import { updateFix } from './fixes';
-import { managerOf } from './nodes';
+import { withoutDigest } from '../../../api/index.ts';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { isEqual } from '../../cluster/share.ts';
+import { flagValues, type DockerCall } from '../../commands/facts.ts';
+import { hasFact, link, type Finding } from '../finding.ts';
+import { callText } from '../host/site.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { commandLine } from '../recreate.ts';
+import { rule } from '../rule.ts';
+import { updateFix } from './fixes.ts';
+import { managerOf } from './nodes.ts';
 
 export const isRollback = (call: DockerCall | undefined): boolean =>
   call !== undefined &&

@@ -1,14 +1,14 @@
 /** Services that have all their replicas, but not the data, the image or the spread that one might expect. */
-import type { Mount, Node } from '../../../api';
-import type { ServiceFacts } from '../../cluster/facts';
-import { nodeNamed } from '../../cluster/find';
-import { groupBy } from '../../cluster/groups';
-import { isEqual } from '../../cluster/share';
-import { because, cause, fixBy, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { commandLine, isAnonymous } from '../recreate';
-import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { managerOf } from './nodes';
+import type { Mount, Node } from '../../../api/index.ts';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { groupBy } from '../../cluster/groups.ts';
+import { isEqual } from '../../cluster/share.ts';
+import { because, cause, fixBy, link, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { commandLine, isAnonymous } from '../recreate.ts';
+import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
+import { managerOf } from './nodes.ts';
 
 /** The most tasks of a service that are examined. */
 const MAX_TASKS = 6;

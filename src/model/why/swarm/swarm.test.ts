@@ -1,9 +1,9 @@
 /** Explanations of failures in a swarm. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { sourceOf, sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
-import { explain, linkText, type Source } from '..';
-import { Inquiry } from '../inquiry';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { sourceOf, sampledWhyCases, type WhyCase } from '../../../testing/why-cases.ts';
+import { explain, linkText, type Source } from '../index.ts';
+import { Inquiry } from '../inquiry.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const join = (role = 'worker', at = '192.168.0.11:2377') =>

@@ -1,16 +1,16 @@
 /** Tasks that were rejected, or ended from outside. Real nodes report only an error's text. */
-import type { Mount } from '../../../api';
-import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
-import { because, cause, disruptive, fixBy, link, type Finding } from '../finding';
-import { callText, messageOf } from '../host/site';
-import type { Inquiry } from '../inquiry';
-import { commandLine } from '../recreate';
-import { showEvents } from '../removed';
-import { firstOf, rule, type Answer } from '../rule';
-import type { Fact } from '../words';
-import { containerIdOf, type Examined } from './examined';
-import { updateFix } from './fixes';
-import { managerOf } from './nodes';
+import type { Mount } from '../../../api/index.ts';
+import type { ServiceFacts, TaskFacts } from '../../cluster/facts.ts';
+import { because, cause, disruptive, fixBy, link, type Finding } from '../finding.ts';
+import { callText, messageOf } from '../host/site.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { commandLine } from '../recreate.ts';
+import { showEvents } from '../removed.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import type { Fact } from '../words.ts';
+import { containerIdOf, type Examined } from './examined.ts';
+import { updateFix } from './fixes.ts';
+import { managerOf } from './nodes.ts';
 
 /** An error of Swarm's own checks, which says more than the task's container does. */
 export const statedError = (examined: Examined): Answer =>

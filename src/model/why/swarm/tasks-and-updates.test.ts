@@ -1,5 +1,5 @@
 /** Tasks that can't start or stay up, and updates that stop. */
-import { sampledWhyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases.ts';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const PAIR = [

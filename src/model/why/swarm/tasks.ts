@@ -1,17 +1,17 @@
 /** Tasks that don't run. */
-import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
-import { serviceWithId } from '../../cluster/find';
-import { because, cause, follow, hasFact, link, open, probedBy, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
-import type { NetFact } from '../net/words';
-import { firstOf, rule, type Answer } from '../rule';
-import { containerIdOf, type Examined } from './examined';
-import { convergedProbe } from './fixes';
-import { explainNode, lostQuorum, managerOf } from './nodes';
-import { unallocated, unplaced } from './placement';
-import { unprepared } from './preparation';
-import { givenUp, leftVacancy, withCondition } from './slots';
-import { refusedTask, statedError, stoppedByHand, strayContainer } from './task-errors';
+import type { ServiceFacts, TaskFacts } from '../../cluster/facts.ts';
+import { serviceWithId } from '../../cluster/find.ts';
+import { because, cause, follow, hasFact, link, open, probedBy, type Finding } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import type { NetFact } from '../net/words.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { containerIdOf, type Examined } from './examined.ts';
+import { convergedProbe } from './fixes.ts';
+import { explainNode, lostQuorum, managerOf } from './nodes.ts';
+import { unallocated, unplaced } from './placement.ts';
+import { unprepared } from './preparation.ts';
+import { givenUp, leftVacancy, withCondition } from './slots.ts';
+import { refusedTask, statedError, stoppedByHand, strayContainer } from './task-errors.ts';
 
 /** Finds a task by its ID, or the newest one with a name such as `web.1`. */
 export function findTask(q: Inquiry, name: string): TaskFacts | undefined {

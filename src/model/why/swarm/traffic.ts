@@ -5,19 +5,19 @@ import {
   type SandboxXray,
   type Stop,
   type TrafficTarget,
-} from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import type { ServiceFacts } from '../../cluster/facts';
-import { nodeNamed } from '../../cluster/find';
-import { because, cause, follow, link, probedBy } from '../finding';
-import type { Failure, Inquiry, Inspected } from '../inquiry';
-import { sandboxesOf, type Request } from '../net/peers';
-import { failedRequest, stoppedAt, stopsOf, type Stopped } from '../net/requests';
-import { overloadOf } from '../overload';
-import { commandLine } from '../recreate';
-import { rule, type Answer } from '../rule';
-import { withoutTasks } from './mesh';
-import { managerOf, nodeOutage } from './nodes';
+} from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { because, cause, follow, link, probedBy } from '../finding.ts';
+import type { Failure, Inquiry, Inspected } from '../inquiry.ts';
+import { sandboxesOf, type Request } from '../net/peers.ts';
+import { failedRequest, stoppedAt, stopsOf, type Stopped } from '../net/requests.ts';
+import { overloadOf } from '../overload.ts';
+import { commandLine } from '../recreate.ts';
+import { rule, type Answer } from '../rule.ts';
+import { withoutTasks } from './mesh.ts';
+import { managerOf, nodeOutage } from './nodes.ts';
 
 const TIMEOUT_US = 2 * SECOND_US;
 const SLACK_US = SECOND_US / 10;

@@ -1,14 +1,14 @@
 /** Commands that wait for a service to converge, and hang or were interrupted. */
-import { SECOND_US } from '../../../lib/base';
-import type { ServiceFacts } from '../../cluster/facts';
-import { nodeNamed } from '../../cluster/find';
-import { flagValues, type CommandFacts, type DockerCall } from '../../commands/facts';
-import { because, cause, follow, link, open, type Finding } from '../finding';
-import type { Failure, Inquiry } from '../inquiry';
-import { firstOf, rule, type Answer } from '../rule';
-import type { Fact } from '../words';
-import { explainNode, lostQuorum, managerOf } from './nodes';
-import { hasEnded, isSuperseded } from './tasks';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { ServiceFacts } from '../../cluster/facts.ts';
+import { nodeNamed } from '../../cluster/find.ts';
+import { flagValues, type CommandFacts, type DockerCall } from '../../commands/facts.ts';
+import { because, cause, follow, link, open, type Finding } from '../finding.ts';
+import type { Failure, Inquiry } from '../inquiry.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import type { Fact } from '../words.ts';
+import { explainNode, lostQuorum, managerOf } from './nodes.ts';
+import { hasEnded, isSuperseded } from './tasks.ts';
 
 /** The statuses of a command that is still running, timed out, or was interrupted or killed. */
 export const UNFINISHED = new Set([undefined, 124, 130, 137, 143]);

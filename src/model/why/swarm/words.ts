@@ -1,7 +1,7 @@
 /** The text of facts about swarms. */
-import { t } from '../../../i18n';
-import type { FailureReason } from '../../../api';
-import { names, type Values } from '../net/values';
+import { t } from '../../../i18n/index.ts';
+import type { FailureReason } from '../../../api/index.ts';
+import { names, type Values } from '../net/values.ts';
 
 type Nodes = { nodes: readonly string[] };
 type Traffic = Values<'where', 'port'> & { reason: FailureReason };

@@ -1,7 +1,7 @@
 /** Evidence about a container on a node that records none, inferred from what the Engine API still shows. */
-import type { Evidence, EvidenceFact, ExecFailure } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import type { Inquiry, Inspected } from '../inquiry';
+import type { Evidence, EvidenceFact, ExecFailure } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import type { Inquiry, Inspected } from '../inquiry.ts';
 
 /** The runtime's and a shell's messages for a program that isn't in PATH. */
 const NOT_FOUND = [

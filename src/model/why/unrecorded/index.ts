@@ -2,20 +2,20 @@
  * The rules for nodes that record no evidence, as in real mode. They work out from a command's trace and the
  * node's present state what the simulator would have recorded, and continue with the other rules.
  */
-import { flagValues, type CommandFacts, type DockerCall } from '../../commands/facts';
-import { explainStuck } from '../effects';
-import { because } from '../finding';
-import { explainLateFlag } from '../host/arguments';
-import { commandFailed } from '../host/commands';
-import { otherPackageManager } from '../host/programs';
-import { causeAt, siteOf } from '../host/site';
-import type { Area, Inquiry, Inspected } from '../inquiry';
-import { swappedPorts } from '../net/container-ports';
-import { firstOf, rule, type Answer } from '../rule';
-import { missingIn } from './containers';
-import { refusedByMesh } from './mesh';
-import { failedPull } from './pulls';
-import { isLatest, refusedRequest } from './requests';
+import { flagValues, type CommandFacts, type DockerCall } from '../../commands/facts.ts';
+import { explainStuck } from '../effects.ts';
+import { because } from '../finding.ts';
+import { explainLateFlag } from '../host/arguments.ts';
+import { commandFailed } from '../host/commands.ts';
+import { otherPackageManager } from '../host/programs.ts';
+import { causeAt, siteOf } from '../host/site.ts';
+import type { Area, Inquiry, Inspected } from '../inquiry.ts';
+import { swappedPorts } from '../net/container-ports.ts';
+import { firstOf, rule, type Answer } from '../rule.ts';
+import { missingIn } from './containers.ts';
+import { refusedByMesh } from './mesh.ts';
+import { failedPull } from './pulls.ts';
+import { isLatest, refusedRequest } from './requests.ts';
 
 export const UNRECORDED_RULES: Area = {
   async command(q, command) {

@@ -1,13 +1,13 @@
 /** A failed request to a service's published port. A real node's trace lacks it, so this uses the client's URL. */
-import type { Dial } from '../../../api';
-import type { CommandFacts } from '../../commands/facts';
-import { because, link, probedBy } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { closedInContainer } from '../net/container-ports';
-import { isLoopback, peerOf, type Request } from '../net/peers';
-import { rule, type Answer } from '../rule';
-import { withoutTasks } from '../swarm/mesh';
-import { isLatest } from './requests';
+import type { Dial } from '../../../api/index.ts';
+import type { CommandFacts } from '../../commands/facts.ts';
+import { because, link, probedBy } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { closedInContainer } from '../net/container-ports.ts';
+import { isLoopback, peerOf, type Request } from '../net/peers.ts';
+import { rule, type Answer } from '../rule.ts';
+import { withoutTasks } from '../swarm/mesh.ts';
+import { isLatest } from './requests.ts';
 
 const URL_WORD = /^(?:http:\/\/)?(localhost|node\d+|(?:\d+\.){3}\d+)(?::(\d+))?(?:\/|$)/;
 /** The exit statuses after a refused connection. */

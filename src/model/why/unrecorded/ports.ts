@@ -1,8 +1,8 @@
 /** A container that didn't start because its port is taken, on a node that records no evidence. */
-import type { Inquiry, Inspected } from '../inquiry';
-import { mappingsOf, sandboxesOf } from '../net/peers';
-import { refusedPort } from '../net/refusals';
-import type { Answer } from '../rule';
+import type { Inquiry, Inspected } from '../inquiry.ts';
+import { mappingsOf, sandboxesOf } from '../net/peers.ts';
+import { refusedPort } from '../net/refusals.ts';
+import type { Answer } from '../rule.ts';
 
 export async function takenPort(q: Inquiry, container: Inspected): Answer {
   const { node, Id, State } = container;

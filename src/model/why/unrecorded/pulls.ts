@@ -2,17 +2,17 @@
  * Failed pulls on real nodes. The cluster's Docker Hub records why it failed them. For another registry, there
  * is only the answer that the engine quotes.
  */
-import { registryHost, type PullFailure, type TimedPull } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import type { TaskFacts } from '../../cluster/facts';
-import { flagValues, type CommandFacts, type DockerCall } from '../../commands/facts';
-import { because, cause, hasFact, link, type Finding } from '../finding';
-import { commandFailed, failedPart } from '../host/commands';
-import { explainRegistry } from '../host/images';
-import { explainTypo, meantImage } from '../host/typos';
-import type { Inquiry } from '../inquiry';
-import { rule, type Answer } from '../rule';
-import { imageOf, isPullOf, pullsDuring, recordedPulls } from '../server/pull-record';
+import { registryHost, type PullFailure, type TimedPull } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { TaskFacts } from '../../cluster/facts.ts';
+import { flagValues, type CommandFacts, type DockerCall } from '../../commands/facts.ts';
+import { because, cause, hasFact, link, type Finding } from '../finding.ts';
+import { commandFailed, failedPart } from '../host/commands.ts';
+import { explainRegistry } from '../host/images.ts';
+import { explainTypo, meantImage } from '../host/typos.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { rule, type Answer } from '../rule.ts';
+import { imageOf, isPullOf, pullsDuring, recordedPulls } from '../server/pull-record.ts';
 
 /** The commands whose first argument is the image that they pull. */
 const NAMES_IMAGE = /^(container (run|create)|image pull|manifest inspect)$/;

@@ -1,12 +1,12 @@
 /** A refused request on a node that records no evidence. */
-import type { Dial, Evidence, FailedRequest } from '../../../api';
-import type { CommandFacts } from '../../commands/facts';
-import { because, link, open } from '../finding';
-import type { Inquiry } from '../inquiry';
-import { isLoopback, sandboxesOf } from '../net/peers';
-import { stoppedAt } from '../net/requests';
-import { joinHostPort } from '../net/values';
-import { rule, type Answer } from '../rule';
+import type { Dial, Evidence, FailedRequest } from '../../../api/index.ts';
+import type { CommandFacts } from '../../commands/facts.ts';
+import { because, link, open } from '../finding.ts';
+import type { Inquiry } from '../inquiry.ts';
+import { isLoopback, sandboxesOf } from '../net/peers.ts';
+import { stoppedAt } from '../net/requests.ts';
+import { joinHostPort } from '../net/values.ts';
+import { rule, type Answer } from '../rule.ts';
 
 /**
  * Whether nothing can have changed the cluster since a command, so that its present state explains the command.

@@ -1,11 +1,11 @@
 /** Explanations from what a real node offers: the Engine API, its sockets, and a shell's shorter trace. */
 import { expect, test } from 'vitest';
-import { explain, factText, type Source } from '..';
-import type { PullFailure } from '../../../api';
-import type { Subject } from '../chain';
-import { InlineCluster } from '../../../host/inline';
-import { encodeUtf8 } from '../../../lib/base';
-import { sourceOf } from '../../../testing/why-cases';
+import { explain, factText, type Source } from '../index.ts';
+import type { PullFailure } from '../../../api/index.ts';
+import type { Subject } from '../chain.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { sourceOf } from '../../../testing/why-cases.ts';
 
 const base = new InlineCluster({ nodes: 1 });
 base.exec('node1', 'docker pull alpine; docker run -d --name web -p 8080:80 nginx; sleep 1');

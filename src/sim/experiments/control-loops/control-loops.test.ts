@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
-import { ORCHESTRATORS, simulateFailure, timeOf, type Failure, type Orchestrator } from '.';
-import { SECOND_US } from '../../../lib/base';
-import { InlineCluster } from '../../../host/inline';
+import {
+  ORCHESTRATORS,
+  simulateFailure,
+  timeOf,
+  type Failure,
+  type Orchestrator,
+} from './index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
 
 const [swarm, kubernetes, mesos] = ORCHESTRATORS;
 const POWER: Failure = { kind: 'power', healsAtMs: 0 };

@@ -4,8 +4,8 @@
  * tainteviction, replicaset). Known difference: no eviction rate limits, which matter when many nodes are
  * lost.
  */
-import { english } from '../../../lib/base';
-import type { Orchestrator, Outage } from './outage';
+import { english } from '../../../lib/base/index.ts';
+import type { Orchestrator, Outage } from './outage.ts';
 
 const LEASE_RENEWAL_MS = 10_000;
 const MONITOR_PERIOD_MS = 5000;

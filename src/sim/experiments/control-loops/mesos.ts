@@ -4,8 +4,8 @@
  * docs/unreachable.md, with both `unreachableStrategy` delays at 0). Known difference: no rate limit on
  * agent removal, which DC/OS sets.
  */
-import { english } from '../../../lib/base';
-import type { Orchestrator, Outage } from './outage';
+import { english } from '../../../lib/base/index.ts';
+import type { Orchestrator, Outage } from './outage.ts';
 
 const PING_TIMEOUT_MS = 15_000;
 const ALLOCATION_INTERVAL_MS = 1000;

@@ -3,8 +3,8 @@
  * full swarm simulation. Known differences: the heartbeat period has no jitter, and an agent that lost its
  * manager reconnects on its next heartbeat.
  */
-import { english } from '../../../lib/base';
-import type { Orchestrator } from './outage';
+import { english } from '../../../lib/base/index.ts';
+import type { Orchestrator } from './outage.ts';
 
 const MISSED_BEATS = 3;
 const RESTART_DELAY_MS = 5000;

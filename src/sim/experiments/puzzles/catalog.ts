@@ -1,5 +1,5 @@
 /** The puzzles, in teaching order. This file loads no protocol code. Names and moves appear in saved links. */
-import type { GossipPuzzle, RaftPuzzle } from './game-data';
+import type { GossipPuzzle, RaftPuzzle } from './game-data.ts';
 
 /** node1 leads term 1, and every node knows that its first entry is committed. */
 const AGREED = 't1-dv12t1-dv13t1-da12t1-da13t1-dc12t1-dc13t1';

@@ -1,5 +1,5 @@
 /** Puzzles, moves and positions. All but `State` are plain data, so they can be sent to a worker. */
-import type { MemberUpdate, MessageContent } from '../../../api';
+import type { MemberUpdate, MessageContent } from '../../../api/index.ts';
 
 export type RaftRule =
   | 'majority'

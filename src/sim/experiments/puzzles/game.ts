@@ -1,10 +1,19 @@
 /** Games and debriefs. A game is a puzzle and the text of its moves, and is always replayed from the start. */
-import { splitMoves, type Puzzle } from './catalog';
-import { DEFENSES } from './gossip-member';
-import { GossipState } from './gossip-state';
-import { MOVE_SYNTAX } from './moves';
-import { RaftState } from './raft-state';
-import type { Debrief, Game, Goal, Move, MoveError, PuzzleEvent, State, Step } from './game-data';
+import { splitMoves, type Puzzle } from './catalog.ts';
+import { DEFENSES } from './gossip-member.ts';
+import { GossipState } from './gossip-state.ts';
+import { MOVE_SYNTAX } from './moves.ts';
+import { RaftState } from './raft-state.ts';
+import type {
+  Debrief,
+  Game,
+  Goal,
+  Move,
+  MoveError,
+  PuzzleEvent,
+  State,
+  Step,
+} from './game-data.ts';
 
 export const MAX_MOVES = 100;
 

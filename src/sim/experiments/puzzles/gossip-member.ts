@@ -11,10 +11,10 @@ import {
   type GossipMessage,
   type Member,
   type MemberDelegate,
-} from '../../../cluster/gossip';
-import { Runtime, SECOND_US } from '../../../lib/base';
-import { numberOf } from './moves';
-import type { Defense, PuzzleEvent, PuzzleMessage } from './game-data';
+} from '../../../cluster/gossip/index.ts';
+import { Runtime, SECOND_US } from '../../../lib/base/index.ts';
+import { numberOf } from './moves.ts';
+import type { Defense, PuzzleEvent, PuzzleMessage } from './game-data.ts';
 
 /** In the order in which the levels add them. */
 export const DEFENSES: readonly Defense[] = [

@@ -2,9 +2,9 @@
  * A SWIM puzzle's state. A player who could delay every message would fool any failure detector, so waiting
  * delivers the messages in the network, and drops are limited.
  */
-import { deepClone, SECOND_US } from '../../../lib/base';
-import { newsIn, PuzzleMember, STEP_US, TARGET, type Datagram } from './gossip-member';
-import { messageMove, nodeMove, nodeNames, numberOf, WAIT } from './moves';
+import { deepClone, SECOND_US } from '../../../lib/base/index.ts';
+import { newsIn, PuzzleMember, STEP_US, TARGET, type Datagram } from './gossip-member.ts';
+import { messageMove, nodeMove, nodeNames, numberOf, WAIT } from './moves.ts';
 import type {
   Defense,
   Ending,
@@ -15,7 +15,7 @@ import type {
   PuzzleBelief,
   PuzzleEvent,
   State,
-} from './game-data';
+} from './game-data.ts';
 
 const GAME_US = 6 * SECOND_US;
 

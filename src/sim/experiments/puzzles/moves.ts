@@ -3,7 +3,7 @@
  * `t2` times out node2, and `dv23t4` delivers the vote request from node2 to node3 in term 4. A message's ID
  * comes from its content, so the same move can be replayed with a rule switched on.
  */
-import type { Move, PuzzleMessage } from './game-data';
+import type { Move, PuzzleMessage } from './game-data.ts';
 
 const NODE_LETTERS = { timeout: 't', write: 'w', heartbeat: 'h', restart: 'r', crash: 'c' };
 const MESSAGE_LETTERS = { deliver: 'd', drop: 'x', hold: 'k' };

@@ -1,12 +1,21 @@
 /** Exhaustive searches of the puzzles, and seeded random games. */
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../../testing/sample';
-import { debrief, fewestMoves, formatMoves, hint, play, PUZZLES, splitMoves, type Puzzle } from '.';
-import { assert, RandomStream } from '../../../lib/base';
-import { isWin, startOf } from './game';
-import { MOVE_SYNTAX } from './moves';
-import { search } from './search';
-import type { State } from './game-data';
+import { sample } from '../../../testing/sample.ts';
+import {
+  debrief,
+  fewestMoves,
+  formatMoves,
+  hint,
+  play,
+  PUZZLES,
+  splitMoves,
+  type Puzzle,
+} from './index.ts';
+import { assert, RandomStream } from '../../../lib/base/index.ts';
+import { isWin, startOf } from './game.ts';
+import { MOVE_SYNTAX } from './moves.ts';
+import { search } from './search.ts';
+import type { State } from './game-data.ts';
 
 const WITH_GOAL = PUZZLES.filter(fewestMoves);
 const EVERY_MOVE = { tries: Infinity, movesOf: (state: State) => state.moves() };

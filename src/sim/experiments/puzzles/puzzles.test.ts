@@ -10,8 +10,8 @@ import {
   PUZZLES,
   splitMoves,
   type PuzzleName,
-} from '.';
-import { MAX_MOVES, startOf } from './game';
+} from './index.ts';
+import { MAX_MOVES, startOf } from './game.ts';
 
 const named = (name: PuzzleName) => puzzleNamed(name)!;
 const repeated = (id: string, length: number) => formatMoves(Array.from({ length }, () => id));

@@ -2,11 +2,11 @@
  * An immutable Raft node that caches its reaction to each input. A search visits many combinations of only a few
  * node states, so it rarely has to clone a `Raft`.
  */
-import { describeRaft, NOBODY, type Raft, type RaftMessage } from '../../../cluster/raft';
-import { deepClone } from '../../../lib/base';
-import { messageMove, numberOf } from './moves';
-import { boot, describeEntry, entriesOf, MANAGERS, receive, restart, write } from './raft-rules';
-import type { Move, PuzzleEntry, PuzzleEvent, PuzzleMessage, RaftRule } from './game-data';
+import { describeRaft, NOBODY, type Raft, type RaftMessage } from '../../../cluster/raft/index.ts';
+import { deepClone } from '../../../lib/base/index.ts';
+import { messageMove, numberOf } from './moves.ts';
+import { boot, describeEntry, entriesOf, MANAGERS, receive, restart, write } from './raft-rules.ts';
+import type { Move, PuzzleEntry, PuzzleEvent, PuzzleMessage, RaftRule } from './game-data.ts';
 
 export interface Packet {
   readonly serial: number;

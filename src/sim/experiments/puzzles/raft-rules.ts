@@ -10,10 +10,10 @@ import {
   type Entry,
   type HardState,
   type RaftMessage,
-} from '../../../cluster/raft';
-import { deepFreeze, RandomStream } from '../../../lib/base';
-import { nodeNames } from './moves';
-import type { PuzzleEntry, PuzzleEvent, RaftRule } from './game-data';
+} from '../../../cluster/raft/index.ts';
+import { deepFreeze, RandomStream } from '../../../lib/base/index.ts';
+import { nodeNames } from './moves.ts';
+import type { PuzzleEntry, PuzzleEvent, RaftRule } from './game-data.ts';
 
 export const MANAGERS = nodeNames(3);
 

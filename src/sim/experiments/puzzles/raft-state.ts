@@ -2,8 +2,8 @@
  * A Raft puzzle's state: three managers, the waiting requests, and the history that the safety checks need.
  * A request is delivered together with its reply, which halves the length of a game.
  */
-import { messageMove, nodeMove, numberOf } from './moves';
-import { freshManagers, type Input, type Manager, type Packet } from './raft-manager';
+import { messageMove, nodeMove, numberOf } from './moves.ts';
+import { freshManagers, type Input, type Manager, type Packet } from './raft-manager.ts';
 import type {
   Ending,
   Move,
@@ -12,7 +12,7 @@ import type {
   PuzzleEvent,
   RaftPuzzle,
   State,
-} from './game-data';
+} from './game-data.ts';
 
 /** More messages from one node to another would be hard to read, so the oldest is lost. */
 const MESSAGES_PER_LINK = 2;

@@ -1,7 +1,7 @@
 /** Breadth-first search for a win, and the hints that come from it. */
-import { splitMoves, type Puzzle } from './catalog';
-import { isWin, MAX_MOVES, replay, startOf } from './game';
-import type { Hint, Move, State } from './game-data';
+import { splitMoves, type Puzzle } from './catalog.ts';
+import { isWin, MAX_MOVES, replay, startOf } from './game.ts';
+import type { Hint, Move, State } from './game-data.ts';
 
 /** The moves that one search for a hint may try. Counting moves instead of time gives everyone the same hint. */
 const TRIES = { raft: 40_000, gossip: 5000 };

@@ -1,9 +1,14 @@
 /** The changes that chaos commands make. A change is plain data with a known inverse, so all are undone alike. */
-import type { Input, PlaceholderFault, PlaceholderSettings, WorkloadDelay } from '../../../api';
-import { DEFAULT_DISK_DELAY_US } from '../disk';
-import type { LinkSettings } from '../link';
-import type { NetworkSettings } from '../network';
-import type { Links } from './targets';
+import type {
+  Input,
+  PlaceholderFault,
+  PlaceholderSettings,
+  WorkloadDelay,
+} from '../../../api/index.ts';
+import { DEFAULT_DISK_DELAY_US } from '../disk.ts';
+import type { LinkSettings } from '../link.ts';
+import type { NetworkSettings } from '../network.ts';
+import type { Links } from './targets.ts';
 
 export const SWARM_ELECTION_TICKS = 10;
 export const DOCKER_FANOUT = 3;

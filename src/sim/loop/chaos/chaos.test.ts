@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Chaos, DEFAULT_SCENARIO, Deliveries, LocalCluster, Network } from '..';
-import { createToyMachine, type ToyMachine } from '../testdata/toy-machine';
+import { Chaos, DEFAULT_SCENARIO, Deliveries, LocalCluster, Network } from '../index.ts';
+import { createToyMachine, type ToyMachine } from '../testdata/toy-machine.ts';
 
 /** Runs the commands in order on a four-node cluster; returns the last one's output. */
 function check(...lines: string[]): { text: string; exitCode: number; room: LocalCluster } {

@@ -2,25 +2,25 @@
  * Fault injection by command: `chaos crash node2` in a terminal, a click in the visualization, or a lab step.
  * Runs each command, and keeps its inverse for `undo`.
  */
-import type { CommandTargets, NodeScreen, ScreenPart } from '../../../api';
-import { leaderOf } from '../../conditions';
-import type { Deliveries } from '../agenda';
-import { trafficCommand, trafficHelp, type TrafficSource } from '../clients/command';
-import { demoCommand } from '../demos/command';
-import { DemoPlayer } from '../demos/player';
-import type { Network } from '../network';
-import { Notices } from '../notices';
-import { HEALTHY, type Change, type Condition } from './changes';
-import { exitCodeOf } from './exit-codes';
-import { FaultState, type NodeOrder } from './fault-state';
-import { fullHelp, helpOn, shortHelp, unknownCommand } from './help';
-import { listFaults, NOTHING_IS_BROKEN } from './list';
-import type { ChaosNode } from './node-faults';
-import { listNodes } from './targets';
-import { hasPower, isRunning, type ClusterView, type Outcome } from './verb';
-import { CHAOS_VERBS } from './verbs';
-import { ChaosError, Words, splitWords } from './words';
-import { containersIn, isWorkload } from './workloads';
+import type { CommandTargets, NodeScreen, ScreenPart } from '../../../api/index.ts';
+import { leaderOf } from '../../conditions/index.ts';
+import type { Deliveries } from '../agenda.ts';
+import { trafficCommand, trafficHelp, type TrafficSource } from '../clients/command.ts';
+import { demoCommand } from '../demos/command.ts';
+import { DemoPlayer } from '../demos/player.ts';
+import type { Network } from '../network.ts';
+import { Notices } from '../notices.ts';
+import { HEALTHY, type Change, type Condition } from './changes.ts';
+import { exitCodeOf } from './exit-codes.ts';
+import { FaultState, type NodeOrder } from './fault-state.ts';
+import { fullHelp, helpOn, shortHelp, unknownCommand } from './help.ts';
+import { listFaults, NOTHING_IS_BROKEN } from './list.ts';
+import type { ChaosNode } from './node-faults.ts';
+import { listNodes } from './targets.ts';
+import { hasPower, isRunning, type ClusterView, type Outcome } from './verb.ts';
+import { CHAOS_VERBS } from './verbs.ts';
+import { ChaosError, Words, splitWords } from './words.ts';
+import { containersIn, isWorkload } from './workloads.ts';
 
 /** One part of the state of all nodes, or of one. */
 export interface Look {

@@ -1,8 +1,8 @@
 /** The chaos commands that change the same setting on all nodes. */
-import { parseContainerStart } from '../../../api';
-import { DOCKER_FANOUT, SWARM_ELECTION_TICKS } from './changes';
-import { conditionChanges, endWith, type Verb } from './verb';
-import { ChaosError, formatDelay } from './words';
+import { parseContainerStart } from '../../../api/index.ts';
+import { DOCKER_FANOUT, SWARM_ELECTION_TICKS } from './changes.ts';
+import { conditionChanges, endWith, type Verb } from './verb.ts';
+import { ChaosError, formatDelay } from './words.ts';
 
 export const startTime: Verb = {
   usage: 'start-time TIME|off',

@@ -1,11 +1,11 @@
 /** The chaos commands that act on containers, tasks and services. */
-import type { Workload, WorkloadDelay } from '../../../api';
-import { deepFreeze } from '../../../lib/base';
-import type { Change } from './changes';
-import { listNodes } from './targets';
-import { areNodes, conditionChanges, endWith, haltOf, hasPower, refuseUnfit } from './verb';
-import type { ClusterView, Outcome, Verb } from './verb';
-import { ChaosError, formatDelay, isValue, positiveDelay, type Words } from './words';
+import type { Workload, WorkloadDelay } from '../../../api/index.ts';
+import { deepFreeze } from '../../../lib/base/index.ts';
+import type { Change } from './changes.ts';
+import { listNodes } from './targets.ts';
+import { areNodes, conditionChanges, endWith, haltOf, hasPower, refuseUnfit } from './verb.ts';
+import type { ClusterView, Outcome, Verb } from './verb.ts';
+import { ChaosError, formatDelay, isValue, positiveDelay, type Words } from './words.ts';
 import {
   ambiguous,
   containerLabel,
@@ -13,8 +13,8 @@ import {
   listSome,
   resolveWorkload,
   shortNames,
-} from './workloads';
-import { workloadLabel, type Found, type Meaning } from './workloads';
+} from './workloads.ts';
+import { workloadLabel, type Found, type Meaning } from './workloads.ts';
 
 const NAMES = `NAME is a container, a task such as "web.1", or a service, which means all its running
 tasks. The prefix of a stack or a Compose project is optional.`;

@@ -2,8 +2,8 @@
  * Exit codes of failed chaos commands. The place of the wrong word decides, so a short form such as
  * "delay node1 200" fails with the same code as the full form with that word in the place of a node.
  */
-import { nodesNamed } from './targets';
-import type { ChaosError, NodeNames } from './words';
+import { nodesNamed } from './targets.ts';
+import type { ChaosError, NodeNames } from './words.ts';
 
 const JOINS = ['->', '=>', '<->', 'to', 'and'];
 

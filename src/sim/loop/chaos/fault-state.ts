@@ -1,20 +1,20 @@
 /** The active faults of a cluster, and the changes to them. The nodes get their share as orders. */
-import { assert } from '../../../lib/base';
-import { isLarge, type ActiveFault, type FaultPlace, type Input } from '../../../api';
-import type { Deliveries } from '../agenda';
-import type { Control } from '../entry';
-import { DEFAULT_LINK } from '../link';
-import { sameSettings, type Network } from '../network';
+import { assert } from '../../../lib/base/index.ts';
+import { isLarge, type ActiveFault, type FaultPlace, type Input } from '../../../api/index.ts';
+import type { Deliveries } from '../agenda.ts';
+import type { Control } from '../entry.ts';
+import { DEFAULT_LINK } from '../link.ts';
+import { sameSettings, type Network } from '../network.ts';
 import {
   DOCKER_FANOUT,
   HEALTHY,
   SWARM_ELECTION_TICKS,
   type Change,
   type Condition,
-} from './changes';
-import { dropFaults, linkFaults } from './link-faults';
-import { faultsOf, ownFaults, sharedFaults, type ChaosNode, type Fault } from './node-faults';
-import { pairsOf } from './targets';
+} from './changes.ts';
+import { dropFaults, linkFaults } from './link-faults.ts';
+import { faultsOf, ownFaults, sharedFaults, type ChaosNode, type Fault } from './node-faults.ts';
+import { pairsOf } from './targets.ts';
 
 /** An input that a node must process immediately. */
 export interface NodeOrder {

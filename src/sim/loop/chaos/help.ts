@@ -1,9 +1,9 @@
 /** The help of `chaos`: a short one for beginners, the full list, and one for each command. */
-import { TRAFFIC_ROW } from '../clients/command';
-import { suggestion } from './targets';
-import type { Verb } from './verb';
-import { CHAOS_VERBS } from './verbs';
-import { ChaosError } from './words';
+import { TRAFFIC_ROW } from '../clients/command.ts';
+import { suggestion } from './targets.ts';
+import type { Verb } from './verb.ts';
+import { CHAOS_VERBS } from './verbs.ts';
+import { ChaosError } from './words.ts';
 
 type Row = Omit<Verb, 'run'>;
 

@@ -1,10 +1,10 @@
 /** Tests chaos commands on racks and zones, with the network of 1,000 nodes but without running them. */
 import { expect, it } from 'vitest';
-import { isLarge } from '../../../api';
-import { Deliveries } from '../agenda';
-import { Chaos } from './chaos';
-import { Network } from '../network';
-import { nodeName } from '../scenario';
+import { isLarge } from '../../../api/index.ts';
+import { Deliveries } from '../agenda.ts';
+import { Chaos } from './chaos.ts';
+import { Network } from '../network.ts';
+import { nodeName } from '../scenario.ts';
 
 const NOTHING_RUNS = (['engine', 'swarm'] as const).map((part) => ({ part, screens: [] }));
 

@@ -1,9 +1,9 @@
 /** The faults of the network's links, grouped the way that a user would name them. */
-import type { ActiveFault, FaultDetail, LinkPlace } from '../../../api';
-import { listNodes } from './targets';
-import { formatDelay, formatRate } from './words';
-import { DEFAULT_LINK, type LinkSettings } from '../link';
-import type { Network } from '../network';
+import type { ActiveFault, FaultDetail, LinkPlace } from '../../../api/index.ts';
+import { listNodes } from './targets.ts';
+import { formatDelay, formatRate } from './words.ts';
+import { DEFAULT_LINK, type LinkSettings } from '../link.ts';
+import type { Network } from '../network.ts';
 
 /** Nodes whose links all have the same settings, so that the first can stand for the others. */
 type Group = readonly string[];

@@ -1,13 +1,13 @@
 /** The chaos commands that act on the links between nodes. */
-import { isLarge } from '../../../api';
-import { DEFAULT_LINK, type LinkSettings } from '../link';
-import type { Change } from './changes';
-import { delayWorkload } from './container-verbs';
-import { delayMessage, dropMessage } from './moves';
-import { listNodes, pairsOf, type Links } from './targets';
-import { endWith, type ClusterView, type Outcome, type Verb } from './verb';
-import { ChaosError, formatDelay, formatRate, formatShare } from './words';
-import { parseRate, parseShare, positiveDelay, type Direction, type Words } from './words';
+import { isLarge } from '../../../api/index.ts';
+import { DEFAULT_LINK, type LinkSettings } from '../link.ts';
+import type { Change } from './changes.ts';
+import { delayWorkload } from './container-verbs.ts';
+import { delayMessage, dropMessage } from './moves.ts';
+import { listNodes, pairsOf, type Links } from './targets.ts';
+import { endWith, type ClusterView, type Outcome, type Verb } from './verb.ts';
+import { ChaosError, formatDelay, formatRate, formatShare } from './words.ts';
+import { parseRate, parseShare, positiveDelay, type Direction, type Words } from './words.ts';
 
 const SIDES = `"A B" is both directions of a link, and "A to B" only one. "A" alone is every link
 of A, and "all" is every link.`;

@@ -1,12 +1,12 @@
 /** The output of `chaos list`. */
-import { faultLabel, type ActiveFault } from '../../../api';
-import { DEFAULT_LINK, type LinkSettings } from '../link';
-import type { Network } from '../network';
-import type { FaultState } from './fault-state';
-import { describeFault } from './placeholder';
-import { listNodes, MAX_LISTED } from './targets';
-import { formatDelay, formatRate, formatShare } from './words';
-import { workloadLabel } from './workloads';
+import { faultLabel, type ActiveFault } from '../../../api/index.ts';
+import { DEFAULT_LINK, type LinkSettings } from '../link.ts';
+import type { Network } from '../network.ts';
+import type { FaultState } from './fault-state.ts';
+import { describeFault } from './placeholder.ts';
+import { listNodes, MAX_LISTED } from './targets.ts';
+import { formatDelay, formatRate, formatShare } from './words.ts';
+import { workloadLabel } from './workloads.ts';
 
 export const NOTHING_IS_BROKEN = 'nothing is broken\n';
 

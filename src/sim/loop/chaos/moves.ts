@@ -1,9 +1,16 @@
 /** The chaos commands that act on a single message or timer. */
-import type { MachineFault } from '../../../api';
-import type { Change } from './changes';
-import { listNodes } from './targets';
-import { areNodes, haltOf, refuseUnfit, type ClusterView, type Outcome, type Verb } from './verb';
-import { ChaosError, formatDelay, parseDelay, type Words } from './words';
+import type { MachineFault } from '../../../api/index.ts';
+import type { Change } from './changes.ts';
+import { listNodes } from './targets.ts';
+import {
+  areNodes,
+  haltOf,
+  refuseUnfit,
+  type ClusterView,
+  type Outcome,
+  type Verb,
+} from './verb.ts';
+import { ChaosError, formatDelay, parseDelay, type Words } from './words.ts';
 
 const MAX_DELAY_US = 60_000_000;
 

@@ -1,9 +1,9 @@
 /** The faults of nodes, of their containers, and of the settings that all nodes share. */
-import { faultLabel } from '../../../api';
-import type { ActiveFault, FaultDetail, FaultPlace } from '../../../api';
-import { DOCKER_FANOUT, HEALTHY, SWARM_ELECTION_TICKS, type Condition } from './changes';
-import { isRunning } from './verb';
-import { formatDelay } from './words';
+import { faultLabel } from '../../../api/index.ts';
+import type { ActiveFault, FaultDetail, FaultPlace } from '../../../api/index.ts';
+import { DOCKER_FANOUT, HEALTHY, SWARM_ELECTION_TICKS, type Condition } from './changes.ts';
+import { isRunning } from './verb.ts';
+import { formatDelay } from './words.ts';
 
 /** The node state that `chaos` commands need, whether the node is simulated or real. */
 export interface ChaosNode {

@@ -1,11 +1,11 @@
 /** The chaos commands that act on whole nodes: their power, disks and clocks. */
-import { DEFAULT_DISK_DELAY_US } from '../disk';
-import type { Change, Condition, PowerAction } from './changes';
-import type { ChaosNode } from './node-faults';
-import { listNodes } from './targets';
-import { areNodes, conditionChanges, endWith, haltOf, hasPower, isRunning } from './verb';
-import { refuseUnfit, type ClusterView, type Outcome, type Verb } from './verb';
-import { ChaosError, formatDelay, parseDelay, positiveDelay } from './words';
+import { DEFAULT_DISK_DELAY_US } from '../disk.ts';
+import type { Change, Condition, PowerAction } from './changes.ts';
+import type { ChaosNode } from './node-faults.ts';
+import { listNodes } from './targets.ts';
+import { areNodes, conditionChanges, endWith, haltOf, hasPower, isRunning } from './verb.ts';
+import { refuseUnfit, type ClusterView, type Outcome, type Verb } from './verb.ts';
+import { ChaosError, formatDelay, parseDelay, positiveDelay } from './words.ts';
 
 interface PowerVerb extends Omit<Verb, 'run'> {
   /** The state of a node that the verb doesn't fit. */

@@ -1,13 +1,13 @@
 /** `chaos placeholder`: allows placeholders for what Drydock lacks, and makes them respond slowly or fail. */
-import { ALLOW_APPS, DEFAULT_BEHAVIOR, PLACEHOLDER_LABEL, appLine } from '../../../api';
-import { placeholderNames, type PlaceholderFault } from '../../../api';
-import type { Condition } from './changes';
-import { readApp } from './settings';
-import { suggestion } from './targets';
-import { conditionChanges, endWith, type ClusterView, type Verb } from './verb';
-import { deepFreeze } from '../../../lib/base';
-import { ChaosError, formatDelay, parseDelay } from './words';
-import { containersIn } from './workloads';
+import { ALLOW_APPS, DEFAULT_BEHAVIOR, PLACEHOLDER_LABEL, appLine } from '../../../api/index.ts';
+import { placeholderNames, type PlaceholderFault } from '../../../api/index.ts';
+import type { Condition } from './changes.ts';
+import { readApp } from './settings.ts';
+import { suggestion } from './targets.ts';
+import { conditionChanges, endWith, type ClusterView, type Verb } from './verb.ts';
+import { deepFreeze } from '../../../lib/base/index.ts';
+import { ChaosError, formatDelay, parseDelay } from './words.ts';
+import { containersIn } from './workloads.ts';
 
 const ACTIONS = '"on", "apps", "off", "slow", "fail" or "ok"';
 

@@ -1,11 +1,11 @@
 /**
  * The `chaos` commands that block ports outside a node, like a cloud security group, or limit the network's MTU.
  */
-import type { Change } from './changes';
-import { conditionOutcome, postponedOn } from './node-verbs';
-import { listNodes } from './targets';
-import { endWith, type ClusterView, type Verb } from './verb';
-import type { Words } from './words';
+import type { Change } from './changes.ts';
+import { conditionOutcome, postponedOn } from './node-verbs.ts';
+import { listNodes } from './targets.ts';
+import { endWith, type ClusterView, type Verb } from './verb.ts';
+import type { Words } from './words.ts';
 
 /** Parses "4789/udp", "esp" or "icmp". A port without a protocol means both TCP and UDP. */
 function parseTraffic(word: string): string[] | undefined {

@@ -1,8 +1,8 @@
 /** The `KEY=VALUE` arguments of `chaos app` and `chaos traffic`. */
-import { MAX_BACKOFF_US, SIGTERM_BEHAVIORS, parseCall } from '../../../api';
-import type { AppBehavior, TrafficTarget } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { ChaosError, parseDelay, type Words } from './words';
+import { MAX_BACKOFF_US, SIGTERM_BEHAVIORS, parseCall } from '../../../api/index.ts';
+import type { AppBehavior, TrafficTarget } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { ChaosError, parseDelay, type Words } from './words.ts';
 
 type Parser<Value> = (word: string) => Value | undefined;
 type Keys<Settings> = {

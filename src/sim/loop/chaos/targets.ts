@@ -1,7 +1,7 @@
 /** The targets of chaos commands: nodes, racks, zones and the links between them. */
-import { locationOf } from '../../../api';
-import { nearest } from '../../../lib/base';
-import { nodeName } from '../scenario';
+import { locationOf } from '../../../api/index.ts';
+import { nearest } from '../../../lib/base/index.ts';
+import { nodeName } from '../scenario.ts';
 
 /** Every link, or the links from one group of nodes to another. */
 export type Links = 'all' | readonly (readonly [from: readonly string[], to: readonly string[]])[];

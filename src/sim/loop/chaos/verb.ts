@@ -1,10 +1,10 @@
 /** The interface of a chaos verb, and helpers that the verbs share. */
-import type { NodeScreen, ScreenPart } from '../../../api';
-import type { Change, Condition } from './changes';
-import type { ChaosNode } from './node-faults';
-import { listNodes } from './targets';
-import { ChaosError, type NodeNames, type Words } from './words';
-import type { Found } from './workloads';
+import type { NodeScreen, ScreenPart } from '../../../api/index.ts';
+import type { Change, Condition } from './changes.ts';
+import type { ChaosNode } from './node-faults.ts';
+import { listNodes } from './targets.ts';
+import { ChaosError, type NodeNames, type Words } from './words.ts';
+import type { Found } from './workloads.ts';
 
 /** The cluster state that a verb can read. */
 export interface ClusterView extends NodeNames {

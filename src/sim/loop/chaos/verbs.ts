@@ -1,6 +1,6 @@
 /** The table of chaos verbs. */
-import { electionTimeout, fanout, registry, startTime } from './cluster-verbs';
-import { hang, kill, oom } from './container-verbs';
+import { electionTimeout, fanout, registry, startTime } from './cluster-verbs.ts';
+import { hang, kill, oom } from './container-verbs.ts';
 import {
   bandwidth,
   cut,
@@ -11,8 +11,8 @@ import {
   loss,
   partition,
   reorder,
-} from './link-verbs';
-import { campaign, expireSuspicion, heartbeat, probe } from './moves';
+} from './link-verbs.ts';
+import { campaign, expireSuspicion, heartbeat, probe } from './moves.ts';
 import {
   crash,
   diskFull,
@@ -24,10 +24,10 @@ import {
   start,
   stop,
   thaw,
-} from './node-verbs';
-import { app, placeholder } from './placeholder';
-import { block, mtu, unblock } from './ports';
-import type { Verb } from './verb';
+} from './node-verbs.ts';
+import { app, placeholder } from './placeholder.ts';
+import { block, mtu, unblock } from './ports.ts';
+import type { Verb } from './verb.ts';
 
 const VERBS = [
   [crash, restart, stop, start, freeze, thaw, powerCut],

@@ -2,7 +2,7 @@
  * Argument parsing for chaos commands: nodes, directions, durations, percentages. Each invalid argument gets
  * an error message that names it and says what is expected.
  */
-import { listNodes, MAX_LISTED, nodesNamed, suggestion, type Links } from './targets';
+import { listNodes, MAX_LISTED, nodesNamed, suggestion, type Links } from './targets.ts';
 
 /** A chaos command that cannot be run; the message is shown to the user. */
 export class ChaosError extends Error {

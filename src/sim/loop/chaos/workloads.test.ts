@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ContainerSummary, NodeScreen } from '../../../api';
-import { containerLabel, resolveWorkload } from './workloads';
+import type { ContainerSummary, NodeScreen } from '../../../api/index.ts';
+import { containerLabel, resolveWorkload } from './workloads.ts';
 
 const TASK_ID = 'x'.repeat(25);
 const STACK = 'com.docker.stack.namespace';

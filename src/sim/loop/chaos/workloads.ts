@@ -2,10 +2,10 @@
  * Resolution of the containers, tasks and services that a chaos command names, for simulated and real nodes
  * alike. It goes by the containers that the engines run, not by a manager's beliefs.
  */
-import { workloadNames, type ContainerSummary, type NodeScreen } from '../../../api';
-import type { Workload, WorkloadNames } from '../../../api';
-import { suggestion } from './targets';
-import { ChaosError } from './words';
+import { workloadNames, type ContainerSummary, type NodeScreen } from '../../../api/index.ts';
+import type { Workload, WorkloadNames } from '../../../api/index.ts';
+import { suggestion } from './targets.ts';
+import { ChaosError } from './words.ts';
 
 export interface Found {
   readonly node: string;

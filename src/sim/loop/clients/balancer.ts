@@ -1,7 +1,7 @@
 /** The load balancer of `chaos traffic`, for simulated and real clusters alike. */
-import { BALANCER_MISSES, type InFlightReport } from '../../../api';
-import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
-import type { ClientSettings } from './retries';
+import { BALANCER_MISSES, type InFlightReport } from '../../../api/index.ts';
+import { MILLISECOND_US, SECOND_US } from '../../../lib/base/index.ts';
+import type { ClientSettings } from './retries.ts';
 
 /**
  * The maximum requests per second. Every request is simulated packet by packet, so more would slow the simulation

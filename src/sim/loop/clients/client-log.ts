@@ -1,7 +1,7 @@
 /** The records of the clients' requests that a user may follow. Nothing here affects a run. */
-import { WAITING_US, type ClientCall, type RequestFailure } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import type { Request } from './request';
+import { WAITING_US, type ClientCall, type RequestFailure } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import type { Request } from './request.ts';
 
 const MAX_KEPT = 256;
 const MAX_SINGLES = 10;

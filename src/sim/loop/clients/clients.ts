@@ -18,24 +18,35 @@ import {
   memoized,
   oncePer,
   english,
-} from '../../../lib/base';
-import type { HopRecord, NetPacket, NetPayload, RequestReport, Segment } from '../../../api';
-import { APP_HEADERS, CLIENT_FLOWS, parseCall, parseHead } from '../../../api';
-import type { FailureReason, InFlightReport, RequestFailure, TrafficTarget } from '../../../api';
-import { ChaosError } from '../chaos/words';
-import type { Lan } from '../lan';
-import type { NodeOutput } from '../entry';
-import type { NodeEntry } from '../node-table';
-import { CHECK_EVERY_US, MAX_RATE, balancerOf, entryNodes, type TrafficPlan } from './balancer';
-import { ClientLog } from './client-log';
-import type { TrafficSource } from './command';
-import { Request, type Exchange, type Ticket, type Wire } from './request';
-import { clientSettings, retryDelayUs } from './retries';
-import { Singles, singleExchange, type SingleOrder } from './singles';
-import { Stream, rateOf } from './stream';
-import { Tally } from './tally';
-import { Trail } from './trail';
-import { Whereabouts } from './whereabouts';
+} from '../../../lib/base/index.ts';
+import type {
+  HopRecord,
+  NetPacket,
+  NetPayload,
+  RequestReport,
+  Segment,
+} from '../../../api/index.ts';
+import { APP_HEADERS, CLIENT_FLOWS, parseCall, parseHead } from '../../../api/index.ts';
+import type {
+  FailureReason,
+  InFlightReport,
+  RequestFailure,
+  TrafficTarget,
+} from '../../../api/index.ts';
+import { ChaosError } from '../chaos/words.ts';
+import type { Lan } from '../lan.ts';
+import type { NodeOutput } from '../entry.ts';
+import type { NodeEntry } from '../node-table.ts';
+import { CHECK_EVERY_US, MAX_RATE, balancerOf, entryNodes, type TrafficPlan } from './balancer.ts';
+import { ClientLog } from './client-log.ts';
+import type { TrafficSource } from './command.ts';
+import { Request, type Exchange, type Ticket, type Wire } from './request.ts';
+import { clientSettings, retryDelayUs } from './retries.ts';
+import { Singles, singleExchange, type SingleOrder } from './singles.ts';
+import { Stream, rateOf } from './stream.ts';
+import { Tally } from './tally.ts';
+import { Trail } from './trail.ts';
+import { Whereabouts } from './whereabouts.ts';
 
 /**
  * Delay before the first request, so that the results of the load balancer's first health check arrive first.

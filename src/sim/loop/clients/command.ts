@@ -1,5 +1,5 @@
 /** The `chaos traffic` command. Traffic is not a fault, so `chaos undo` and `chaos mend` leave it alone. */
-import { SECOND_US, decodeUtf8 } from '../../../lib/base';
+import { SECOND_US, decodeUtf8 } from '../../../lib/base/index.ts';
 import {
   SINGLE_METHODS,
   settingWords,
@@ -8,12 +8,12 @@ import {
   type RequestReport,
   type SingleRequest,
   type TrafficTarget,
-} from '../../../api';
-import { readClientSettings, readTarget } from '../chaos/settings';
-import { ChaosError, Words, formatDelay, type NodeNames } from '../chaos/words';
-import { CHECK_EVERY_US, MAX_RATE, type TrafficPlan } from './balancer';
-import { TIMEOUT_US, clientSettings } from './retries';
-import type { SingleOrder, Singles } from './singles';
+} from '../../../api/index.ts';
+import { readClientSettings, readTarget } from '../chaos/settings.ts';
+import { ChaosError, Words, formatDelay, type NodeNames } from '../chaos/words.ts';
+import { CHECK_EVERY_US, MAX_RATE, type TrafficPlan } from './balancer.ts';
+import { TIMEOUT_US, clientSettings } from './retries.ts';
+import type { SingleOrder, Singles } from './singles.ts';
 
 const MAX_PORT = 65535;
 const MAX_SHOWN_LENGTH = 200;

@@ -2,12 +2,17 @@
  * A connection with one request at a time: the client's end of TCP, at the level of `api/net-wire.ts`. Unlike the
  * kernel's sockets, it drops segments that arrive out of order and relies on their retransmission.
  */
-import { MILLISECOND_US, NO_BYTES, SECOND_US, oncePer } from '../../../lib/base';
-import { HttpReader, type FailureReason, type NetPacket, type Segment } from '../../../api';
-import type { TrafficPlan } from './balancer';
-import type { Stream } from './stream';
-import type { Tally } from './tally';
-import type { Trail } from './trail';
+import { MILLISECOND_US, NO_BYTES, SECOND_US, oncePer } from '../../../lib/base/index.ts';
+import {
+  HttpReader,
+  type FailureReason,
+  type NetPacket,
+  type Segment,
+} from '../../../api/index.ts';
+import type { TrafficPlan } from './balancer.ts';
+import type { Stream } from './stream.ts';
+import type { Tally } from './tally.ts';
+import type { Trail } from './trail.ts';
 
 /** Linux's first retransmission timeouts, for a SYN and for data. */
 const SYN_AGAIN_US = SECOND_US;

@@ -1,6 +1,6 @@
 /** The timeout and retries of the `chaos traffic` clients, for simulated and real clusters alike. */
-import { MAX_BACKOFF_US, type FailureReason, type TrafficTarget } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
+import { MAX_BACKOFF_US, type FailureReason, type TrafficTarget } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
 
 export const TIMEOUT_US = 2 * SECOND_US;
 

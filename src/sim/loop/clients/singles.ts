@@ -1,7 +1,12 @@
 /** The requests of `chaos traffic send`, each with its answer. */
-import { concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { HttpReader, TRIAL_LIMITS, type FailureReason, type SingleRequest } from '../../../api';
-import type { Exchange, Request } from './request';
+import { concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import {
+  HttpReader,
+  TRIAL_LIMITS,
+  type FailureReason,
+  type SingleRequest,
+} from '../../../api/index.ts';
+import type { Exchange, Request } from './request.ts';
 
 const MAX_KEPT = 100;
 const MAX_ANSWER_LENGTH = 4000;

@@ -1,10 +1,15 @@
 /** The requests to one target of `chaos traffic add`: their content, their schedule and their counts. */
-import { APP_HEADERS, STACK_AGENT, type TargetReport, type TrafficTarget } from '../../../api';
-import { NO_BYTES, RandomStream, SECOND_US, encodeUtf8 } from '../../../lib/base';
-import { MAX_RATE, type TrafficPlan } from './balancer';
-import type { Exchange, Request } from './request';
-import { TIMEOUT_US, clientSettings } from './retries';
-import { Tally } from './tally';
+import {
+  APP_HEADERS,
+  STACK_AGENT,
+  type TargetReport,
+  type TrafficTarget,
+} from '../../../api/index.ts';
+import { NO_BYTES, RandomStream, SECOND_US, encodeUtf8 } from '../../../lib/base/index.ts';
+import { MAX_RATE, type TrafficPlan } from './balancer.ts';
+import type { Exchange, Request } from './request.ts';
+import { TIMEOUT_US, clientSettings } from './retries.ts';
+import { Tally } from './tally.ts';
 
 const DEFAULT_RATE = 2;
 

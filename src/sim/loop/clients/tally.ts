@@ -1,9 +1,9 @@
 /** Request counts and times: totals, and a bounded history with one entry per second. */
-import { SECOND_US, deepFreeze, english } from '../../../lib/base';
-import { MAX_LATEST_REQUESTS, addToStreak, answerTimeOf } from '../../../api';
-import type { RequestEnding, RequestFailure, RequestPath } from '../../../api';
-import type { FailureStreak, RequestReport, RequestSecond } from '../../../api';
-import type { ClientSettings } from './retries';
+import { SECOND_US, deepFreeze, english } from '../../../lib/base/index.ts';
+import { MAX_LATEST_REQUESTS, addToStreak, answerTimeOf } from '../../../api/index.ts';
+import type { RequestEnding, RequestFailure, RequestPath } from '../../../api/index.ts';
+import type { FailureStreak, RequestReport, RequestSecond } from '../../../api/index.ts';
+import type { ClientSettings } from './retries.ts';
 
 const MAX_SECONDS = 300;
 const MAX_PATHS = 24;

@@ -2,8 +2,8 @@
  * The path of one request through the cluster, assembled from the routing steps that the nodes report, and an
  * explanation if the request fails.
  */
-import { english, memoized } from '../../../lib/base';
-import { dropText, withoutDigest } from '../../../api';
+import { english, memoized } from '../../../lib/base/index.ts';
+import { dropText, withoutDigest } from '../../../api/index.ts';
 import type {
   FailureReason,
   HopRecord,
@@ -11,7 +11,7 @@ import type {
   RequestFailure,
   RequestPath,
   RequestSpot,
-} from '../../../api';
+} from '../../../api/index.ts';
 
 /**
  * The name that is reported instead of an image when the server isn't in a container's network namespace, as

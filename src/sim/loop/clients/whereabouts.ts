@@ -1,9 +1,14 @@
 /** The whereabouts of the simulated clients' requests, for the picture. Nothing here affects a run. */
-import { TRAVEL_US, WAITING_US, spotAlong, waitingAmong } from '../../../api';
-import type { FailureReason, InFlightReport, RequestSpot, SentRequest } from '../../../api';
-import type { Lan } from '../lan';
-import type { NodeEntry } from '../node-table';
-import type { Request } from './request';
+import { TRAVEL_US, WAITING_US, spotAlong, waitingAmong } from '../../../api/index.ts';
+import type {
+  FailureReason,
+  InFlightReport,
+  RequestSpot,
+  SentRequest,
+} from '../../../api/index.ts';
+import type { Lan } from '../lan.ts';
+import type { NodeEntry } from '../node-table.ts';
+import type { Request } from './request.ts';
 
 /** The answered requests per second that are listed. */
 const SAMPLE_RATE = 20;

@@ -1,6 +1,6 @@
 /** The built-in failure demos. The build compiles them from the Markdown files in `content`. */
 import compiled from './compiled.json' with { type: 'json' };
-import type { Demo } from './demo';
+import type { Demo } from './demo.ts';
 
 export const DEMOS = compiled as readonly Demo[];
 

@@ -1,8 +1,8 @@
 /** The `chaos demo` command. */
-import { ChaosError } from '../chaos/words';
-import { DEMOS, demoNamed } from './catalog';
-import { scriptOf, type Demo } from './demo';
-import type { DemoPlayer } from './player';
+import { ChaosError } from '../chaos/words.ts';
+import { DEMOS, demoNamed } from './catalog.ts';
+import { scriptOf, type Demo } from './demo.ts';
+import type { DemoPlayer } from './player.ts';
 
 const USAGE = 'chaos demo [NAME | show NAME | stop]';
 /** The name given to any demo that isn't built in. */

@@ -1,6 +1,6 @@
 /** The services that demos have created, which are the only ones that a later demo may remove. */
-import type { LabView } from '../../conditions';
-import type { Step } from './script';
+import type { LabView } from '../../conditions/index.ts';
+import type { Step } from './script.ts';
 
 const CREATES = /\bservice create\b.*? --name[ =]['"]?([\w.-]+)/g;
 

@@ -1,7 +1,7 @@
 /** A failure demo, as compiled from its Markdown file (labs/demos/read-demo.ts). */
-import { isLarge } from '../../../api';
-import { versionNamed } from '../../../api/versions';
-import { startingWith } from '../scenario';
+import { isLarge } from '../../../api/index.ts';
+import { versionNamed } from '../../../api/versions/index.ts';
+import { startingWith } from '../scenario.ts';
 
 /** A line of the language in script.ts, and the line of the Markdown file that it came from. */
 export interface ScriptLine {

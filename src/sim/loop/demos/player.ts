@@ -2,10 +2,16 @@
  * The script driver for demos. It plays the beats in virtual time, and keeps a transcript. It belongs to the
  * cluster, so it continues when the node that requested it crashes. The simulation loop calls `next` at `dueAt`.
  */
-import { SECOND_US } from '../../../lib/base';
-import { isLarge, type DemoLine, type DemoRecord, type Input, type Output } from '../../../api';
-import { versionNamed } from '../../../api/versions';
-import { leaderOf, parseCondition, type LabView } from '../../conditions';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import {
+  isLarge,
+  type DemoLine,
+  type DemoRecord,
+  type Input,
+  type Output,
+} from '../../../api/index.ts';
+import { versionNamed } from '../../../api/versions/index.ts';
+import { leaderOf, parseCondition, type LabView } from '../../conditions/index.ts';
 import {
   answerWith,
   endsInPrompt,
@@ -17,10 +23,10 @@ import {
   shellName,
   stripControls,
   TIMING,
-} from '../../script';
-import type { Answer, Effect, Shell } from '../../script';
-import { FIRST_DERIVED } from '../agenda';
-import { DemoServices } from './demo-services';
+} from '../../script/index.ts';
+import type { Answer, Effect, Shell } from '../../script/index.ts';
+import { FIRST_DERIVED } from '../agenda.ts';
+import { DemoServices } from './demo-services.ts';
 import {
   castRoles,
   formSteps,
@@ -28,8 +34,8 @@ import {
   removalSteps,
   restoreSteps,
   type ClusterNow,
-} from './prepare';
-import { castAction, castText, parseDemoScript, type Cast, type Step } from './script';
+} from './prepare.ts';
+import { castAction, castText, parseDemoScript, type Cast, type Step } from './script.ts';
 
 /** What the simulation loop must do for the demo's current step. */
 export type Act =

@@ -3,9 +3,9 @@
  * the required number of managers. It uses commands that a person would type, and runs only those that are
  * needed.
  */
-import { isLarge, MAX_DEFAULT_SWARM_NODES } from '../../../api';
-import { tokenCommand, TOKENS, type Action } from '../../script';
-import type { ActionStep, Cast, Needs, Step } from './script';
+import { isLarge, MAX_DEFAULT_SWARM_NODES } from '../../../api/index.ts';
+import { tokenCommand, TOKENS, type Action } from '../../script/index.ts';
+import type { ActionStep, Cast, Needs, Step } from './script.ts';
 
 /** The current state of the cluster, as the simulation loop reports it to a failure demo. */
 export interface ClusterNow {

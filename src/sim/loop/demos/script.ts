@@ -10,11 +10,11 @@
  *   check no request failed       states a fact that must hold when the beat pauses
  *   # text                        ends the beat with this caption
  */
-import { isLarge, MAX_DETAILED_NODES, MAX_NODES } from '../../../api';
-import { versionNamed } from '../../../api/versions';
-import { parseCondition } from '../../conditions';
-import { parseScript, type Action } from '../../script';
-import { ChaosError } from '../chaos/words';
+import { isLarge, MAX_DETAILED_NODES, MAX_NODES } from '../../../api/index.ts';
+import { versionNamed } from '../../../api/versions/index.ts';
+import { parseCondition } from '../../conditions/index.ts';
+import { parseScript, type Action } from '../../script/index.ts';
+import { ChaosError } from '../chaos/words.ts';
 
 export interface ActionStep {
   readonly kind: 'action';

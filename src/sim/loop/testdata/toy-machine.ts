@@ -2,8 +2,8 @@
  * A minimal node for testing virtual time, the network and src/host. It greets random peers at random intervals,
  * replies to a greeting after a disk write, echoes terminal input, and runs three "programs".
  */
-import { RandomStream, TimeQueue, deepClone, encodeUtf8 } from '../../../lib/base';
-import type { Input, Machine, MachineConfig, NodeScreen, Output } from '../../../api';
+import { RandomStream, TimeQueue, deepClone, encodeUtf8 } from '../../../lib/base/index.ts';
+import type { Input, Machine, MachineConfig, NodeScreen, Output } from '../../../api/index.ts';
 
 interface ToyTimer {
   readonly kind: 'greet' | 'exit' | 'tick';

@@ -1,8 +1,8 @@
 /** The contents of a transaction that the swarm made by itself: its tasks by state, or else its first record. */
-import type { EntryChange, NodeRole, SwarmWrite } from '../../../api';
-import { oncePer } from '../../../lib/base';
-import type { Proposal, StoreChange } from '../../../cluster/swarm';
-import { clientWrite } from './client-writes';
+import type { EntryChange, NodeRole, SwarmWrite } from '../../../api/index.ts';
+import { oncePer } from '../../../lib/base/index.ts';
+import type { Proposal, StoreChange } from '../../../cluster/swarm/index.ts';
+import { clientWrite } from './client-writes.ts';
 
 /** The fields of a swarm store object, of any type, that are needed to summarize a change to it. */
 interface Named {

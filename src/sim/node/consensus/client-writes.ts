@@ -1,6 +1,6 @@
 /** The meaning of a client's write to the swarm's store, from the record before and after it. */
-import { withoutDigest, type ClientWrite, type Node, type Service } from '../../../api';
-import type { StoreChange } from '../../../cluster/swarm';
+import { withoutDigest, type ClientWrite, type Node, type Service } from '../../../api/index.ts';
+import type { StoreChange } from '../../../cluster/swarm/index.ts';
 
 /** Settings that only say how an update is carried out. */
 const POLICY = /^(Update|Rollback)Config\b/;

@@ -3,7 +3,12 @@
  * `manager/state/raft/storage`). It is part of the node's disk, so it survives power-off and holds only
  * writes that were acknowledged as durable. Differs: one unencrypted record instead of files.
  */
-import { EMPTY_SNAPSHOT, type Entry, type HardState, type Snapshot } from '../../../cluster/raft'; // deferred
+import {
+  EMPTY_SNAPSHOT,
+  type Entry,
+  type HardState,
+  type Snapshot,
+} from '../../../cluster/raft/index.ts'; // deferred
 
 export interface StoredLog {
   readonly raftId: string;

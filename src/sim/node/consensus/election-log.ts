@@ -1,7 +1,7 @@
 /** Changes of a role or the leader: the lines that etcd's Raft library logs, and the records for stories. */
-import type { RaftNode } from '../../../cluster/raft';
-import type { Runtime } from '../../../lib/base';
-import { recordStep } from './raft-steps';
+import type { RaftNode } from '../../../cluster/raft/index.ts';
+import type { Runtime } from '../../../lib/base/index.ts';
+import { recordStep } from './raft-steps.ts';
 
 const MODULE = Object.freeze({ module: 'raft' });
 

@@ -2,10 +2,10 @@
  * The contents of entries in the swarm's Raft log (swarmkit `api.InternalRaftRequest` and the context of its
  * membership changes), and the line that the page shows for each.
  */
-import type { EntryChange, RaftLogEntry } from '../../../api';
-import type { ConfChange, Entry } from '../../../cluster/raft';
-import type { ConsensusMember, StoreChange } from '../../../cluster/swarm';
-import { aboutChanges } from './about-changes';
+import type { EntryChange, RaftLogEntry } from '../../../api/index.ts';
+import type { ConfChange, Entry } from '../../../cluster/raft/index.ts';
+import type { ConsensusMember, StoreChange } from '../../../cluster/swarm/index.ts';
+import { aboutChanges } from './about-changes.ts';
 
 /** A store transaction. */
 export interface CommandData {

@@ -2,20 +2,20 @@
  * Creates a manager's Raft log on this node's disk, for each way a manager can start (swarmkit `raft.go`
  * JoinAndStart, `storage.go` loadAndStart).
  */
-import type { Runtime } from '../../../lib/base';
-import type { ConfChange, Entry } from '../../../cluster/raft';
+import type { Runtime } from '../../../lib/base/index.ts';
+import type { ConfChange, Entry } from '../../../cluster/raft/index.ts';
 import type {
   Consensus,
   ConsensusFactory,
   ConsensusMember,
   ConsensusOwner,
   ConsensusStart,
-} from '../../../cluster/swarm';
-import type { RaftDisk } from './disk';
-import type { MembershipContext, SnapshotData } from './entries';
-import type { ConsensusPorts, RaftWire } from './ports';
-import { RaftConsensus } from './raft-consensus'; // deferred
-import { newRaftId } from './raft-id';
+} from '../../../cluster/swarm/index.ts';
+import type { RaftDisk } from './disk.ts';
+import type { MembershipContext, SnapshotData } from './entries.ts';
+import type { ConsensusPorts, RaftWire } from './ports.ts';
+import { RaftConsensus } from './raft-consensus.ts'; // deferred
+import { newRaftId } from './raft-id.ts';
 
 export class RaftConsensusFactory implements ConsensusFactory {
   /** The most recently created Raft log, so that injected faults can reach it. */

@@ -3,9 +3,9 @@
  * ProcessRaftMessage, two-second timeout), and a joining manager before making it a member (`raft.go` Join,
  * five-second timeout). Attempts to reconnect to a peer use the same check.
  */
-import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
-import { rpcRefusal, refusedConnection, rpcText } from '../../../cluster/swarm';
-import type { ConsensusPorts, HealthPurpose } from './ports';
+import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base/index.ts';
+import { rpcRefusal, refusedConnection, rpcText } from '../../../cluster/swarm/index.ts';
+import type { ConsensusPorts, HealthPurpose } from './ports.ts';
 
 const VOTE_TIMEOUT_US = 2_000_000;
 const JOIN_TIMEOUT_US = 5_000_000;

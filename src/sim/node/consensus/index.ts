@@ -1,3 +1,3 @@
-export * from './disk';
-export * from './factory';
-export type { ConsensusPorts, RaftWire } from './ports';
+export * from './disk.ts';
+export * from './factory.ts';
+export type { ConsensusPorts, RaftWire } from './ports.ts';

@@ -1,5 +1,5 @@
 /** Display labels and wire sizes of Raft messages. */
-import type { RaftMessage } from '../../../cluster/raft';
+import type { RaftMessage } from '../../../cluster/raft/index.ts';
 
 export function messageLabel(message: RaftMessage): string {
   const last = message.entries.at(-1);

@@ -2,7 +2,7 @@
  * A member that has lost entries which it had acknowledged, as after a restore from an older copy. The Raft state
  * machine itself tolerates this, for the experiments that erase disks.
  */
-import type { RaftMessage, RaftNode } from '../../../cluster/raft';
+import type { RaftMessage, RaftNode } from '../../../cluster/raft/index.ts';
 
 type Core = RaftNode['core'];
 

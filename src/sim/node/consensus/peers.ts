@@ -8,7 +8,7 @@
  * Differs: the real transport gets a response to each call. Here no responses are sent, which halves the number
  * of messages; any message from the peer counts as a response.
  */
-import type { ConsensusMember } from '../../../cluster/swarm';
+import type { ConsensusMember } from '../../../cluster/swarm/index.ts';
 
 /** The timeout for sending a message to a peer (swarmkit's `SendTimeout`). */
 export const SEND_TIMEOUT_US = 2_000_000;

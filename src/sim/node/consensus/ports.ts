@@ -2,8 +2,8 @@
  * The interface through which a manager's Raft log reaches the network and the disk, and the types of the
  * messages it sends.
  */
-import type { RaftMessage } from '../../../cluster/raft';
-import type { ConsensusMember, ConsensusReply } from '../../../cluster/swarm';
+import type { RaftMessage } from '../../../cluster/raft/index.ts';
+import type { ConsensusMember, ConsensusReply } from '../../../cluster/swarm/index.ts';
 
 /** The Raft log's interface to the outside; node/ implements it. */
 export interface ConsensusPorts {

@@ -6,8 +6,8 @@
  * Each round of processing follows swarmkit's order: save to disk, send messages, apply entries. While a save
  * is in progress the state machine accepts messages, but the next round waits.
  */
-import type { RaftScreen } from '../../../api';
-import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
+import type { RaftScreen } from '../../../api/index.ts';
+import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base/index.ts';
 import {
   RaftNode,
   type ConfChange,
@@ -16,7 +16,7 @@ import {
   type RaftMessage,
   type Ready,
   type Snapshot,
-} from '../../../cluster/raft';
+} from '../../../cluster/raft/index.ts';
 import type {
   Consensus,
   ConsensusMember,
@@ -26,20 +26,25 @@ import type {
   SnapshotSettings,
   Proposal,
   StoreChange,
-} from '../../../cluster/swarm';
-import { snapshotBytes, writeBytes, type RaftDisk } from './disk';
-import { commandOf, type CommandData, type MembershipContext, type SnapshotData } from './entries';
-import { HealthChecks } from './health';
-import { messageBytes, messageLabel } from './labels';
-import { lostEntriesPanic, rejectsAcknowledged } from './lost-entries';
-import { Peers, lanAddressOf } from './peers';
-import type { ConsensusPorts, HealthPurpose, RaftWire } from './ports';
-import { newRaftId } from './raft-id';
-import { recordStep, recordVote, recordWrites } from './raft-steps';
-import { electionTimer, raftScreen } from './screen';
-import { Strangers } from './strangers';
-import { ElectionLog } from './election-log';
-import { proposedChange } from './about-changes';
+} from '../../../cluster/swarm/index.ts';
+import { snapshotBytes, writeBytes, type RaftDisk } from './disk.ts';
+import {
+  commandOf,
+  type CommandData,
+  type MembershipContext,
+  type SnapshotData,
+} from './entries.ts';
+import { HealthChecks } from './health.ts';
+import { messageBytes, messageLabel } from './labels.ts';
+import { lostEntriesPanic, rejectsAcknowledged } from './lost-entries.ts';
+import { Peers, lanAddressOf } from './peers.ts';
+import type { ConsensusPorts, HealthPurpose, RaftWire } from './ports.ts';
+import { newRaftId } from './raft-id.ts';
+import { recordStep, recordVote, recordWrites } from './raft-steps.ts';
+import { electionTimer, raftScreen } from './screen.ts';
+import { Strangers } from './strangers.ts';
+import { ElectionLog } from './election-log.ts';
+import { proposedChange } from './about-changes.ts';
 
 const TICK_US = 1_000_000;
 /** After this many ticks without a leader, requests fail instead of waiting (swarmkit `lostQuorumTimeout`). */

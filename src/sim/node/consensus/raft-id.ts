@@ -1,5 +1,5 @@
 /** The IDs of Raft members. */
-import type { Runtime } from '../../../lib/base';
+import type { Runtime } from '../../../lib/base/index.ts';
 
 /** Generates a random positive 63-bit number, in hexadecimal as the daemon's log prints it. */
 export function newRaftId(runtime: Runtime): string {

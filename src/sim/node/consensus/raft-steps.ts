@@ -1,9 +1,9 @@
 /** Records of a manager's votes and of its part in clients' writes, for stories. */
-import type { ProtocolRecord, ProtocolStep, VoteRefusal } from '../../../api';
-import type { Entry, RaftMessage, RaftNode, Ready } from '../../../cluster/raft';
-import type { Runtime } from '../../../lib/base';
-import { commandOf } from './entries';
-import { lanAddressOf, type Peers } from './peers';
+import type { ProtocolRecord, ProtocolStep, VoteRefusal } from '../../../api/index.ts';
+import type { Entry, RaftMessage, RaftNode, Ready } from '../../../cluster/raft/index.ts';
+import type { Runtime } from '../../../lib/base/index.ts';
+import { commandOf } from './entries.ts';
+import { lanAddressOf, type Peers } from './peers.ts';
 
 type Core = RaftNode['core'];
 

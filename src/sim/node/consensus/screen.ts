@@ -1,9 +1,9 @@
 /** A read-only view of a manager's Raft state for the page. */
-import type { TimerDescription } from '../../../lib/base';
-import type { RaftLogEntry, RaftScreen } from '../../../api';
-import type { Entry, RaftNode } from '../../../cluster/raft';
-import type { ConsensusMemberState } from '../../../cluster/swarm';
-import { describeEntry } from './entries';
+import type { TimerDescription } from '../../../lib/base/index.ts';
+import type { RaftLogEntry, RaftScreen } from '../../../api/index.ts';
+import type { Entry, RaftNode } from '../../../cluster/raft/index.ts';
+import type { ConsensusMemberState } from '../../../cluster/swarm/index.ts';
+import { describeEntry } from './entries.ts';
 
 const LOG_LINES = 50;
 

@@ -3,10 +3,10 @@
  * them but has no address to reply to, so it asks a peer (swarmkit `manager/state/raft/transport`
  * sendUnknownMessage, resolvePeer; the peer answers `ResolveAddress`).
  */
-import type { RaftMessage } from '../../../cluster/raft';
-import type { ConsensusPorts, RaftWire } from './ports';
-import { lanAddressOf, type Peers } from './peers';
-import { messageBytes, messageLabel } from './labels';
+import type { RaftMessage } from '../../../cluster/raft/index.ts';
+import type { ConsensusPorts, RaftWire } from './ports.ts';
+import { lanAddressOf, type Peers } from './peers.ts';
+import { messageBytes, messageLabel } from './labels.ts';
 
 export class Strangers {
   /**

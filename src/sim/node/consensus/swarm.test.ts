@@ -1,8 +1,8 @@
 /** Tests of whole swarms on real Raft logs: init, join, services, loss of leader and quorum. */
 import { describe, expect, test } from 'vitest';
-import type { Node, Service, Task } from '../../../api';
-import { deepClone } from '../../../lib/base';
-import { TestLan } from './test-lan';
+import type { Node, Service, Task } from '../../../api/index.ts';
+import { deepClone } from '../../../lib/base/index.ts';
+import { TestLan } from './test-lan.ts';
 
 function nodes(lan: TestLan, at = 1): string[] {
   return (lan.call(at, 'GET', '/nodes').value as Node[]).map((node) => {

@@ -2,8 +2,14 @@
  * Test harness with the swarm components of a few nodes on a small LAN: real logs, managers and agents on an
  * engine that starts everything instantly. No kernel, no gossip.
  */
-import { ApiCall, jsonRequest, type ApiHead, type NodeDescription, type Task } from '../../../api';
-import { Runtime, TimeQueue, decodeUtf8, type Wakeable } from '../../../lib/base';
+import {
+  ApiCall,
+  jsonRequest,
+  type ApiHead,
+  type NodeDescription,
+  type Task,
+} from '../../../api/index.ts';
+import { Runtime, TimeQueue, decodeUtf8, type Wakeable } from '../../../lib/base/index.ts';
 import {
   SwarmDisk,
   SwarmNode,
@@ -11,10 +17,10 @@ import {
   type ExecutorEvent,
   type SwarmHost,
   type SwarmTransport,
-} from '../../../cluster/swarm';
-import { RaftDisk } from './disk';
-import { RaftConsensusFactory } from './factory';
-import type { ConsensusPorts } from './ports';
+} from '../../../cluster/swarm/index.ts';
+import { RaftDisk } from './disk.ts';
+import { RaftConsensusFactory } from './factory.ts';
+import type { ConsensusPorts } from './ports.ts';
 
 const DELAY_US = 300;
 const PERSIST_US = 2_000;

@@ -11,12 +11,12 @@ import {
   makeEngineFolders,
   readHostFile,
   isContentDeleted,
-} from '../../../docker/engine';
-import { CONTAINERD_STORE, releaseOf, valueIn } from '../../../api/versions';
-import { encodeUtf8 } from '../../../lib/base';
-import { attempt, type Kernel } from '../../../linux/kernel';
-import type { Disk } from '../disk';
-import { writeHostFile } from '../host-files';
+} from '../../../docker/engine/index.ts';
+import { CONTAINERD_STORE, releaseOf, valueIn } from '../../../api/versions/index.ts';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { attempt, type Kernel } from '../../../linux/kernel/index.ts';
+import type { Disk } from '../disk.ts';
+import { writeHostFile } from '../host-files.ts';
 
 const ID_FILE = '/network/files/local-kv.db';
 

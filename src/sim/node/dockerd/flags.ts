@@ -1,7 +1,7 @@
 /** dockerd's command line, converted to the keys and values of daemon.json. Errors use pflag's wording. */
-import { recordOf } from '../../../lib/base';
-import { parseListenHost } from '../socket/daemon-config';
-import { DAEMON_OPTIONS, type DaemonOption } from './options';
+import { recordOf } from '../../../lib/base/index.ts';
+import { parseListenHost } from '../socket/daemon-config.ts';
+import { DAEMON_OPTIONS, type DaemonOption } from './options.ts';
 
 const NO_ARGUMENTS =
   '"dockerd" accepts no argument(s).\nSee \'dockerd --help\'.\n\n' +

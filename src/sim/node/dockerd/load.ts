@@ -1,13 +1,18 @@
 /** The daemon's settings, merged from its flags and daemon.json (moby `daemon/config/config.go`). */
-import { english } from '../../../lib/base';
-import { readHostFile, type DaemonSettings } from '../../../docker/engine';
-import type { Runtime } from '../../../lib/base';
-import { decodeWholeJson, isJsonFailure, shapeValue, type Shape } from '../../../lib/go-compat';
-import { attempt, SysError, type Kernel } from '../../../linux/kernel';
-import { CONFIG_FILE } from '../socket/daemon-config';
-import { parseDaemonFlags } from './flags';
-import { DAEMON_OPTIONS, type DaemonOption } from './options';
-import { parseErrors, settingsErrors } from './validate';
+import { english } from '../../../lib/base/index.ts';
+import { readHostFile, type DaemonSettings } from '../../../docker/engine/index.ts';
+import type { Runtime } from '../../../lib/base/index.ts';
+import {
+  decodeWholeJson,
+  isJsonFailure,
+  shapeValue,
+  type Shape,
+} from '../../../lib/go-compat/index.ts';
+import { attempt, SysError, type Kernel } from '../../../linux/kernel/index.ts';
+import { CONFIG_FILE } from '../socket/daemon-config.ts';
+import { parseDaemonFlags } from './flags.ts';
+import { DAEMON_OPTIONS, type DaemonOption } from './options.ts';
+import { parseErrors, settingsErrors } from './validate.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { Runtime } from '../../../lib/base';
-import { parseDaemonFlags } from './flags';
-import { raiseNotices } from './load';
-import { DAEMON_OPTIONS } from './options';
+import { Runtime } from '../../../lib/base/index.ts';
+import { parseDaemonFlags } from './flags.ts';
+import { raiseNotices } from './load.ts';
+import { DAEMON_OPTIONS } from './options.ts';
 
 function noticesOf(key: string, value: unknown) {
   const runtime = new Runtime(1, 'node1');

@@ -1,7 +1,7 @@
 /**
  * Every key of daemon.json, with its dockerd flag and how far Drydock simulates it (moby `cmd/dockerd/config.go`).
  */
-import { wordTable, english } from '../../../lib/base';
+import { wordTable, english } from '../../../lib/base/index.ts';
 
 export interface DaemonOption {
   readonly type:

@@ -1,8 +1,8 @@
 /** dockerd's response to SIGUSR1 (moby `daemon/debugtrap_unix.go`). Differs: the file lists no goroutines. */
-import { encodeUtf8, english } from '../../../lib/base';
-import { formatTime } from '../../../lib/go-compat';
-import { attempt, SysError, type Kernel } from '../../../linux/kernel';
-import { writeHostFile } from '../host-files';
+import { encodeUtf8, english } from '../../../lib/base/index.ts';
+import { formatTime } from '../../../lib/go-compat/index.ts';
+import { attempt, SysError, type Kernel } from '../../../linux/kernel/index.ts';
+import { writeHostFile } from '../host-files.ts';
 
 const CONTENT = "Drydock's dockerd isn't a Go program, so it has no goroutines to list.\n";
 

@@ -1,7 +1,7 @@
 /** The unit file of docker.service and its drop-ins, as systemd reads them (systemd.service(5)). */
-import { readHostFile } from '../../../docker/engine';
-import { matchPath } from '../../../lib/go-compat';
-import { attempt, SysError, type Kernel } from '../../../linux/kernel';
+import { readHostFile } from '../../../docker/engine/index.ts';
+import { matchPath } from '../../../lib/go-compat/index.ts';
+import { attempt, SysError, type Kernel } from '../../../linux/kernel/index.ts';
 
 const PACKAGED = '/lib/systemd/system/docker.service';
 const OVERRIDE = '/etc/systemd/system/docker.service';

@@ -1,11 +1,11 @@
 /** Checks of the daemon's settings, with dockerd's error messages. */
-import { compareVersions } from '../../../api';
-import { API, MINIMUM_API_SOURCES, valueIn, type Release } from '../../../api/versions';
-import { logConfigOf, validateLogging, type DaemonSettings } from '../../../docker/engine';
-import { parseRamSize } from '../../../lib/go-compat';
-import { parseCidr } from '../../../linux/kernel';
-import { LOG_LEVELS } from '../journal';
-import { CONFIG_FILE } from '../socket/daemon-config';
+import { compareVersions } from '../../../api/index.ts';
+import { API, MINIMUM_API_SOURCES, valueIn, type Release } from '../../../api/versions/index.ts';
+import { logConfigOf, validateLogging, type DaemonSettings } from '../../../docker/engine/index.ts';
+import { parseRamSize } from '../../../lib/go-compat/index.ts';
+import { parseCidr } from '../../../linux/kernel/index.ts';
+import { LOG_LEVELS } from '../journal.ts';
+import { CONFIG_FILE } from '../socket/daemon-config.ts';
 
 /** Yields an error for each invalid setting, for `dockerd --validate` and reloads (moby `config.Validate`). */
 export function* settingsErrors(settings: DaemonSettings): Generator<string, void> {

@@ -3,20 +3,20 @@
  * analysis is static: commands are recognized by their first words, and files that a command creates are
  * unknown.
  */
-import { english, isShell } from '../../../lib/base';
-import { COMPILES, limitOfNpmProgram } from '../../../guests';
-import type { BuildLimit, BuildLimitsQuestion } from '../../../api';
+import { english, isShell } from '../../../lib/base/index.ts';
+import { COMPILES, limitOfNpmProgram } from '../../../guests/index.ts';
+import type { BuildLimit, BuildLimitsQuestion } from '../../../api/index.ts';
 import {
   stagesAhead,
   downloadIn,
   publicHost,
   type Engine,
   type StageAhead,
-} from '../../../docker/engine';
-import { commandsOfScript } from '../../../linux/tools';
-import { fileNamed, installedBy, projectOf, type Texts } from './installs';
-import { limitOfProgram, notSimulated, type ProgramLimit } from './programs';
-import { joinPath } from '../../../lib/go-compat';
+} from '../../../docker/engine/index.ts';
+import { commandsOfScript } from '../../../linux/tools/index.ts';
+import { fileNamed, installedBy, projectOf, type Texts } from './installs.ts';
+import { limitOfProgram, notSimulated, type ProgramLimit } from './programs.ts';
+import { joinPath } from '../../../lib/go-compat/index.ts';
 
 type Instruction = StageAhead['instructions'][number];
 type Lines = BuildLimit['lines'];

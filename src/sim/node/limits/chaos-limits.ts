@@ -10,10 +10,16 @@ import {
   hasComposeFile,
   reportProject,
   reportText,
-} from '../../../docker/cli';
-import { SysError, sys, type Program, type Sys, type ProcessStart } from '../../../linux/kernel';
-import { LIMITS } from './list';
-import { joinPath } from '../../../lib/go-compat';
+} from '../../../docker/cli/index.ts';
+import {
+  SysError,
+  sys,
+  type Program,
+  type Sys,
+  type ProcessStart,
+} from '../../../linux/kernel/index.ts';
+import { LIMITS } from './list.ts';
+import { joinPath } from '../../../lib/go-compat/index.ts';
 
 const WIDTH_MAX = 100;
 const NARROWEST = 40;

@@ -1,5 +1,5 @@
 /** The packages that a Dockerfile command installs, as far as the command line shows. */
-import { compareText } from '../../../lib/go-compat';
+import { compareText } from '../../../lib/go-compat/index.ts';
 import {
   isNodePackageByName,
   modulesIn,
@@ -7,8 +7,8 @@ import {
   pythonPackageAhead,
   limitOfNpmProgram,
   tomlList,
-} from '../../../guests';
-import { limitOfProgram } from './programs';
+} from '../../../guests/index.ts';
+import { limitOfProgram } from './programs.ts';
 
 export interface Installed {
   /** Packages that the simulator doesn't know, which make the install command fail. */

@@ -1,9 +1,9 @@
 /** Limitations of simulated programs, looked up by the name of the program that an executable runs. */
-import { english } from '../../../lib/base';
-import type { Verdict } from '../../../api';
-import { ABSENT_TOOLS } from '../../../linux/tools';
-import { STAND_INS } from '../../../guests';
-import { programs } from '../programs';
+import { english } from '../../../lib/base/index.ts';
+import type { Verdict } from '../../../api/index.ts';
+import { ABSENT_TOOLS } from '../../../linux/tools/index.ts';
+import { STAND_INS } from '../../../guests/index.ts';
+import { programs } from '../programs.ts';
 
 export interface ProgramLimit {
   /** Describes the limitation. */

@@ -1,8 +1,8 @@
 /** The daemon's endpoint for asking which parts of a Dockerfile will not work here (api/build-limits.ts). */
-import { decodeUtf8 } from '../../../lib/base';
-import { BUILD_LIMITS, type ApiCall, type BuildLimitsQuestion } from '../../../api';
-import type { Engine } from '../../../docker/engine';
-import { buildLimits } from './build-limits'; // deferred
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { BUILD_LIMITS, type ApiCall, type BuildLimitsQuestion } from '../../../api/index.ts';
+import type { Engine } from '../../../docker/engine/index.ts';
+import { buildLimits } from './build-limits.ts'; // deferred
 
 type Texts = Readonly<Record<string, string>>;
 

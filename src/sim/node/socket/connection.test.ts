@@ -1,8 +1,8 @@
 /** Tests of the headers and framing that dockerd's HTTP server adds to a response. */
 import { expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { WaitQueue } from '../../../linux/kernel';
-import { Connection, type ConnectionHost, type Wire } from './connection';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { WaitQueue } from '../../../linux/kernel/index.ts';
+import { Connection, type ConnectionHost, type Wire } from './connection.ts';
 
 const DATE = 'Date: Tue, 05 Mar 2024 06:07:08 GMT';
 const HOST = {

@@ -11,16 +11,22 @@ import {
   parseHead,
   type ApiHead,
   type ApiSink,
-} from '../../../api';
-import { NO_BYTES, concatBytes, encodeUtf8, type Runtime, type Wakeable } from '../../../lib/base';
-import { TlsServer, type ServerTls } from '../../../lib/pki'; // deferred
+} from '../../../api/index.ts';
+import {
+  NO_BYTES,
+  concatBytes,
+  encodeUtf8,
+  type Runtime,
+  type Wakeable,
+} from '../../../lib/base/index.ts';
+import { TlsServer, type ServerTls } from '../../../lib/pki/index.ts'; // deferred
 import {
   attempt,
   SysError,
   type WaitQueue,
   type Waiter,
   type WallClock,
-} from '../../../linux/kernel';
+} from '../../../linux/kernel/index.ts';
 
 /** The socket operations that a connection needs. */
 export interface Wire {

@@ -1,5 +1,5 @@
 /** The daemon's settings for its API sockets. */
-import type { DaemonSettings } from '../../../docker/engine';
+import type { DaemonSettings } from '../../../docker/engine/index.ts';
 
 /** The daemon's default listen address. */
 const DEFAULT_HOST = 'unix:///var/run/docker.sock';

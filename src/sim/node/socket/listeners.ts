@@ -3,8 +3,8 @@
  * loadListeners). Differs: real Docker delays startup by some seconds to draw attention to listening on TCP
  * without TLS; this daemon does not.
  */
-import type { ApiCall } from '../../../api';
-import type { Runtime, Wakeable } from '../../../lib/base';
+import type { ApiCall } from '../../../api/index.ts';
+import type { Runtime, Wakeable } from '../../../lib/base/index.ts';
 import {
   attempt,
   closeUnix,
@@ -16,11 +16,11 @@ import {
   UnixListener,
   type Waiter,
   type WallClock,
-} from '../../../linux/kernel';
-import type { ServerTls } from '../../../lib/pki';
-import { Connection, type ConnectionHost } from './connection'; // deferred
-import { loadTls } from './server-tls';
-import { parseListenHost, type DaemonConfig } from './daemon-config';
+} from '../../../linux/kernel/index.ts';
+import type { ServerTls } from '../../../lib/pki/index.ts';
+import { Connection, type ConnectionHost } from './connection.ts'; // deferred
+import { loadTls } from './server-tls.ts';
+import { parseListenHost, type DaemonConfig } from './daemon-config.ts';
 
 /** The group of /var/run/docker.sock, as in the node's /etc/group. */
 const DOCKER_GID = 103;

@@ -2,9 +2,9 @@
  * The Prometheus metrics that dockerd serves at `metrics-addr` (moby `daemon/metrics.go`). Differs: no
  * metrics for durations, builds or the process itself.
  */
-import type { ApiCall } from '../../../api';
-import type { Engine } from '../../../docker/engine';
-import type { ApiHandler } from './listeners';
+import type { ApiCall } from '../../../api/index.ts';
+import type { Engine } from '../../../docker/engine/index.ts';
+import type { ApiHandler } from './listeners.ts';
 
 type Metric = readonly [name: string, help: string, values: Readonly<Record<string, number>>];
 

@@ -1,8 +1,13 @@
 /** The daemon's certificate, key and CA, read at startup (docker/go-connections tlsconfig.Server). */
-import { readHostFile } from '../../../docker/engine';
-import { attempt, SysError, type Kernel } from '../../../linux/kernel';
-import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki'; // deferred
-import type { TlsFiles } from './daemon-config';
+import { readHostFile } from '../../../docker/engine/index.ts';
+import { attempt, SysError, type Kernel } from '../../../linux/kernel/index.ts';
+import {
+  readCertificates,
+  readPrivateKey,
+  samePublicKey,
+  type ServerTls,
+} from '../../../lib/pki/index.ts'; // deferred
+import type { TlsFiles } from './daemon-config.ts';
 
 function isThere(kernel: Kernel, path: string): boolean {
   return path !== '' && !(attempt(() => kernel.find(path)) instanceof SysError);

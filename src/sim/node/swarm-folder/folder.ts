@@ -3,14 +3,27 @@
  * state in files. The Raft log and the tasks change too often to be written each time, so their files are
  * brought up to date when a process looks one up, and when the daemon stops.
  */
-import { SWARM_FILES, type SwarmFile } from '../../../api';
-import { encodeUtf8, equalBytes, NO_BYTES } from '../../../lib/base';
-import { attempt, removeTree, SysError, type Inode, type Kernel } from '../../../linux/kernel';
-import { certificateFiles, stateFiles, type SwarmDisk } from '../../../cluster/swarm';
-import type { RaftDisk } from '../consensus';
-import { fill, readHostBytes, removeHostTree, writeHostFile } from '../host-files';
-import { sealOf, snapshotBytes, snapshotName, WAL_NAME, walBytes, type Seal } from './raft-files';
-import { packRecords } from './records';
+import { SWARM_FILES, type SwarmFile } from '../../../api/index.ts';
+import { encodeUtf8, equalBytes, NO_BYTES } from '../../../lib/base/index.ts';
+import {
+  attempt,
+  removeTree,
+  SysError,
+  type Inode,
+  type Kernel,
+} from '../../../linux/kernel/index.ts';
+import { certificateFiles, stateFiles, type SwarmDisk } from '../../../cluster/swarm/index.ts';
+import type { RaftDisk } from '../consensus/index.ts';
+import { fill, readHostBytes, removeHostTree, writeHostFile } from '../host-files.ts';
+import {
+  sealOf,
+  snapshotBytes,
+  snapshotName,
+  WAL_NAME,
+  walBytes,
+  type Seal,
+} from './raft-files.ts';
+import { packRecords } from './records.ts';
 
 export const WAL_PATH = `${SWARM_FILES.wal}/${WAL_NAME}`;
 const PUBLIC: readonly SwarmFile[] = ['certificate', 'root', 'tasks'];

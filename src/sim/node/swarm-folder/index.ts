@@ -1,1 +1,1 @@
-export { loadSwarmFolder, noteSwarmFault, swarmFolderOf } from './load';
+export { loadSwarmFolder, noteSwarmFault, swarmFolderOf } from './load.ts';

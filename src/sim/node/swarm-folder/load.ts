@@ -2,10 +2,10 @@
  * The reading of the swarm folder when the daemon starts, in Docker's order (moby `daemon/cluster/cluster.go`,
  * swarmkit `node/node.go`). `e2e/recordings/swarm-folder` has the effect of each missing or damaged file.
  */
-import { SWARM_FILES, type SwarmFile, type SwarmFileFault } from '../../../api';
-import { releaseOf } from '../../../api/versions';
-import { decodeUtf8 } from '../../../lib/base';
-import { attempt } from '../../../linux/kernel';
+import { SWARM_FILES, type SwarmFile, type SwarmFileFault } from '../../../api/index.ts';
+import { releaseOf } from '../../../api/versions/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { attempt } from '../../../linux/kernel/index.ts';
 import {
   authoritiesOf,
   clusterIdOf,
@@ -17,11 +17,11 @@ import {
   type IdentityFiles,
   type NodeIdentity,
   type StoredTask,
-} from '../../../cluster/swarm';
-import type { System } from '../system';
-import { readContents, SwarmFolder, WAL_PATH, type Contents } from './folder';
-import { RAFT_FAILED, readRaftFiles } from './raft-files';
-import { unpackRecords } from './records';
+} from '../../../cluster/swarm/index.ts';
+import type { System } from '../system.ts';
+import { readContents, SwarmFolder, WAL_PATH, type Contents } from './folder.ts';
+import { RAFT_FAILED, readRaftFiles } from './raft-files.ts';
+import { unpackRecords } from './records.ts';
 
 const TEXT_FILES = ['settings', 'managers', 'certificate', 'key', 'root'] as const;
 

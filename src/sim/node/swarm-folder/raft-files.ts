@@ -2,12 +2,17 @@
  * A manager's Raft log as files (swarmkit `manager/state/raft/storage`, `walwrap.go`). Differs: the log is always
  * one segment, which includes the snapshot in place of the entries before it.
  */
-import type { SwarmFileFault } from '../../../api';
-import { LOCATES_WAL_DAMAGE, valueIn, type Release } from '../../../api/versions';
-import type { Entry, HardState, Snapshot } from '../../../cluster/raft';
-import { authoritiesOf, clusterIdOf, raftKeyOf, type NodeIdentity } from '../../../cluster/swarm';
-import type { StoredLog } from '../consensus';
-import { packRecords, readRecords, unpackRecords, type Damage } from './records';
+import type { SwarmFileFault } from '../../../api/index.ts';
+import { LOCATES_WAL_DAMAGE, valueIn, type Release } from '../../../api/versions/index.ts';
+import type { Entry, HardState, Snapshot } from '../../../cluster/raft/index.ts';
+import {
+  authoritiesOf,
+  clusterIdOf,
+  raftKeyOf,
+  type NodeIdentity,
+} from '../../../cluster/swarm/index.ts';
+import type { StoredLog } from '../consensus/index.ts';
+import { packRecords, readRecords, unpackRecords, type Damage } from './records.ts';
 
 export const WAL_NAME = '0000000000000000-0000000000000000.wal';
 export const RAFT_FAILED = "manager stopped: can't initialize raft node: ";

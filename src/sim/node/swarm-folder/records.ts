@@ -3,7 +3,14 @@
  * etcd's write-ahead log. Differs: a record is compressed JSON instead of an encrypted protocol buffer.
  */
 import { deflateSync, inflateSync } from 'fflate';
-import { concatBytes, crc32, decodeUtf8, encodeUtf8, fromJson, toJson } from '../../../lib/base';
+import {
+  concatBytes,
+  crc32,
+  decodeUtf8,
+  encodeUtf8,
+  fromJson,
+  toJson,
+} from '../../../lib/base/index.ts';
 
 /** The length, its complement and the checksum. */
 const HEAD_BYTES = 12;

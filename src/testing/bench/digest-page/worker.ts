@@ -2,10 +2,10 @@
  * The worker of the digest benchmark page: processes layers as `workers/cluster.ts` does when a node creates
  * them.
  */
-import { layersLab } from '../../../docker/engine';
-import type { WorkerScope } from '../../../host/fleet/node-worker';
-import { WebHasher } from '../../../host/fleet/web-hash';
-import { treeOf } from '../layer-tree';
+import { layersLab } from '../../../docker/engine/index.ts';
+import type { WorkerScope } from '../../../host/fleet/node-worker.ts';
+import { WebHasher } from '../../../host/fleet/web-hash.ts';
+import { treeOf } from '../layer-tree.ts';
 
 const scope = globalThis as unknown as WorkerScope;
 const web = new WebHasher(

@@ -1,6 +1,6 @@
 /** The page's heap during a long run with traffic, at normal speed. DRYDOCK_MINUTES sets the run's length. */
-import { effort, type Row } from '../row';
-import { enter, serveTraffic, visit } from './scenes';
+import { effort, type Row } from '../row.ts';
+import { enter, serveTraffic, visit } from './scenes.ts';
 
 const MINUTES = Number(process.env['DRYDOCK_MINUTES'] ?? 6);
 const PARTS = 6;

@@ -1,8 +1,8 @@
 /** The scenes of the slow-laptop benchmark, each in a new page at the size of a school laptop's window. */
 import { chromium, type Browser, type CDPSession, type Page } from '@playwright/test';
-import { serveSlowly } from '../../slow-site';
-import { builtPage, launchOptions } from '../browser';
-import { effort } from '../row';
+import { serveSlowly } from '../../slow-site.ts';
+import { builtPage, launchOptions } from '../browser.ts';
+import { effort } from '../row.ts';
 
 const pause = (page: Page, seconds: number) => page.waitForTimeout(effort(seconds * 1000, 300));
 

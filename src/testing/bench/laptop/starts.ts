@@ -3,8 +3,8 @@
  * a learner for a card.
  */
 import type { Page } from '@playwright/test';
-import { effort, spread, type Row } from '../row';
-import { enter, visit } from './scenes';
+import { effort, spread, type Row } from '../row.ts';
+import { enter, visit } from './scenes.ts';
 
 const ROUNDS = effort(3);
 /** The time that a speaker spends on each moment, or a reader on a page. */

@@ -1,10 +1,10 @@
 /** How long input waits, and how old the picture is, while Chromium slows the page's thread. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { isAboutLoad } from '../../../model/scene/load';
-import { DEMOS } from '../../../sim/loop';
-import { effort, median, type Row } from '../row';
-import { SCENES, visit } from './scenes';
+import { isAboutLoad } from '../../../model/scene/load.ts';
+import { DEMOS } from '../../../sim/loop/index.ts';
+import { effort, median, type Row } from '../row.ts';
+import { SCENES, visit } from './scenes.ts';
 
 const FROZEN_MS = 20_000;
 

@@ -1,7 +1,7 @@
 /** The browser's work at full speed, beside that for the built page in the folder that DRYDOCK_BASELINE names. */
-import { framesPerSecond } from '../frames';
-import { effort, type Row } from '../row';
-import { SCENES, visit } from './scenes';
+import { framesPerSecond } from '../frames.ts';
+import { effort, type Row } from '../row.ts';
+import { SCENES, visit } from './scenes.ts';
 
 const MEASURE_MS = effort(45_000, 300);
 

@@ -2,10 +2,10 @@
  * Benchmark of the CPU cost of a virtual second as a swarm grows: gossip by node count, and the leader's
  * components by task count. The cost should grow at most linearly with the number of nodes or tasks.
  */
-import { SECOND_US } from '../../../lib/base';
-import { Crowd } from '../../../cluster/gossip';
-import { FakeCluster } from '../../../cluster/swarm/scenarios/fake-cluster';
-import { effort, cpuSeconds, type Measurement, type Row } from '../row';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { Crowd } from '../../../cluster/gossip/index.ts';
+import { FakeCluster } from '../../../cluster/swarm/scenarios/fake-cluster.ts';
+import { effort, cpuSeconds, type Measurement, type Row } from '../row.ts';
 
 const NODES = [10, 100, 1000];
 const TASKS = [100, 1000, 10_000];

@@ -6,8 +6,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RaftGroup, entriesPerCpuSecond } from '../raft-loop';
-import { effort, spread, type Measurement, type Row } from '../row';
+import { RaftGroup, entriesPerCpuSecond } from '../raft-loop.ts';
+import { effort, spread, type Measurement, type Row } from '../row.ts';
 
 const ROUNDS = effort(5);
 /** The folder where Debian installs the sources of Go packages. */

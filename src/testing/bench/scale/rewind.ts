@@ -1,9 +1,9 @@
 /** The time to rewind within an hour's run of seven nodes, and the memory of that run over a virtual day. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { createHost } from '../../../host/create';
-import { SECOND_US } from '../../../lib/base';
-import { effort, spread, type Measurement, type Row } from '../row';
+import { createHost } from '../../../host/create.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { effort, spread, type Measurement, type Row } from '../row.ts';
 
 const MINUTE_US = 60 * SECOND_US;
 const MINUTES = effort(60, 2);

@@ -1,8 +1,8 @@
 /** Benchmark of the page with a large cluster on screen: its frame rate and keystroke echo. */
 import { chromium, type Page } from '@playwright/test';
-import { launchOptions, servePage } from '../browser';
-import { echoMs, framesPerSecond } from '../frames';
-import { effort, median, spread, type Row } from '../row';
+import { launchOptions, servePage } from '../browser.ts';
+import { echoMs, framesPerSecond } from '../frames.ts';
+import { effort, median, spread, type Row } from '../row.ts';
 
 const NODES = effort(1000, 60);
 const ROUNDS = effort(3);

@@ -1,5 +1,5 @@
 /** `drydock serve` as a child process that reports its CPU time and peak memory whenever the parent asks. */
-import { serve } from '../../../bin/serve/main';
+import { serve } from '../../../bin/serve/main.ts';
 
 const cpuSeconds = () => {
   const { user, system } = process.cpuUsage();

@@ -3,9 +3,9 @@
  * compared with the built page in the folder that DRYDOCK_BASELINE names, in alternating visits.
  */
 import type { BrowserContext } from '@playwright/test';
-import { serveSlowly } from '../../slow-site';
-import { builtPage, withProfile } from '../browser';
-import { effort, spread, type Measurement, type Row } from '../row';
+import { serveSlowly } from '../../slow-site.ts';
+import { builtPage, withProfile } from '../browser.ts';
+import { effort, spread, type Measurement, type Row } from '../row.ts';
 
 const ROUNDS = effort(5);
 const BITS_PER_SECOND = 10_000_000;

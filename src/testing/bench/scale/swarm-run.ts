@@ -3,8 +3,8 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { effort } from '../row';
-import { bundle } from './bundle';
+import { effort } from '../row.ts';
+import { bundle } from './bundle.ts';
 
 export const PHASES = ['load', 'form', 'deploy', 'idle', 'requests', 'heal'] as const;
 export type Phase = (typeof PHASES)[number];

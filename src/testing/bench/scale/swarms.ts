@@ -1,7 +1,7 @@
 /** The CPU time and memory of whole swarms, by size. */
-import { MAX_NODES } from '../../../api';
-import { effort, spread, type Measurement, type Row } from '../row';
-import { PHASES, runSwarm, type Phase, type SwarmRun } from './swarm-run';
+import { MAX_NODES } from '../../../api/index.ts';
+import { effort, spread, type Measurement, type Row } from '../row.ts';
+import { PHASES, runSwarm, type Phase, type SwarmRun } from './swarm-run.ts';
 
 const ROUNDS = effort(3);
 const measured = new Map<number, readonly SwarmRun[]>();

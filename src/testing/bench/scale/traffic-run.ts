@@ -1,9 +1,9 @@
 /** A program that measures steady `chaos traffic` through the routing mesh of three nodes to three nginx tasks. */
-import { sumOfCounts } from '../../../api';
-import { InlineCluster } from '../../../host/inline';
-import { SECOND_US } from '../../../lib/base';
-import { run } from '../cluster';
-import { cpuSeconds, effort } from '../row';
+import { sumOfCounts } from '../../../api/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { run } from '../cluster.ts';
+import { cpuSeconds, effort } from '../row.ts';
 
 /** The warm-up time before measuring. The conntrack tables grow for two minutes before any entries expire. */
 const WARM_UP_US = effort(120) * SECOND_US;

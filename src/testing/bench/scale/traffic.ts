@@ -1,7 +1,7 @@
 /** Benchmark of steady traffic. It has its own process, so that no other benchmark's garbage counts toward it. */
 import { execFileSync } from 'node:child_process';
-import { IS_QUICK, spread, type Row } from '../row';
-import { bundle } from './bundle';
+import { IS_QUICK, spread, type Row } from '../row.ts';
+import { bundle } from './bundle.ts';
 
 export async function measureTraffic(): Promise<Row[]> {
   const args = [await bundle('traffic-run'), ...(IS_QUICK ? ['--quick'] : [])];

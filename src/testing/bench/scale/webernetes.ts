@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'vite';
-import { effort, spread, type Measurement, type Row } from '../row';
-import type { SwarmRun } from './swarm-run';
-import { runsOf } from './swarms';
+import { effort, spread, type Measurement, type Row } from '../row.ts';
+import type { SwarmRun } from './swarm-run.ts';
+import { runsOf } from './swarms.ts';
 
 const FOLDER = process.env['DRYDOCK_WEBERNETES'] ?? join(homedir(), '.cache', 'drydock-webernetes');
 const PACKAGE = '@ngrok/webernetes';

@@ -1,7 +1,7 @@
 /** Commands that people type in a Compose project's folder. */
-import type { RandomStream } from '../../../lib/base';
-import { dockerCommands, type Group } from '../../../docker/cli';
-import { withFlags } from '../plausible';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import { dockerCommands, type Group } from '../../../docker/cli/index.ts';
+import { withFlags } from '../plausible.ts';
 
 type Line = readonly string[];
 

@@ -1,5 +1,5 @@
 /** Random Compose projects: a few realistic services, and the same file after an edit. */
-import type { RandomStream } from '../../../lib/base';
+import type { RandomStream } from '../../../lib/base/index.ts';
 
 /** The possible definitions of each service, by name. Only `job` exits or restarts on its own. */
 const SERVICES: Readonly<Record<string, readonly string[]>> = {

@@ -5,10 +5,10 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { RandomStream } from '../../../lib/base';
-import { listen } from '../../../bin/serve/listen';
-import { find, pluginOf } from '../found';
-import { Lockstep } from '../lockstep';
+import { RandomStream } from '../../../lib/base/index.ts';
+import { listen } from '../../../bin/serve/listen.ts';
+import { find, pluginOf } from '../found.ts';
+import { Lockstep } from '../lockstep.ts';
 import {
   callClient,
   environmentIn,
@@ -16,11 +16,11 @@ import {
   writeFiles,
   type Answer,
   type Reference,
-} from '../real-client';
-import { NODE, typedIn, type SharedFolder } from '../scene';
-import { typedMachine, type TypedRound, type TypedStep } from '../typed';
-import { composeLine } from './lines';
-import { SERVICE_NAMES, projectOf } from './projects';
+} from '../real-client.ts';
+import { NODE, typedIn, type SharedFolder } from '../scene.ts';
+import { typedMachine, type TypedRound, type TypedStep } from '../typed.ts';
+import { composeLine } from './lines.ts';
+import { SERVICE_NAMES, projectOf } from './projects.ts';
 
 /** Number of commands per session. */
 export const SESSION = 12;

@@ -1,6 +1,6 @@
 /** Checkers that compare the simulated BuildKit's results with those recorded for a Dockerfile test case. */
-import type { Image } from '../../../docker/engine';
-import { differences, steady, takeApart } from './buildkit-output';
+import type { Image } from '../../../docker/engine/index.ts';
+import { differences, steady, takeApart } from './buildkit-output.ts';
 import {
   configFacts,
   differ,
@@ -10,10 +10,10 @@ import {
   type CacheStep,
   type DockerfileCase,
   type Head,
-} from './checkers';
-import { screenOf } from './screen';
-import { IdNumbers } from './texts';
-import { DockerfileWorld } from './world';
+} from './checkers.ts';
+import { screenOf } from './screen.ts';
+import { IdNumbers } from './texts.ts';
+import { DockerfileWorld } from './world.ts';
 
 const DIGIT_TAR = { 't.tar': { tar: { 'in.txt': 'in\n' } } } as const;
 

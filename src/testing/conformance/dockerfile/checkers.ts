@@ -1,8 +1,8 @@
 /** One checker for each kind of Dockerfile case: runs the case and returns the differences. */
-import type { Image } from '../../../docker/engine';
-import type { Excuses } from '../known-differences';
-import { IdNumbers, firstDifference, numberSums, sameOutput, simulatedText } from './texts';
-import { DockerfileWorld, type CaseFiles } from './world';
+import type { Image } from '../../../docker/engine/index.ts';
+import type { Excuses } from '../known-differences.ts';
+import { IdNumbers, firstDifference, numberSums, sameOutput, simulatedText } from './texts.ts';
+import { DockerfileWorld, type CaseFiles } from './world.ts';
 
 export interface DockerfileCase {
   readonly id: string;

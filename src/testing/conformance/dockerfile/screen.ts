@@ -1,6 +1,6 @@
 /** The final screen of a build on a 120x40 terminal. */
 import headless from '@xterm/headless';
-import type { DockerfileWorld } from './world';
+import type { DockerfileWorld } from './world.ts';
 
 export function screenOf(
   world: DockerfileWorld,

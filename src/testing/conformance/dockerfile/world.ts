@@ -3,9 +3,9 @@
  * /root/e. Every case gets a clone of the same node.
  */
 import { gzipSync } from 'node:zlib';
-import { SECOND_US } from '../../../lib/base';
-import type { Image } from '../../../docker/engine';
-import { InlineCluster } from '../../../host/inline';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { Image } from '../../../docker/engine/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
 
 /** A file in a test case; null means that the file must not exist. */
 export type CaseFile =

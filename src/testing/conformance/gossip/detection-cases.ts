@@ -2,7 +2,7 @@
  * Failure detection cases: how soon a dead member is probed, by any member and by one observer, and what
  * probing costs.
  */
-import { RandomStream, Runtime } from '../../../lib/base';
+import { RandomStream, Runtime } from '../../../lib/base/index.ts';
 import {
   Crowd,
   LAN_CONFIG,
@@ -13,9 +13,9 @@ import {
   type GossipMessage,
   type GossipTransport,
   type MemberDelegate,
-} from '../../../cluster/gossip';
-import { checkDigits, checkMean, checkPercentile, type GossipCase } from './case';
-import type { LossRecord } from './formula-cases';
+} from '../../../cluster/gossip/index.ts';
+import { checkDigits, checkMean, checkPercentile, type GossipCase } from './case.ts';
+import type { LossRecord } from './formula-cases.ts';
 
 const PERIOD_US = LAN_CONFIG.probeIntervalUs;
 const SAMPLES = 4000;

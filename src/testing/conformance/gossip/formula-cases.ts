@@ -9,8 +9,8 @@ import {
   retransmitLimit,
   suspicionMinUs,
   suspicionTimeoutUs,
-} from '../../../cluster/gossip';
-import { checkDigits, checkExact, type GossipCase } from './case';
+} from '../../../cluster/gossip/index.ts';
+import { checkDigits, checkExact, type GossipCase } from './case.ts';
 
 const MS = 1000;
 

@@ -2,8 +2,13 @@
  * Conformance cases for how fast a gossip message spreads. The reference data counts rounds, so all simulated
  * members start together and one gossip tick is one round. Probes and full state syncs are disabled.
  */
-import { Crowd, LAN_CONFIG, retransmitLimit, type GossipConfig } from '../../../cluster/gossip';
-import { checkMean, checkPercentile, percentile, type GossipCase } from './case';
+import {
+  Crowd,
+  LAN_CONFIG,
+  retransmitLimit,
+  type GossipConfig,
+} from '../../../cluster/gossip/index.ts';
+import { checkMean, checkPercentile, percentile, type GossipCase } from './case.ts';
 
 interface Spread {
   readonly mean: number;

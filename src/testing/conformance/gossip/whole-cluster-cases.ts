@@ -8,9 +8,9 @@ import {
   PLAIN_SWIM,
   type CrowdEvent,
   type GossipConfig,
-} from '../../../cluster/gossip';
-import { checker, median } from '../timing/checker';
-import { mean, percentile, type GossipCase } from './case';
+} from '../../../cluster/gossip/index.ts';
+import { checker, median } from '../timing/checker.ts';
+import { mean, percentile, type GossipCase } from './case.ts';
 
 const SECOND = 1_000_000;
 const SEEDS = 24;

@@ -3,8 +3,8 @@
  * times differ from run to run; names, types, modes, owners, sizes, links, contents and times taken from
  * archives must not.
  */
-import { layersLab } from '../../../docker/engine';
-import { LayersWorld, type Context, type RecordedEntry } from './world';
+import { layersLab } from '../../../docker/engine/index.ts';
+import { LayersWorld, type Context, type RecordedEntry } from './world.ts';
 
 export interface RecordedImage {
   readonly history: readonly { readonly CreatedBy: string; readonly Comment: string }[];

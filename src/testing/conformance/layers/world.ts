@@ -4,10 +4,10 @@
  * the same size.
  */
 import { gzipSync } from 'node:zlib';
-import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../api';
-import { layersLab, type TarEntry } from '../../../docker/engine';
-import { elfHeader } from '../../../linux/kernel';
-import { Driver, type ExecResult } from '../driver';
+import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../api/index.ts';
+import { layersLab, type TarEntry } from '../../../docker/engine/index.ts';
+import { elfHeader } from '../../../linux/kernel/index.ts';
+import { Driver, type ExecResult } from '../driver.ts';
 
 export interface RecordedEntry {
   readonly name: string;

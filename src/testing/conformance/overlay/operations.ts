@@ -1,6 +1,6 @@
 /** Runs one trace operation as system calls of a simulated process whose root is the union filesystem. */
-import { encodeUtf8 } from '../../../lib/base';
-import type { UnionFs } from '../../../docker/engine';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import type { UnionFs } from '../../../docker/engine/index.ts';
 import {
   SysError,
   find,
@@ -9,9 +9,9 @@ import {
   type Inode,
   type Sys,
   type Walker,
-} from '../../../linux/kernel';
-import { octal, shownBytes } from './notation';
-import { bytesOf, type TraceOp, type TraceResult } from './trace';
+} from '../../../linux/kernel/index.ts';
+import { octal, shownBytes } from './notation.ts';
+import { bytesOf, type TraceOp, type TraceResult } from './trace.ts';
 
 export class Operations {
   private readonly handles = new Map<number | string, number>();

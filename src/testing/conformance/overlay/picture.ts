@@ -1,7 +1,7 @@
 /** The merged view and the upper directory of a union filesystem, as a trace lists them. */
-import type { UnionFs, UnionInode, UpperNode } from '../../../docker/engine';
-import { octal, shownBytes } from './notation';
-import type { TraceEntry } from './trace';
+import type { UnionFs, UnionInode, UpperNode } from '../../../docker/engine/index.ts';
+import { octal, shownBytes } from './notation.ts';
+import type { TraceEntry } from './trace.ts';
 
 interface Node {
   readonly path: string;

@@ -1,5 +1,5 @@
 /** The format of the overlayfs traces, and conversion of a trace's layers to the engine's trees. */
-import type { LayerNode } from '../../../docker/engine';
+import type { LayerNode } from '../../../docker/engine/index.ts';
 
 export interface TraceEntry {
   readonly path: string;

@@ -1,8 +1,8 @@
 /** Test runner for the recordings in one folder of `e2e/recordings`. Each file becomes a test. */
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { sample } from '../../sample';
-import { play, recordingsOf } from '../recordings';
+import { sample } from '../../sample.ts';
+import { play, recordingsOf } from '../recordings.ts';
 
 /** The largest file takes minutes on a busy machine. */
 const PATIENCE = { timeout: 1_800_000 };

@@ -1,11 +1,11 @@
 /**
  * Timing scenarios for lost nodes, leaders and quorum: topics 3, 6, 7 and 12 in e2e/recordings/timing/README.md.
  */
-import type { Task } from '../../../api';
-import type { ExecRun } from '../../../host/inline';
-import { FIVE_MANAGERS, named, ONE_MANAGER, THREE_MANAGERS } from './scenario';
-import type { Base, Scenario } from './scenario';
-import { World, type Figures } from './world';
+import type { Task } from '../../../api/index.ts';
+import type { ExecRun } from '../../../host/inline/index.ts';
+import { FIVE_MANAGERS, named, ONE_MANAGER, THREE_MANAGERS } from './scenario.ts';
+import type { Base, Scenario } from './scenario.ts';
+import { World, type Figures } from './world.ts';
 
 export type FailureMode = 'kill' | 'link' | 'leave' | 'term' | 'stop';
 

@@ -3,11 +3,11 @@
  * resolves to on another node, and how soon gossip detects a lost node. As in the recordings, names are queried
  * at 127.0.0.11 in a container on node4. The run time of a resolver program is excluded.
  */
-import type { Task } from '../../../api';
-import type { Flight } from '../../../sim/loop';
-import { lose, type FailureMode } from './fault-scenarios';
-import { named, type Base, type Scenario } from './scenario';
-import type { Figures, World } from './world';
+import type { Task } from '../../../api/index.ts';
+import type { Flight } from '../../../sim/loop/index.ts';
+import { lose, type FailureMode } from './fault-scenarios.ts';
+import { named, type Base, type Scenario } from './scenario.ts';
+import type { Figures, World } from './world.ts';
 
 const FOUR: Base = { managers: 1, workers: 3 };
 const OVERLAY = 'docker network create -d overlay --attachable';

@@ -1,9 +1,9 @@
 /**
  * Timing scenarios for a swarm that loses its quorum and regains it: topic 7 in e2e/recordings/timing/README.md.
  */
-import type { ExecRun } from '../../../host/inline';
-import { named, THREE_MANAGERS, type Scenario } from './scenario';
-import type { Figures, World } from './world';
+import type { ExecRun } from '../../../host/inline/index.ts';
+import { named, THREE_MANAGERS, type Scenario } from './scenario.ts';
+import type { Figures, World } from './world.ts';
 
 const NO_LEADER = 'The swarm does not have a leader';
 const DEADLINE = 'context deadline exceeded';

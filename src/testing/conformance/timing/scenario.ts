@@ -1,5 +1,5 @@
 /** Timing scenarios: each runs once per seed and returns named measurements. */
-import type { Figures, World } from './world';
+import type { Figures, World } from './world.ts';
 
 /** The size of the swarm that a scenario starts with. */
 export interface Base {

@@ -2,8 +2,8 @@
  * Timing scenarios for forming a swarm, services, crashes, updates and availability: topics 1, 2, 4, 5 and 9 in
  * e2e/recordings/timing/README.md.
  */
-import { named, ONE_MANAGER, type Scenario } from './scenario';
-import type { Figures, World } from './world';
+import { named, ONE_MANAGER, type Scenario } from './scenario.ts';
+import type { Figures, World } from './world.ts';
 
 const RESTING = 'sh -c "trap \'\' TERM; while true; do sleep 1; done"';
 

@@ -3,10 +3,10 @@
  * is unreachable, the lowest-numbered nodes are the managers, and state is polled every 50 ms. Times are measured
  * from the last call to `mark`.
  */
-import type { NodeScreen, Node, Service, Task } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
-import { InlineCluster } from '../../../host/inline';
-import { DEFAULT_SCENARIO } from '../../../sim/loop';
+import type { NodeScreen, Node, Service, Task } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { DEFAULT_SCENARIO } from '../../../sim/loop/index.ts';
 
 const POLL_US = 50_000;
 /**

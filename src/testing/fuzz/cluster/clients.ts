@@ -8,10 +8,10 @@
  * as real Docker does, and then reports the version conflict caused by the first attempt. Such an operation
  * counts as unanswered.
  */
-import { encodeUtf8, toBase64, type RandomStream } from '../../../lib/base';
-import type { InlineCluster } from '../../../host/inline';
-import { ApiCollector, type CollectedResponse } from '../../../host/client/api-collector';
-import type { Cell, Effect, Operation } from '../../../labs/safety/linearizable';
+import { encodeUtf8, toBase64, type RandomStream } from '../../../lib/base/index.ts';
+import type { InlineCluster } from '../../../host/inline/index.ts';
+import { ApiCollector, type CollectedResponse } from '../../../host/client/api-collector.ts';
+import type { Cell, Effect, Operation } from '../../../labs/safety/linearizable.ts';
 
 const LABEL = 'fuzz.value';
 const PATIENCE_US = 25_000_000;

@@ -4,17 +4,24 @@
  * to its desired state. Then one node's swarm folder is damaged, and the node is cured. Finally
  * everything is removed, and nothing may be left.
  */
-import { encodeUtf8, RandomStream, SECOND_US, takeFaults } from '../../../lib/base';
-import { InlineCluster } from '../../../host/inline';
-import { Client } from './clients';
-import { Commands } from './commands';
-import { healAll, killLine, randomFault, randomRepair } from './faults';
-import { ERASE, KEEP_OLD_COPY, LIST_FILES, OLD_COPY, RELOAD, randomDamage } from './folder-faults';
-import { leaderOf, managerOf } from './inside';
-import { checkHistory, type Operation } from '../../../labs/safety/linearizable';
-import { RaftProperties } from './raft-properties';
-import { SwarmProperties } from './swarm-properties';
-import { Violation } from './violation';
+import { encodeUtf8, RandomStream, SECOND_US, takeFaults } from '../../../lib/base/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { Client } from './clients.ts';
+import { Commands } from './commands.ts';
+import { healAll, killLine, randomFault, randomRepair } from './faults.ts';
+import {
+  ERASE,
+  KEEP_OLD_COPY,
+  LIST_FILES,
+  OLD_COPY,
+  RELOAD,
+  randomDamage,
+} from './folder-faults.ts';
+import { leaderOf, managerOf } from './inside.ts';
+import { checkHistory, type Operation } from '../../../labs/safety/linearizable.ts';
+import { RaftProperties } from './raft-properties.ts';
+import { SwarmProperties } from './swarm-properties.ts';
+import { Violation } from './violation.ts';
 
 /** The swarm sizes that a fuzz run can start with, as [managers, workers]. */
 const SHAPES: readonly (readonly [number, number])[] = [

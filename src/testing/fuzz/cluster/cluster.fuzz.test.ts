@@ -3,9 +3,9 @@
  * bugs. `FUZZ_SEED` runs one seed.
  */
 import { expect, test } from 'vitest';
-import { sample } from '../../sample';
-import { ClusterRun, formShape, shapeOf, type FormedSwarm } from './cluster-run';
-import { MUTANTS } from './mutants';
+import { sample } from '../../sample.ts';
+import { ClusterRun, formShape, shapeOf, type FormedSwarm } from './cluster-run.ts';
+import { MUTANTS } from './mutants.ts';
 
 const only = process.env['FUZZ_SEED'];
 /**

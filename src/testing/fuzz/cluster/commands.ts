@@ -2,9 +2,9 @@
  * Random docker commands on random nodes, and a record of acknowledged writes: anything that a command
  * reported as created must exist at the end, unless its removal was requested.
  */
-import type { RandomStream } from '../../../lib/base';
-import type { ExecRun, InlineCluster } from '../../../host/inline';
-import { systemOf } from './inside';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import type { ExecRun, InlineCluster } from '../../../host/inline/index.ts';
+import { systemOf } from './inside.ts';
 
 const IMAGES = ['nginx:1.12', 'nginx:1.13', 'redis:7-alpine'];
 // These names contain a dash, so none can be mistaken for a prefix of an ID.

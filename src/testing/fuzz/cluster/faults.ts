@@ -1,7 +1,7 @@
 /** Random faults as chaos commands, and the commands that heal them. */
-import type { RandomStream } from '../../../lib/base';
-import type { InlineCluster } from '../../../host/inline';
-import { taskContainersOf } from './inside';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import type { InlineCluster } from '../../../host/inline/index.ts';
+import { taskContainersOf } from './inside.ts';
 
 type Line = (random: RandomStream, nodes: readonly string[]) => string;
 

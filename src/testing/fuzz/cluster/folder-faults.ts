@@ -1,6 +1,6 @@
 /** Faults in one node's swarm folder, and their documented cure. */
-import { SWARM_FILES } from '../../../api';
-import type { RandomStream } from '../../../lib/base';
+import { SWARM_FILES } from '../../../api/index.ts';
+import type { RandomStream } from '../../../lib/base/index.ts';
 
 const FOLDER = '/var/lib/docker/swarm';
 export const OLD_COPY = '/root/old';

@@ -2,9 +2,9 @@
  * The checkers' read-only access to node internals. This state has no public interface, because nothing in a
  * cluster may see it (the whole Raft log, the raw store, the allocator's records).
  */
-import type { InlineCluster } from '../../../host/inline';
-import type { Entry, RaftNode } from '../../../cluster/raft';
-import type { Store } from '../../../cluster/swarm';
+import type { InlineCluster } from '../../../host/inline/index.ts';
+import type { Entry, RaftNode } from '../../../cluster/raft/index.ts';
+import type { Store } from '../../../cluster/swarm/index.ts';
 
 const TASK_LABEL = 'com.docker.swarm.task.id';
 

@@ -1,5 +1,5 @@
 /** `npm run test:fuzz -- cluster --seeds A..B`: whole clusters under random faults, seed by seed. */
-import { ClusterRun, formShape, shapeOf, type FormedSwarm } from './cluster-run';
+import { ClusterRun, formShape, shapeOf, type FormedSwarm } from './cluster-run.ts';
 
 const SHOWN_LINES = 60;
 

@@ -2,8 +2,8 @@
  * Deliberate bugs that verify the checkers catch them. Each patches one method of a class in the running
  * cluster, reached through a live node, and can revert the patch.
  */
-import type { InlineCluster } from '../../../host/inline';
-import { leaderOf, managerOf } from './inside';
+import type { InlineCluster } from '../../../host/inline/index.ts';
+import { leaderOf, managerOf } from './inside.ts';
 
 export interface Mutant {
   readonly name: string;

@@ -3,11 +3,11 @@
  * passed to the checker of Raft's safety properties (labs/safety/raft-safety.ts). Managers that have applied the
  * same log entries must also have identical stores.
  */
-import type { InlineCluster } from '../../../host/inline';
-import { RaftSafety, type MemberView } from '../../../labs/safety/raft-safety';
-import type { Entry } from '../../../cluster/raft';
-import { entryText, managerOf, type ManagerInside } from './inside';
-import { Violation } from './violation';
+import type { InlineCluster } from '../../../host/inline/index.ts';
+import { RaftSafety, type MemberView } from '../../../labs/safety/raft-safety.ts';
+import type { Entry } from '../../../cluster/raft/index.ts';
+import { entryText, managerOf, type ManagerInside } from './inside.ts';
+import { Violation } from './violation.ts';
 
 export class RaftProperties {
   private readonly safety = new RaftSafety<Entry>(entryText, (property, detail) => {

@@ -4,7 +4,7 @@
  * allocated addresses and ports are exactly those in use, and once all services are removed nothing of them
  * remains on any node.
  */
-import type { InlineCluster } from '../../../host/inline';
+import type { InlineCluster } from '../../../host/inline/index.ts';
 import {
   leaderOf,
   systemOf,
@@ -13,8 +13,8 @@ import {
   type AllocatorInside,
   type ManagerInside,
   type WorkerInside,
-} from './inside';
-import { Violation } from './violation';
+} from './inside.ts';
+import { Violation } from './violation.ts';
 
 const STATES = ['new', 'pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting'];
 const isLive = (state: string) => STATES.includes(state) || state === 'running';

@@ -1,14 +1,14 @@
 /** A small fixed sample of `npm run test:fuzz -- contain`, and the deliberately injected faults. */
 import { expect, it } from 'vitest';
-import { RandomSource } from '../../../lib/base';
-import { sample } from '../../sample';
-import { KINDS } from './corpus';
-import { deepText } from './deep';
-import { formMachines, Machines } from './machines';
-import { foundIn } from './main';
-import { tryPlants } from './planted';
-import { batchOf, giveBatch } from './seeds';
-import { smallest } from './shrink';
+import { RandomSource } from '../../../lib/base/index.ts';
+import { sample } from '../../sample.ts';
+import { KINDS } from './corpus.ts';
+import { deepText } from './deep.ts';
+import { formMachines, Machines } from './machines.ts';
+import { foundIn } from './main.ts';
+import { tryPlants } from './planted.ts';
+import { batchOf, giveBatch } from './seeds.ts';
+import { smallest } from './shrink.ts';
 
 const SEED = 57;
 const TEXTS = 8;

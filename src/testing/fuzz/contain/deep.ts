@@ -4,8 +4,8 @@
  * test that each parser limits its own nesting depth, because the depth at which the JavaScript stack overflows
  * differs between browsers.
  */
-import type { RandomStream } from '../../../lib/base';
-import type { Kind } from './corpus';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import type { Kind } from './corpus.ts';
 
 const AWK = [
   '«(»1«)»',

@@ -3,9 +3,9 @@
  * containers that read the input, and one unrelated container. Afterward, everything except the containers
  * that read the input must be unchanged.
  */
-import { encodeUtf8, SECOND_US, takeFaults, type ContainedFault } from '../../../lib/base';
-import { InlineCluster } from '../../../host/inline';
-import type { Kind } from './corpus';
+import { encodeUtf8, SECOND_US, takeFaults, type ContainedFault } from '../../../lib/base/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import type { Kind } from './corpus.ts';
 
 /** The node that receives the fuzzed input. */
 const NODE = 'node2';

@@ -9,8 +9,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { formMachines, Machines } from './machines';
-import { BATCH, batchOf, giveBatch, type Batch, type Found } from './seeds';
+import { formMachines, Machines } from './machines.ts';
+import { BATCH, batchOf, giveBatch, type Batch, type Found } from './seeds.ts';
 
 const CHILD = fileURLToPath(new URL('child.ts', import.meta.url));
 const LOADER = new URL('../../../host/node/load-typescript.mjs', import.meta.url).href;

@@ -3,13 +3,13 @@
  * program, one in a request handler ends that request, and one in a kernel stops that node. The fuzzer must
  * detect each of them.
  */
-import type { ApiCall } from '../../../api';
-import { takeFaults } from '../../../lib/base';
-import { Engine } from '../../../docker/engine';
-import type { InlineCluster } from '../../../host/inline';
-import { Kernel, sys, type TerminalOptions } from '../../../linux/kernel';
-import { otherPrograms } from '../../../sim/node/other-programs';
-import { bystanders, formMachines } from './machines';
+import type { ApiCall } from '../../../api/index.ts';
+import { takeFaults } from '../../../lib/base/index.ts';
+import { Engine } from '../../../docker/engine/index.ts';
+import type { InlineCluster } from '../../../host/inline/index.ts';
+import { Kernel, sys, type TerminalOptions } from '../../../linux/kernel/index.ts';
+import { otherPrograms } from '../../../sim/node/other-programs.ts';
+import { bystanders, formMachines } from './machines.ts';
 
 const PLANTED = 'planted';
 /** The terminal width that triggers an injected fault. No fuzzed input uses this width. */

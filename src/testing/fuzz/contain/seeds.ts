@@ -2,11 +2,11 @@
  * Generation of the fuzz inputs for a random seed, in deterministic batches. Each batch holds one kind of
  * input.
  */
-import { RandomSource } from '../../../lib/base';
-import { KINDS, type Kind } from './corpus';
-import { Machines, type Finding } from './machines';
-import { smallest } from './shrink';
-import { randomText } from './texts';
+import { RandomSource } from '../../../lib/base/index.ts';
+import { KINDS, type Kind } from './corpus.ts';
+import { Machines, type Finding } from './machines.ts';
+import { smallest } from './shrink.ts';
+import { randomText } from './texts.ts';
 
 export const BATCH = 20;
 /** Number of attempts to shrink an input. */

@@ -2,10 +2,10 @@
  * Random inputs: realistic ones that are cut, duplicated, mixed, nested and sprinkled with troublesome
  * tokens.
  */
-import type { RandomStream } from '../../../lib/base';
-import { randomKeys } from '../keys';
-import { textsOf, type Kind } from './corpus';
-import { deepText } from './deep';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import { randomKeys } from '../keys.ts';
+import { textsOf, type Kind } from './corpus.ts';
+import { deepText } from './deep.ts';
 
 /**
  * Troublesome tokens, such as words that are special in the languages that the simulated programs are written

@@ -3,8 +3,8 @@
  * traversal, absolute links, device nodes, false sizes, truncation and wrong digests.
  */
 import { gzipSync } from 'fflate';
-import type { RandomStream } from '../../../lib/base';
-import type { LayerNode } from '../../../docker/engine';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import type { LayerNode } from '../../../docker/engine/index.ts';
 
 const PLAIN_NAMES = ['a', 'b', 'dir', 'x'.repeat(120), 'ü', ' ', '-'];
 const NAMES = [...PLAIN_NAMES, '.wh.a', '.wh..wh..opq'];

@@ -1,5 +1,5 @@
 /** Random Dockerfiles: meaningful fragments in an order that may make no sense. */
-import type { RandomStream } from '../../../lib/base';
+import type { RandomStream } from '../../../lib/base/index.ts';
 
 const WORDS = [
   'a',

@@ -1,8 +1,8 @@
 /** Random operations on a union filesystem over random layers. */
-import type { RandomStream } from '../../../lib/base';
-import { hostileLab, type UnionFs } from '../../../docker/engine';
-import type { FileSystem } from '../../../linux/kernel';
-import { bytesOf } from './archives';
+import type { RandomStream } from '../../../lib/base/index.ts';
+import { hostileLab, type UnionFs } from '../../../docker/engine/index.ts';
+import type { FileSystem } from '../../../linux/kernel/index.ts';
+import { bytesOf } from './archives.ts';
 
 type Inode = FileSystem['root'];
 const NAMES = ['a', 'b', 'dir', 'c', 'ü'];

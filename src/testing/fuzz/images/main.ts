@@ -3,12 +3,12 @@
  * modules that read them, without a cluster. Rejections must use real Docker's error messages. Any other
  * exception, a layer that does not read back as written, or a case that takes seconds is a failure.
  */
-import { RandomSource, Runtime, type RandomStream } from '../../../lib/base';
-import { hostileLab, UnionFs, type LayerNode } from '../../../docker/engine';
-import { Disk, WallClock } from '../../../linux/kernel';
-import { bytesOf, damaged, hostileTar, randomTree } from './archives';
-import { randomDockerfile } from './dockerfiles';
-import { someOperations } from './file-operations';
+import { RandomSource, Runtime, type RandomStream } from '../../../lib/base/index.ts';
+import { hostileLab, UnionFs, type LayerNode } from '../../../docker/engine/index.ts';
+import { Disk, WallClock } from '../../../linux/kernel/index.ts';
+import { bytesOf, damaged, hostileTar, randomTree } from './archives.ts';
+import { randomDockerfile } from './dockerfiles.ts';
+import { someOperations } from './file-operations.ts';
 
 const SLOW_MS = 3_000;
 const DISK_BYTES = 1 << 30;

@@ -1,10 +1,10 @@
 /** The comparison of `drydock try`'s verdicts and ranges with real engines. */
-import type { Prepared } from '../../../backend/cluster/prepare';
-import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
-import { CONTAINER_START_MS } from '../../../model/try/timing';
-import { judgeRequests, worstOf } from '../../../model/try/verdict';
-import { readScenarios, type Measurement } from './play';
-import { playReally, simulate } from './sides';
+import type { Prepared } from '../../../backend/cluster/prepare.ts';
+import { MILLISECOND_US, SECOND_US } from '../../../lib/base/index.ts';
+import { CONTAINER_START_MS } from '../../../model/try/timing.ts';
+import { judgeRequests, worstOf } from '../../../model/try/verdict.ts';
+import { readScenarios, type Measurement } from './play.ts';
+import { playReally, simulate } from './sides.ts';
 
 /** Counts don't show the order of a second's requests, so only whole seconds without an answer make an outage. */
 function verdictOf({ seconds }: Measurement) {

@@ -2,8 +2,8 @@
  * The player of scenarios.txt. It measures a failure under traffic in the same way on real and simulated nodes.
  */
 import { readFileSync } from 'node:fs';
-import { sumOfCounts, type RequestReport, type Service } from '../../../api';
-import type { Cluster } from '../../../backend/engine/screen';
+import { sumOfCounts, type RequestReport, type Service } from '../../../api/index.ts';
+import type { Cluster } from '../../../backend/engine/screen.ts';
 
 export interface Side {
   /** The time in seconds, on the clock of `requests`. */

@@ -1,12 +1,12 @@
 /** Measurements of the scenarios in the simulator and on real engines. */
 import { setTimeout } from 'node:timers/promises';
-import { jsonRequest } from '../../../api';
-import type { Prepared } from '../../../backend/cluster/prepare';
-import { ask } from '../../../backend/engine/exchange';
-import { InlineCluster } from '../../../host/inline';
-import { SECOND_US } from '../../../lib/base';
-import { makeCluster, shell } from '../test-cluster';
-import { Play, formSwarm, type Measurement, type Side } from './play';
+import { jsonRequest } from '../../../api/index.ts';
+import type { Prepared } from '../../../backend/cluster/prepare.ts';
+import { ask } from '../../../backend/engine/exchange.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { makeCluster, shell } from '../test-cluster.ts';
+import { Play, formSwarm, type Measurement, type Side } from './play.ts';
 
 const EPOCH = 1_795_470_000;
 const ANSWER_MS = 8000;

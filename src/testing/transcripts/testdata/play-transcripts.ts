@@ -2,8 +2,8 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readTranscript } from '../transcript';
-import { playTranscript } from '../play';
+import { readTranscript } from '../transcript.ts';
+import { playTranscript } from '../play.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../../e2e/transcripts');
 

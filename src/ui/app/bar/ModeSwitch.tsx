@@ -1,8 +1,8 @@
 /** The size and kind of the cluster and, with a backend, the switch between simulated and real engines. */
-import { form, formatNumber, language, localized, plural, t } from '../../../i18n';
-import { currentMode, host } from '../../state/cluster';
-import { useModel } from '../../state/cluster-store';
-import { changeMode, hasBackend, type Mode } from '../../state/mode';
+import { form, formatNumber, language, localized, plural, t } from '../../../i18n/index.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { changeMode, hasBackend, type Mode } from '../../state/mode.ts';
 
 const MODES: readonly (readonly [Mode, string, string])[] = localized(() => [
   [

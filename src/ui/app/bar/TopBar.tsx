@@ -1,21 +1,21 @@
 /** The top bar: the lab's title, the views, search, sharing and the main menu. */
-import { labText } from '../../../labs';
+import { labText } from '../../../labs/index.ts';
 import { Ellipsis, Search, Share2, Users } from 'lucide-react';
-import { t, translated } from '../../../i18n';
-import { MenuButton } from '../../kit/controls/Menu';
-import { isAssigned, useLab } from '../../lab-state/lab-store';
-import { Logo } from '../../runs/Logo';
-import { currentMode, host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { hostCan, PAGE_ACTIONS } from '../../state/page-actions';
-import { hasAssignments, setClass, setDesk, setShare, usePage } from '../../state/page-store';
-import { useIsCalm } from '../../state/screen-store';
-import { hasClass } from '../../state/mode';
-import { useHasGuide } from '../panes/Guide';
+import { t, translated } from '../../../i18n/index.ts';
+import { MenuButton } from '../../kit/controls/Menu.tsx';
+import { isAssigned, useLab } from '../../lab-state/lab-store.ts';
+import { Logo } from '../../runs/Logo.tsx';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { hostCan, PAGE_ACTIONS } from '../../state/page-actions.ts';
+import { hasAssignments, setClass, setDesk, setShare, usePage } from '../../state/page-store.ts';
+import { useIsCalm } from '../../state/screen-store.ts';
+import { hasClass } from '../../state/mode.ts';
+import { useHasGuide } from '../panes/Guide.tsx';
 import './bar.css';
-import { ModeSwitch } from './ModeSwitch';
-import { ViewBar } from '../../workspace/ViewBar';
-import { languageItems, TranslatorNote } from '../../kit/translation/LanguageMenu';
+import { ModeSwitch } from './ModeSwitch.tsx';
+import { ViewBar } from '../../workspace/ViewBar.tsx';
+import { languageItems, TranslatorNote } from '../../kit/translation/LanguageMenu.tsx';
 
 export function TopBar({ phone }: { readonly phone: boolean }) {
   const hasLabs = useCluster(() => host().can.own);

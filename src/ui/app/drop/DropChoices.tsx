@@ -1,8 +1,8 @@
 /** The choices in a drop's notice: adding the files that were held back, and replacing changed files. */
 import { useState } from 'react';
-import { formatNumber, localized, t } from '../../../i18n';
-import { groupBy } from '../../../model';
-import { setChosen, useDrop, type Held, type Loaded } from './drop-store';
+import { formatNumber, localized, t } from '../../../i18n/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import { setChosen, useDrop, type Held, type Loaded } from './drop-store.ts';
 
 /** A longer list starts closed, unless the project needs it. */
 const OPEN_MAX = { needed: Infinity, replaced: 12, private: 4, ignored: 4 };

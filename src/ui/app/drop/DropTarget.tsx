@@ -1,16 +1,16 @@
 /** Drag and drop onto the whole page, and the notice with the result. */
 import { X } from 'lucide-react';
 import { Suspense, lazy, useEffect } from 'react';
-import { rich } from '../../kit/language';
-import { t, translated } from '../../../i18n';
-import { usePage } from '../../state/page-store';
-import { frontTerminal } from '../../terminal/terminal-session';
+import { rich } from '../../kit/language.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { usePage } from '../../state/page-store.ts';
+import { frontTerminal } from '../../terminal/terminal-session.ts';
 import './archive.css';
-import { Withheld } from './DropChoices';
-import { frontNode, setDrop, useDrop } from './drop-store';
+import { Withheld } from './DropChoices.tsx';
+import { frontNode, setDrop, useDrop } from './drop-store.ts';
 
 const ProjectReport = lazy(async () => ({
-  default: (await import('./ProjectReport')).ProjectReport,
+  default: (await import('./ProjectReport.tsx')).ProjectReport,
 }));
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
@@ -34,7 +34,7 @@ function useDropping(): void {
       // The entries are only readable during the drop event.
       const entries = [...items!].flatMap((item) => item.webkitGetAsEntry() ?? []);
       const file = files[0];
-      void import('./take-drop').then(({ takeDrop }) =>
+      void import('./take-drop.ts').then(({ takeDrop }) =>
         takeDrop(file, entries, frontTerminal().id),
       );
     };

@@ -1,9 +1,9 @@
 /** The report on a dropped project: how each of its services will run. */
-import { rich } from '../../kit/language';
-import { t, translated } from '../../../i18n';
-import { VERDICTS, type ServiceReport } from '../../../api';
-import { AllowPlaceholders } from '../../terminal/AllowPlaceholders';
-import { ManualLink } from '../../kit/manual/ManualLink';
+import { rich } from '../../kit/language.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { VERDICTS, type ServiceReport } from '../../../api/index.ts';
+import { AllowPlaceholders } from '../../terminal/AllowPlaceholders.tsx';
+import { ManualLink } from '../../kit/manual/ManualLink.tsx';
 import './project-report.css';
 
 /** A reason may start with its file and line. */

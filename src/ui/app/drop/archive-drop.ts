@@ -2,14 +2,14 @@
  * Loads a dropped `docker save` archive or OCI layout on the active terminal's node, like `docker load`. The
  * engine validates the archive.
  */
-import { t } from '../../../i18n';
-import { decodeUtf8 } from '../../../lib/base';
-import { expectBytes } from '../../runs/way-back';
-import { MESSAGE_FILE_MB } from '../../../host';
-import { currentMode, host } from '../../state/cluster';
-import { aboutCluster } from '../../state/mode';
-import { setView } from '../../state/page-store';
-import { frontNode, setDrop } from './drop-store';
+import { t } from '../../../i18n/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { expectBytes } from '../../runs/way-back.ts';
+import { MESSAGE_FILE_MB } from '../../../host/index.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { aboutCluster } from '../../state/mode.ts';
+import { setView } from '../../state/page-store.ts';
+import { frontNode, setDrop } from './drop-store.ts';
 
 /** A browser tab can't hold more. */
 const MAX_BYTES = 1 << 30;
@@ -69,7 +69,7 @@ export async function loadArchive(file: File, hint: string): Promise<void> {
   }
   const text = lines.map((line) => (line.stream ?? '').trim()).join(' ');
   setDrop({ kind: 'loaded', text: `${node}: ${text || t`the archive contains no image`}` });
-  const { lookAtLoaded } = await import('../../views/layers/look-at-loaded');
+  const { lookAtLoaded } = await import('../../views/layers/look-at-loaded.ts');
   lookAtLoaded(node, text);
   setView('layers');
 }

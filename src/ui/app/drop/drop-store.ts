@@ -1,9 +1,9 @@
 /** The state of the latest drop, and the node that receives it. */
-import type { ServiceReport } from '../../../api';
+import type { ServiceReport } from '../../../api/index.ts';
 import { create } from 'zustand';
-import { currentModel } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
-import { useEditor } from '../../terminal/editor/editor-store';
+import { currentModel } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { useEditor } from '../../terminal/editor/editor-store.ts';
 
 /** A file, folder or value that a drop left out or replaced. A folder's path ends with a slash. */
 export interface Held {

@@ -1,9 +1,9 @@
 import { gzipSync, strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { bzip2, xz } from '../../../lib/base';
-import { writeTar } from '../../../lib/go-compat';
-import { packedLabs } from '../../guide/lab-editor/packed-labs';
-import { kindOf } from './file-kind';
+import { bzip2, xz } from '../../../lib/base/index.ts';
+import { writeTar } from '../../../lib/go-compat/index.ts';
+import { packedLabs } from '../../guide/lab-editor/packed-labs.ts';
+import { kindOf } from './file-kind.ts';
 
 type Files = Readonly<Record<string, string>>;
 

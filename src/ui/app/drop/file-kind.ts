@@ -1,11 +1,11 @@
 /** Detection of what a single dropped file is. Names say little: `.tgz` may be an image or an npm package. */
-import { decodeUtf8, toHex } from '../../../lib/base';
-import { plainArchive } from '../../../docker/content';
-import { isTar, readTar } from '../../../lib/go-compat';
-import { looksLikeProgress } from '../../guide/progress/progress-file';
-import { looksLikeRun } from '../../state/run/read-run';
-import { bytesOf } from '../../kit/dropped-files';
-import { readTextFile } from '../../../labs/files';
+import { decodeUtf8, toHex } from '../../../lib/base/index.ts';
+import { plainArchive } from '../../../docker/content/index.ts';
+import { isTar, readTar } from '../../../lib/go-compat/index.ts';
+import { looksLikeProgress } from '../../guide/progress/progress-file.ts';
+import { looksLikeRun } from '../../state/run/read-run.ts';
+import { bytesOf } from '../../kit/dropped-files.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
 
 export type FileKind = 'run' | 'progress' | 'assignment' | 'submission' | 'image' | 'other';
 

@@ -1,8 +1,8 @@
 /** The files and values that a drop held back, which the user can add. */
 import { applyPatch, structuredPatch } from 'diff';
-import type { Choice } from '../../../labs/folders';
-import { decodeUtf8, encodeUtf8, equalBytes } from '../../../lib/base';
-import type { Held } from './drop-store';
+import type { Choice } from '../../../labs/folders/index.ts';
+import { decodeUtf8, encodeUtf8, equalBytes } from '../../../lib/base/index.ts';
+import type { Held } from './drop-store.ts';
 
 interface Outcome extends Pick<Choice, 'needed' | 'ignored'> {
   readonly replaced: readonly { readonly path: string; readonly variables: readonly string[] }[];

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
-import { openDropped } from '../../guide/lab-editor/drop-lab';
-import { useDrop } from './drop-store';
-import { lessonOpener } from './lab-drop';
+import { openDropped } from '../../guide/lab-editor/drop-lab.ts';
+import { useDrop } from './drop-store.ts';
+import { lessonOpener } from './lab-drop.ts';
 
-vi.mock('../../guide/lab-editor/drop-lab');
+vi.mock('../../guide/lab-editor/drop-lab.ts');
 
 test('a drop names its hidden pages to the author, and opens the lesson without them', async () => {
   const texts = {

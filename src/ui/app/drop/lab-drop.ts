@@ -1,12 +1,12 @@
 /** Detects a dropped lab by its file names, and opens it. */
-import { t, translated } from '../../../i18n';
-import { readTextFile } from '../../../labs/files';
-import { isLesson, isMarkdown, isMissed, isPicture } from '../../../labs/import';
-import { isLab, openDropped, openPacked } from '../../guide/lab-editor/drop-lab';
-import { isPacked } from '../../guide/lab-editor/unpack';
-import { setDrop } from './drop-store';
-import { publishedIn, withFilesWanted } from './lesson-drop';
-import { childrenOf, gatherFiles, gatherProject, type Found } from '../../kit/dropped-files';
+import { t, translated } from '../../../i18n/index.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
+import { isLesson, isMarkdown, isMissed, isPicture } from '../../../labs/import/index.ts';
+import { isLab, openDropped, openPacked } from '../../guide/lab-editor/drop-lab.ts';
+import { isPacked } from '../../guide/lab-editor/unpack.ts';
+import { setDrop } from './drop-store.ts';
+import { publishedIn, withFilesWanted } from './lesson-drop.ts';
+import { childrenOf, gatherFiles, gatherProject, type Found } from '../../kit/dropped-files.ts';
 
 /** The files that a site generator or a file manager keeps next to pages. */
 const BESIDE_PAGES =

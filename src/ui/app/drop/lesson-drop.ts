@@ -1,8 +1,13 @@
 /** The dropped files that a lesson's pages refer to. */
-import { readTextFile } from '../../../labs/files';
-import { filesWanted, lessonFile, LessonFiles, publishedPages } from '../../../labs/import';
-import { Wanted } from '../../../labs/texts';
-import type { Found } from '../../kit/dropped-files';
+import { readTextFile } from '../../../labs/files/index.ts';
+import {
+  filesWanted,
+  lessonFile,
+  LessonFiles,
+  publishedPages,
+} from '../../../labs/import/index.ts';
+import { Wanted } from '../../../labs/texts.ts';
+import type { Found } from '../../kit/dropped-files.ts';
 
 /** Twice the width of the lesson's column, for dense screens. */
 const WIDTH_MAX = 1100;

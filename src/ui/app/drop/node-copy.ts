@@ -1,12 +1,12 @@
 /** Copying of dropped files to a node, and detection of the files that were changed there since a drop. */
-import { t } from '../../../i18n';
-import { jsonRequest, type FolderEntry } from '../../../api';
-import type { FolderFile } from '../../../labs/folders';
-import { concatBytes, decodeUtf8, Fingerprint } from '../../../lib/base';
-import { inBatches, inSlices } from '../../kit/in-slices';
-import { ownKey } from '../../kit/own-storage';
-import { host } from '../../state/cluster';
-import { merged } from './held-back';
+import { t } from '../../../i18n/index.ts';
+import { jsonRequest, type FolderEntry } from '../../../api/index.ts';
+import type { FolderFile } from '../../../labs/folders/index.ts';
+import { concatBytes, decodeUtf8, Fingerprint } from '../../../lib/base/index.ts';
+import { inBatches, inSlices } from '../../kit/in-slices.ts';
+import { ownKey } from '../../kit/own-storage.ts';
+import { host } from '../../state/cluster.ts';
+import { merged } from './held-back.ts';
 
 /** A node answers with at most this much of a file. */
 const READ_MAX = 4 << 20;

@@ -1,19 +1,19 @@
 /** Drops of projects and loose files, on a simulated node. */
 import { act, render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { answer, button, click, expectText, valueOf } from '../../../testing/dom';
-import { entriesOf } from '../../../testing/dropped-entries';
-import { decodeUtf8, SECOND_US } from '../../../lib/base';
-import { reportOf } from '../../errors/report';
-import { Share } from '../../sharing/Share';
-import { host, simulated, startSession } from '../../state/cluster';
-import { syncState } from '../../state/cluster-waits';
-import { setShare } from '../../state/page-store';
-import { additionsText } from '../../state/run/private-additions';
-import { inputsSoFar, seekTo } from '../../state/seek';
-import { setDrop } from './drop-store';
-import { DropTarget } from './DropTarget';
-import { takeDrop } from './take-drop';
+import { answer, button, click, expectText, valueOf } from '../../../testing/dom.ts';
+import { entriesOf } from '../../../testing/dropped-entries.ts';
+import { decodeUtf8, SECOND_US } from '../../../lib/base/index.ts';
+import { reportOf } from '../../errors/report.ts';
+import { Share } from '../../sharing/Share.tsx';
+import { host, simulated, startSession } from '../../state/cluster.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { setShare } from '../../state/page-store.ts';
+import { additionsText } from '../../state/run/private-additions.ts';
+import { inputsSoFar, seekTo } from '../../state/seek.ts';
+import { setDrop } from './drop-store.ts';
+import { DropTarget } from './DropTarget.tsx';
+import { takeDrop } from './take-drop.ts';
 
 let terminal: ReturnType<ReturnType<typeof host>['openTerminal']>;
 

@@ -2,11 +2,11 @@
  * Copies dropped files to the active terminal's node, by the rule for folders (`labs/folders`). What that rule
  * holds back never enters the run, until the user adds it.
  */
-import { form, formatList, formatNumber, plural, t, translated } from '../../../i18n';
-import { jsonRequest } from '../../../api';
-import { removeSecrets, StandIns, type FolderFile } from '../../../labs/folders';
-import { decodeUtf8, equalBytes } from '../../../lib/base';
-import { dirOf } from '../../../lib/go-compat';
+import { form, formatList, formatNumber, plural, t, translated } from '../../../i18n/index.ts';
+import { jsonRequest } from '../../../api/index.ts';
+import { removeSecrets, StandIns, type FolderFile } from '../../../labs/folders/index.ts';
+import { decodeUtf8, equalBytes } from '../../../lib/base/index.ts';
+import { dirOf } from '../../../lib/go-compat/index.ts';
 import {
   bytesOf,
   BYTES_MAX,
@@ -14,16 +14,16 @@ import {
   gatherListed,
   gatherProject,
   type Gathered,
-} from '../../kit/dropped-files';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { inBatches, inSlices } from '../../kit/in-slices';
-import { host } from '../../state/cluster';
-import { additionsRecord } from '../../state/run/private-additions';
-import { frontNode, setChosen, setDrop, useDrop, type Held, type Loaded } from './drop-store';
-import { heldBackIn, isPartOf } from './held-back';
-import { checkRunning } from '../../terminal/editor/machine-files';
-import { copyFiles, planCopy, yamlFilesIn, type Planned } from './node-copy';
-import { showOffers } from './project-offers';
+} from '../../kit/dropped-files.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { inBatches, inSlices } from '../../kit/in-slices.ts';
+import { host } from '../../state/cluster.ts';
+import { additionsRecord } from '../../state/run/private-additions.ts';
+import { frontNode, setChosen, setDrop, useDrop, type Held, type Loaded } from './drop-store.ts';
+import { heldBackIn, isPartOf } from './held-back.ts';
+import { checkRunning } from '../../terminal/editor/machine-files.ts';
+import { copyFiles, planCopy, yamlFilesIn, type Planned } from './node-copy.ts';
+import { showOffers } from './project-offers.ts';
 
 const HOME = '/root';
 /** Loose files that belong to a project get this folder, unless the terminal is in one. */

@@ -1,14 +1,14 @@
 /** What the page shows once a project is on its node: the report, further actions, and the Compose panel. */
-import { jsonRequest, type ServiceReport } from '../../../api';
-import type { FolderFile } from '../../../labs/folders';
-import { decodeUtf8 } from '../../../lib/base';
-import { baseOf } from '../../../lib/go-compat';
-import type { Found } from '../../kit/dropped-files';
-import { allowsHelp } from '../../lab-state/allowed-help';
-import { host } from '../../state/cluster';
-import { setView } from '../../state/page-store';
-import { setDrop, useDrop, type Loaded } from './drop-store';
-import { modeOf } from './node-copy';
+import { jsonRequest, type ServiceReport } from '../../../api/index.ts';
+import type { FolderFile } from '../../../labs/folders/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { baseOf } from '../../../lib/go-compat/index.ts';
+import type { Found } from '../../kit/dropped-files.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
+import { host } from '../../state/cluster.ts';
+import { setView } from '../../state/page-store.ts';
+import { setDrop, useDrop, type Loaded } from './drop-store.ts';
+import { modeOf } from './node-copy.ts';
 
 const COMPOSE = /^(docker-)?compose\.ya?ml$/;
 
@@ -31,8 +31,8 @@ const asFound = (files: readonly FolderFile[], prefix = ''): Found[] =>
 async function breakStore(name: string, found: readonly FolderFile[]): Promise<void> {
   setDrop({ kind: 'none' });
   const files = found.map((file) => ({ ...file, mode: modeOf(file.data) }));
-  const { latestSettings } = await import('../../guide/break-it/folder-search');
-  const { startFolderSearch } = await import('../../guide/break-it/search-store');
+  const { latestSettings } = await import('../../guide/break-it/folder-search.ts');
+  const { startFolderSearch } = await import('../../guide/break-it/search-store.ts');
   await startFolderSearch({ name, files, typed: latestSettings(name) });
 }
 
@@ -60,15 +60,16 @@ export async function showOffers(
   )
     add({ breakStore: () => void breakStore(baseOf(folder), withAdded) });
   if (withAdded.some(({ path }) => COMPOSE.test(path))) {
-    (await import('../../views/compose/chosen')).showProject(node, folder);
+    (await import('../../views/compose/chosen.ts')).showProject(node, folder);
     setView('compose');
   }
   if (files.some(({ path }) => /\.ya?ml$/i.test(path))) {
     // A stack is named after its folder.
     const named = asFound(files, isProject ? `${baseOf(folder)}/` : '');
-    const tryStack = await (await import('../try/sources')).stackOpener(named);
+    const tryStack = await (await import('../try/sources.ts')).stackOpener(named);
     if (tryStack) add({ tryStack });
   }
-  const openLesson = isProject && (await (await import('./lab-drop')).lessonOpener(asFound(files)));
+  const openLesson =
+    isProject && (await (await import('./lab-drop.ts')).lessonOpener(asFound(files)));
   if (openLesson) add({ openLesson });
 }

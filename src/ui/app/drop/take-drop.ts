@@ -2,17 +2,17 @@
  * Routing of dropped files: a lab, a project, a run, lab progress, an assignment, an image
  * archive, or a plain file.
  */
-import { t } from '../../../i18n';
-import { offerStoredStep } from '../../guide/steps/lab-steps';
-import { importProgress } from '../../guide/progress/progress-file';
-import { openRun } from '../../sharing/open-run';
-import { runOfFile } from '../../state/run/large-runs';
-import { setDesk } from '../../state/page-store';
-import { loadArchive } from './archive-drop';
-import { setDrop } from './drop-store';
-import { kindOf } from './file-kind';
-import { BYTES_MAX } from '../../kit/dropped-files';
-import { dropFile, dropProject } from './project-drop';
+import { t } from '../../../i18n/index.ts';
+import { offerStoredStep } from '../../guide/steps/lab-steps.ts';
+import { importProgress } from '../../guide/progress/progress-file.ts';
+import { openRun } from '../../sharing/open-run.ts';
+import { runOfFile } from '../../state/run/large-runs.ts';
+import { setDesk } from '../../state/page-store.ts';
+import { loadArchive } from './archive-drop.ts';
+import { setDrop } from './drop-store.ts';
+import { kindOf } from './file-kind.ts';
+import { BYTES_MAX } from '../../kit/dropped-files.ts';
+import { dropFile, dropProject } from './project-drop.ts';
 
 /** `file` is the first of `entries`, which may include folders. `terminal` is the active one's ID. */
 export async function takeDrop(
@@ -23,7 +23,7 @@ export async function takeDrop(
   const isFolder = entries[0]?.isDirectory ?? false;
   try {
     if (isFolder || /\.(mdx?|markdown|zip|bundle)$/i.test(file.name)) {
-      const { dropLab } = await import('./lab-drop');
+      const { dropLab } = await import('./lab-drop.ts');
       if (await dropLab(entries)) return;
     }
     if (isFolder || entries.length > 1) await dropProject(entries, terminal);
@@ -42,7 +42,7 @@ async function takeFile(file: File, terminal: string): Promise<void> {
       t`it is a submission. To continue that work, open its assignment and click Continue from a file. To grade it, choose Labs, then Teach a class`,
     );
   if (kind === 'assignment') {
-    await (await import('../../class/student/desk-store')).takeAssignmentFile(file);
+    await (await import('../../class/student/desk-store.ts')).takeAssignmentFile(file);
     setDrop({ kind: 'none' });
     return setDesk('open');
   }

@@ -1,13 +1,13 @@
 /** Renders the gallery of failure demos. It shows recorded pictures, so it starts no cluster. */
-import { demoText } from '../../../labs';
-import { demoNamed } from '../../../host';
-import { Boundary } from '../../errors/Boundary';
-import { usePage } from '../../state/page-store';
-import { Explainer, showWhatIf } from '../../demos/gallery/Explainer';
-import { Gallery } from '../../demos/gallery/Gallery';
-import { PageTitle, renderPage } from '../../kit/render';
-import { t } from '../../../i18n';
-import { Header } from '../welcome/Header';
+import { demoText } from '../../../labs/index.ts';
+import { demoNamed } from '../../../host/index.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { usePage } from '../../state/page-store.ts';
+import { Explainer, showWhatIf } from '../../demos/gallery/Explainer.tsx';
+import { Gallery } from '../../demos/gallery/Gallery.tsx';
+import { PageTitle, renderPage } from '../../kit/render.tsx';
+import { t } from '../../../i18n/index.ts';
+import { Header } from '../welcome/Header.tsx';
 import '../../demos/gallery/gallery.css';
 
 export function draw(place: HTMLElement): void {

@@ -1,6 +1,6 @@
 /** The last section of Help: the version, the trademark notice, and how to report a bug. */
-import { t } from '../../../i18n';
-import { CopyReport } from '../../errors/CopyReport';
+import { t } from '../../../i18n/index.ts';
+import { CopyReport } from '../../errors/CopyReport.tsx';
 
 export function About() {
   return (

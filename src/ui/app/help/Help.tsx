@@ -1,15 +1,15 @@
 /** The help panel: a legend, keyboard shortcuts and how to inject faults. */
 import { useState } from 'react';
 import { Crown, X } from 'lucide-react';
-import { rich } from '../../kit/language';
-import { inContext, localized, t } from '../../../i18n';
-import { Dialog } from '../../kit/controls/Dialog';
-import { type Action } from '../../kit/controls/action';
-import { PAGE_ACTIONS } from '../../state/page-actions';
-import { isMac } from '../../state/page-keys';
-import { setHelp } from '../../state/page-store';
-import { About } from './About';
-import { ManualPart } from './ManualPart';
+import { rich } from '../../kit/language.ts';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { type Action } from '../../kit/controls/action.ts';
+import { PAGE_ACTIONS } from '../../state/page-actions.ts';
+import { isMac } from '../../state/page-keys.ts';
+import { setHelp } from '../../state/page-store.ts';
+import { About } from './About.tsx';
+import { ManualPart } from './ManualPart.tsx';
 import './help.css';
 
 const SHORTCUTS = localized(

@@ -1,7 +1,7 @@
 /** The help panel's links into the manual. */
-import { localized, t } from '../../../i18n';
-import { hasManual } from '../../kit/manual/links';
-import { ManualLink } from '../../kit/manual/ManualLink';
+import { localized, t } from '../../../i18n/index.ts';
+import { hasManual } from '../../kit/manual/links.ts';
+import { ManualLink } from '../../kit/manual/ManualLink.tsx';
 
 const LINKS = localized(
   () =>

@@ -1,8 +1,8 @@
 /** The notice that a new version is available. */
 import { X } from 'lucide-react';
-import { t } from '../../../i18n';
-import { reopen } from '../../runs/way-back';
-import { putOff, takeUpdate, useUpdate } from './updates';
+import { t } from '../../../i18n/index.ts';
+import { reopen } from '../../runs/way-back.ts';
+import { putOff, takeUpdate, useUpdate } from './updates.ts';
 import './offline.css';
 
 export function UpdateLine() {

@@ -4,8 +4,8 @@
  * Untranslated: messages to the worker.
  */
 import { create } from 'zustand';
-import { hasBackend } from '../../state/mode';
-import { language, onLanguageChange } from '../../../i18n';
+import { hasBackend } from '../../state/mode.ts';
+import { language, onLanguageChange } from '../../../i18n/index.ts';
 
 /** The new version's worker, fully downloaded. */
 export const useUpdate = create<{ readonly next: ServiceWorker | undefined }>(() => ({

@@ -1,21 +1,21 @@
 /** The layout of a window with a mouse, or a wide one: the guide, and the picture above the terminals. */
 import { Group, Panel } from 'react-resizable-panels';
-import { t } from '../../../i18n';
-import { Canvas } from '../../workspace/Canvas';
-import { First } from '../../workspace/First';
-import { Boundary } from '../../errors/Boundary';
-import { Guide, useHasGuide } from './Guide';
-import { AdviserPlace } from '../../guide/adviser/AdviserPlace';
-import { Why } from '../../guide/why/Why';
-import { LazyInspector } from '../../views/inspector/LazyInspector';
-import { PAGE_ACTIONS } from '../../state/page-actions';
-import { usePage } from '../../state/page-store';
-import { EditorColumn, useIsEditorAbove } from '../../terminal/editor/EditorPlace';
-import { TerminalPanel } from '../../terminal/TerminalPanel';
-import { PaneSeparator } from '../../kit/PaneSeparator';
-import { useSize } from '../../kit/use-size';
-import { terminalsHeight } from './split';
-import { useFrame, useSplit } from './use-split';
+import { t } from '../../../i18n/index.ts';
+import { Canvas } from '../../workspace/Canvas.tsx';
+import { First } from '../../workspace/First.tsx';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { Guide, useHasGuide } from './Guide.tsx';
+import { AdviserPlace } from '../../guide/adviser/AdviserPlace.tsx';
+import { Why } from '../../guide/why/Why.tsx';
+import { LazyInspector } from '../../views/inspector/LazyInspector.tsx';
+import { PAGE_ACTIONS } from '../../state/page-actions.ts';
+import { usePage } from '../../state/page-store.ts';
+import { EditorColumn, useIsEditorAbove } from '../../terminal/editor/EditorPlace.tsx';
+import { TerminalPanel } from '../../terminal/TerminalPanel.tsx';
+import { PaneSeparator } from '../../kit/PaneSeparator.tsx';
+import { useSize } from '../../kit/use-size.ts';
+import { terminalsHeight } from './split.ts';
+import { useFrame, useSplit } from './use-split.ts';
 
 const TOP_BAR_PX = 44;
 const SEPARATOR_PX = 1;

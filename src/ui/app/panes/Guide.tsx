@@ -1,26 +1,26 @@
 /** The guide beside the canvas. It shows a lab or the failure scenarios. */
 import { X } from 'lucide-react';
-import { t } from '../../../i18n';
-import type { LabStep } from '../../../labs';
-import { AdviserPlace } from '../../guide/adviser/AdviserPlace';
-import { lazyPart } from '../../errors/lazy-part';
-import { useIsPhone } from '../../kit/use-is-phone';
-import { host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { afterFirstPrompt } from '../../state/first-prompt';
-import { setGuide, usePage } from '../../state/page-store';
+import { t } from '../../../i18n/index.ts';
+import type { LabStep } from '../../../labs/index.ts';
+import { AdviserPlace } from '../../guide/adviser/AdviserPlace.tsx';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
+import { host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { afterFirstPrompt } from '../../state/first-prompt.ts';
+import { setGuide, usePage } from '../../state/page-store.ts';
 import '../../guide/guide.css';
-import { hasNoLab, isAssigned, useLab, type LabState } from '../../lab-state/lab-store';
+import { hasNoLab, isAssigned, useLab, type LabState } from '../../lab-state/lab-store.ts';
 
-const Failures = lazyPart(() => import('../../demos/list/Failures').then((m) => m.Failures));
+const Failures = lazyPart(() => import('../../demos/list/Failures.tsx').then((m) => m.Failures));
 const LabGuide = lazyPart(() =>
-  afterFirstPrompt(() => import('../../guide/LabGuide').then((m) => m.LabGuide)),
+  afterFirstPrompt(() => import('../../guide/LabGuide.tsx').then((m) => m.LabGuide)),
 );
 export const AssignmentBar = lazyPart(() =>
-  import('../../class/student/AssignmentBar').then((m) => m.AssignmentBar),
+  import('../../class/student/AssignmentBar.tsx').then((m) => m.AssignmentBar),
 );
-const FreePlay = lazyPart(() => import('../../guide/FreePlay').then((m) => m.FreePlay));
-const Visit = lazyPart(() => import('../../guide/real-mode/Visit').then((m) => m.Visit));
+const FreePlay = lazyPart(() => import('../../guide/FreePlay.tsx').then((m) => m.FreePlay));
+const Visit = lazyPart(() => import('../../guide/real-mode/Visit.tsx').then((m) => m.Visit));
 // Preload it: it is needed as soon as the lab's text arrives.
 void LabGuide.fetch();
 

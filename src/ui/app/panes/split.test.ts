@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { needsWholeHeight, terminalsHeight, type Frame, type Work } from './split';
+import { needsWholeHeight, terminalsHeight, type Frame, type Work } from './split.ts';
 
 const LAPTOP: Frame = { height: 612, rowPx: 17, barsPx: 35, timelinePx: 56, needed: 0 };
 const SPLITS = ['picture', undefined, 'even', 'terminal'] as const;

@@ -1,8 +1,8 @@
 /** The split between the picture and the terminals. What the user works in gets the room. Sizes are in pixels. */
-import type { LabShow } from '../../../labs';
-import type { Divider, ScreenProgram } from '../../state/room-store';
-import type { Offer, Room } from '../../state/screen-store';
-import { overviewHeight } from '../../views/overview/room';
+import type { LabShow } from '../../../labs/index.ts';
+import type { Divider, ScreenProgram } from '../../state/room-store.ts';
+import type { Offer, Room } from '../../state/screen-store.ts';
+import { overviewHeight } from '../../views/overview/room.ts';
 
 export interface Frame {
   /** The height of the picture, the timeline and the terminals together. */

@@ -1,15 +1,15 @@
 /** Applies the split between the picture and the terminals, and follows the divider. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { GroupImperativeHandle, GroupProps } from 'react-resizable-panels';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useLab } from '../../lab-state/lab-store';
-import { enlargeTerminal, usePage } from '../../state/page-store';
-import { rememberDivider, useRooms } from '../../state/room-store';
-import { useOffer, useRoom, useScreen } from '../../state/screen-store';
-import { useBarsHeight } from '../../terminal/bars';
-import { useProgram } from '../../terminal/use-work';
-import { useHasChart } from '../../views/load/use-load';
-import { overviewHeight } from '../../views/overview/room';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { enlargeTerminal, usePage } from '../../state/page-store.ts';
+import { rememberDivider, useRooms } from '../../state/room-store.ts';
+import { useOffer, useRoom, useScreen } from '../../state/screen-store.ts';
+import { useBarsHeight } from '../../terminal/bars.ts';
+import { useProgram } from '../../terminal/use-work.ts';
+import { useHasChart } from '../../views/load/use-load.ts';
+import { overviewHeight } from '../../views/overview/room.ts';
 import {
   CHART_PX,
   fittedHeight,
@@ -19,7 +19,7 @@ import {
   terminalsHeight,
   type Frame,
   type Work,
-} from './split';
+} from './split.ts';
 
 /** A lower picture folds away. This matches App.css. */
 const FOLDED_PX = 150;

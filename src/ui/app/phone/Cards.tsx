@@ -1,17 +1,17 @@
 /** The phone layout: the picture, the guide and the terminal share the screen, or one of them fills it. */
 import { BookOpen, Network, SquareTerminal } from 'lucide-react';
 import { useEffect } from 'react';
-import { localized, t } from '../../../i18n';
-import { Canvas } from '../../workspace/Canvas';
-import { First } from '../../workspace/First';
-import { Boundary } from '../../errors/Boundary';
-import { Guide } from '../panes/Guide';
-import { Why } from '../../guide/why/Why';
-import { LazyInspector } from '../../views/inspector/LazyInspector';
-import { AdviserPlace } from '../../guide/adviser/AdviserPlace';
-import { showCard, usePage, type Card } from '../../state/page-store';
-import { KeyRow, TerminalPanel } from '../../terminal/TerminalPanel';
-import { useProgram } from '../../terminal/use-work';
+import { localized, t } from '../../../i18n/index.ts';
+import { Canvas } from '../../workspace/Canvas.tsx';
+import { First } from '../../workspace/First.tsx';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { Guide } from '../panes/Guide.tsx';
+import { Why } from '../../guide/why/Why.tsx';
+import { LazyInspector } from '../../views/inspector/LazyInspector.tsx';
+import { AdviserPlace } from '../../guide/adviser/AdviserPlace.tsx';
+import { showCard, usePage, type Card } from '../../state/page-store.ts';
+import { KeyRow, TerminalPanel } from '../../terminal/TerminalPanel.tsx';
+import { useProgram } from '../../terminal/use-work.ts';
 import './phone.css';
 
 const CARDS = localized(

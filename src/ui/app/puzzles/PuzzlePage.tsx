@@ -1,19 +1,24 @@
 /** The page of one puzzle. Its address always holds the moves so far. With `&stage`, it suits a projector. */
 import { useState } from 'react';
-import { t } from '../../../i18n';
-import { SERIES } from '../../../labs/built-in/puzzle-labs';
-import { puzzleWords, seriesWords } from '../../../model/puzzles';
-import { formatMoves, PUZZLES, type Game, type Puzzle } from '../../../sim/experiments/puzzles';
-import { useStageZoom } from '../../demos/stage/use-stage-zoom';
-import { copyText } from '../../kit/clipboard';
-import { moveFocus } from '../../kit/controls/arrow-keys';
-import { PageTitle } from '../../kit/render';
-import { readRecords } from '../../lab-state/lab-records';
-import { bestOf, noteWin, puzzleUrl } from '../../guide/puzzles/links';
-import { Player } from '../../guide/puzzles/Player';
-import { usePlay, type Play } from '../../guide/puzzles/use-play';
-import { Header } from '../welcome/Header';
-import { useRemote } from './use-remote';
+import { t } from '../../../i18n/index.ts';
+import { SERIES } from '../../../labs/built-in/puzzle-labs.ts';
+import { puzzleWords, seriesWords } from '../../../model/puzzles/index.ts';
+import {
+  formatMoves,
+  PUZZLES,
+  type Game,
+  type Puzzle,
+} from '../../../sim/experiments/puzzles/index.ts';
+import { useStageZoom } from '../../demos/stage/use-stage-zoom.ts';
+import { copyText } from '../../kit/clipboard.ts';
+import { moveFocus } from '../../kit/controls/arrow-keys.ts';
+import { PageTitle } from '../../kit/render.tsx';
+import { readRecords } from '../../lab-state/lab-records.ts';
+import { bestOf, noteWin, puzzleUrl } from '../../guide/puzzles/links.ts';
+import { Player } from '../../guide/puzzles/Player.tsx';
+import { usePlay, type Play } from '../../guide/puzzles/use-play.ts';
+import { Header } from '../welcome/Header.tsx';
+import { useRemote } from './use-remote.ts';
 
 /** This page's address with some options changed. `undefined` removes one. */
 function urlWith(changes: Readonly<Record<string, string | undefined>>): string {

@@ -1,17 +1,17 @@
 /** Rendering of `?puzzles` and `?puzzle=NAME`, which need no cluster. */
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { t } from '../../../i18n';
-import { puzzleNamed } from '../../../sim/experiments/puzzles/catalog';
-import { Boundary } from '../../errors/Boundary';
-import { ManualLink } from '../../kit/manual/ManualLink';
-import { PageTitle, renderPage } from '../../kit/render';
-import { useLabRecords } from '../../lab-state/use-lab-records';
-import { unknownText } from '../../guide/puzzles/links';
-import { PuzzleList } from '../../guide/puzzles/PuzzleList';
-import { showTheme, usePage } from '../../state/page-store';
-import { Header } from '../welcome/Header';
-import { PuzzlePage } from './PuzzlePage';
+import { t } from '../../../i18n/index.ts';
+import { puzzleNamed } from '../../../sim/experiments/puzzles/catalog.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { ManualLink } from '../../kit/manual/ManualLink.tsx';
+import { PageTitle, renderPage } from '../../kit/render.tsx';
+import { useLabRecords } from '../../lab-state/use-lab-records.ts';
+import { unknownText } from '../../guide/puzzles/links.ts';
+import { PuzzleList } from '../../guide/puzzles/PuzzleList.tsx';
+import { showTheme, usePage } from '../../state/page-store.ts';
+import { Header } from '../welcome/Header.tsx';
+import { PuzzlePage } from './PuzzlePage.tsx';
 import '../welcome/opening.css';
 import './puzzle-page.css';
 

@@ -1,6 +1,6 @@
 /** A presenter's remote. Next shows a move and then plays it. After a win, it steps through the debrief. */
 import { useLayoutEffect } from 'react';
-import type { Play } from '../../guide/puzzles/use-play';
+import type { Play } from '../../guide/puzzles/use-play.ts';
 
 function forward(play: Play, next: () => void): void {
   const { game, hint, review, replayed = -1 } = play;

@@ -3,13 +3,13 @@
  * keystroke reaches a shell while the list's code is loading.
  */
 import { useEffect, useState } from 'react';
-import { t } from '../../../i18n';
-import { Dialog } from '../../kit/controls/Dialog';
-import { lazyPart } from '../../errors/lazy-part';
-import { setPalette } from '../../state/page-store';
+import { t } from '../../../i18n/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { setPalette } from '../../state/page-store.ts';
 import './palette.css';
 
-export const PaletteList = lazyPart(() => import('./PaletteList').then((m) => m.PaletteList));
+export const PaletteList = lazyPart(() => import('./PaletteList.tsx').then((m) => m.PaletteList));
 
 export function Palette({ isHome = false }: { readonly isHome?: boolean }) {
   const [typed, setTyped] = useState('');

@@ -1,15 +1,15 @@
 /** The search field and its results. */
-import { useLanguage } from '../../kit/language';
+import { useLanguage } from '../../kit/language.ts';
 import { Command } from 'cmdk';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { t } from '../../../i18n';
-import { useCluster } from '../../state/cluster-store';
-import { setCatalog, setPalette } from '../../state/page-store';
-import { useFoundPages } from '../../catalog/site-pages';
-import { homeItems, labResults, nodeResults, pageResults, paletteItems } from './commands';
-import { downloadResults } from './downloads';
-import { findItems } from './find-items';
+import { t } from '../../../i18n/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { setCatalog, setPalette } from '../../state/page-store.ts';
+import { useFoundPages } from '../../catalog/site-pages.ts';
+import { homeItems, labResults, nodeResults, pageResults, paletteItems } from './commands.ts';
+import { downloadResults } from './downloads.ts';
+import { findItems } from './find-items.ts';
 
 interface Props {
   /** The text typed before this component loaded. */

@@ -1,20 +1,20 @@
 /** The actions that search offers. */
-import { labText, demoText } from '../../../labs';
-import type { StorePromise } from '../../../labs/search/goal';
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { breakablePorts } from '../../guide/break-it/ports';
-import { canResetNodes, offerReset } from '../../guide/real-mode/kept-nodes';
-import { openPorts, type NodeFacts } from '../../../model';
-import { applicable, hintOf, type Action } from '../../kit/controls/action';
-import { allowsHelp } from '../../lab-state/allowed-help';
-import { askWhy } from '../../lab-state/why-store';
-import { host } from '../../state/cluster';
-import { changeMode, hasBackend } from '../../state/mode';
-import { canJoinAll, joinAll } from '../../state/join-all';
-import { PAGE_ACTIONS, TIME_ACTIONS, hostCan, isSimulated } from '../../state/page-actions';
-import { addNode, trafficAction } from '../../state/session';
-import type { ClusterState } from '../../state/cluster-store';
+import { labText, demoText } from '../../../labs/index.ts';
+import type { StorePromise } from '../../../labs/search/goal.ts';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { breakablePorts } from '../../guide/break-it/ports.ts';
+import { canResetNodes, offerReset } from '../../guide/real-mode/kept-nodes.ts';
+import { openPorts, type NodeFacts } from '../../../model/index.ts';
+import { applicable, hintOf, type Action } from '../../kit/controls/action.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
+import { askWhy } from '../../lab-state/why-store.ts';
+import { host } from '../../state/cluster.ts';
+import { changeMode, hasBackend } from '../../state/mode.ts';
+import { canJoinAll, joinAll } from '../../state/join-all.ts';
+import { PAGE_ACTIONS, TIME_ACTIONS, hostCan, isSimulated } from '../../state/page-actions.ts';
+import { addNode, trafficAction } from '../../state/session.ts';
+import type { ClusterState } from '../../state/cluster-store.ts';
 import {
   select,
   setCutting,
@@ -25,21 +25,21 @@ import {
   showCard,
   showTerminal,
   usePage,
-} from '../../state/page-store';
-import { faultAction, healing } from '../../views/menu/actions';
-import { actionsOn } from '../../views/menu/object-actions';
-import { SPEEDS, runAt } from '../../workspace/timeline/speeds';
-import { currentLab, useLab } from '../../lab-state/lab-store';
-import { moveStep } from '../../guide/steps/move-step';
-import { runLabCommand } from '../../lab-state/run-command';
-import { DEMOS } from '../../../host';
-import { openLab } from '../../guide/setup/open-lab';
-import { searchLabs } from '../../catalog/search';
-import { mainPages, type SitePage } from '../../catalog/site-pages';
-import { startNewRun } from '../../state/run/tab-run';
-import { startDemo } from '../../demos/list/start';
-import { setPart, type BeyondPart } from '../../views/navigation/beyond-store';
-import { MORE_VIEWS, viewList } from '../../views/navigation/table';
+} from '../../state/page-store.ts';
+import { faultAction, healing } from '../../views/menu/actions.ts';
+import { actionsOn } from '../../views/menu/object-actions.ts';
+import { SPEEDS, runAt } from '../../workspace/timeline/speeds.ts';
+import { currentLab, useLab } from '../../lab-state/lab-store.ts';
+import { moveStep } from '../../guide/steps/move-step.ts';
+import { runLabCommand } from '../../lab-state/run-command.ts';
+import { DEMOS } from '../../../host/index.ts';
+import { openLab } from '../../guide/setup/open-lab.ts';
+import { searchLabs } from '../../catalog/search.ts';
+import { mainPages, type SitePage } from '../../catalog/site-pages.ts';
+import { startNewRun } from '../../state/run/tab-run.ts';
+import { startDemo } from '../../demos/list/start.ts';
+import { setPart, type BeyondPart } from '../../views/navigation/beyond-store.ts';
+import { MORE_VIEWS, viewList } from '../../views/navigation/table.ts';
 
 export interface PaletteItem extends Action {
   readonly group: string;
@@ -261,7 +261,7 @@ function breakActions(): Action[] {
     label,
     keywords: t`replicated store`,
     run: () =>
-      void import('../../guide/break-it/search-store').then(({ startSearch }) =>
+      void import('../../guide/break-it/search-store.ts').then(({ startSearch }) =>
         startSearch([{ port, promise, trials: [] }], false),
       ),
   });
@@ -302,7 +302,7 @@ function pageActions(): Action[] {
       label: t`What if: fork the cluster and compare`,
       // The comparison draws the cluster, with its stories.
       applies: () => allowsHelp('reasons'),
-      run: () => void import('../../views/what-if/open').then(({ openWhatIf }) => openWhatIf()),
+      run: () => void import('../../views/what-if/open.tsx').then(({ openWhatIf }) => openWhatIf()),
     },
     {
       label: screenReader

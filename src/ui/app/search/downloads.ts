@@ -1,10 +1,10 @@
 /** The downloads that search offers. */
-import { t } from '../../../i18n';
-import { host } from '../../state/cluster';
-import { announce, downloadFrom, saveMyFiles } from '../../terminal/editor/downloads';
-import { useEditor } from '../../terminal/editor/editor-store';
-import { frontNode } from '../drop/drop-store';
-import type { PaletteItem } from './commands';
+import { t } from '../../../i18n/index.ts';
+import { host } from '../../state/cluster.ts';
+import { announce, downloadFrom, saveMyFiles } from '../../terminal/editor/downloads.ts';
+import { useEditor } from '../../terminal/editor/editor-store.ts';
+import { frontNode } from '../drop/drop-store.ts';
+import type { PaletteItem } from './commands.ts';
 
 const HOME = '/root';
 

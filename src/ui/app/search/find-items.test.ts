@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findItems } from './find-items';
+import { findItems } from './find-items.ts';
 
 const items = [
   {

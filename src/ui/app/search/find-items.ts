@@ -1,7 +1,7 @@
 /** Search ranking, best match first. The built-in filter of cmdk doesn't reorder groups. */
-import { withoutAccents } from '../../../i18n/words';
+import { withoutAccents } from '../../../i18n/words.ts';
 import { defaultFilter } from 'cmdk';
-import type { PaletteItem } from './commands';
+import type { PaletteItem } from './commands.ts';
 
 type Named = Pick<PaletteItem, 'group' | 'label' | 'hint' | 'keywords' | 'score'>;
 

@@ -1,8 +1,8 @@
 /** The assumptions behind a report, and the fields that correct them. */
 import { useState } from 'react';
-import { releaseNamed, RELEASES } from '../../../api/versions';
-import { localized, t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
+import { releaseNamed, RELEASES } from '../../../api/versions/index.ts';
+import { localized, t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
 import {
   messageText,
   readStack,
@@ -11,10 +11,10 @@ import {
   type ServiceFacts,
   type StackInput,
   type StackPlan,
-} from '../../../model/stack';
-import { APP_START_US, assumptionsOf, type Report } from '../../../model/try';
-import { MAX_START_SECONDS } from './stack-link';
-import { tryStack, withFacts } from './try-store';
+} from '../../../model/stack/index.ts';
+import { APP_START_US, assumptionsOf, type Report } from '../../../model/try/index.ts';
+import { MAX_START_SECONDS } from './stack-link.ts';
+import { tryStack, withFacts } from './try-store.ts';
 
 export const namesIn = (text: string): string[] => text.match(/[^\s,]+/g) ?? [];
 

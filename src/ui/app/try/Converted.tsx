@@ -1,7 +1,7 @@
 /** The differences between a Compose file and a stack file, and the offer to test a converted copy. */
-import { t } from '../../../i18n';
-import { composeIntro, composeText, type Conversion } from '../../../model/stack';
-import { tryConverted } from './try-store';
+import { t } from '../../../i18n/index.ts';
+import { composeIntro, composeText, type Conversion } from '../../../model/stack/index.ts';
+import { tryConverted } from './try-store.ts';
 
 export function Converted({ changes, text }: Conversion) {
   return (

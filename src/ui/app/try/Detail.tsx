@@ -1,6 +1,6 @@
 /** The selected finding, and the advice that was tried for it. */
-import { t } from '../../../i18n';
-import { changedLines, type StackPlan } from '../../../model/stack';
+import { t } from '../../../i18n/index.ts';
+import { changedLines, type StackPlan } from '../../../model/stack/index.ts';
 import {
   adviceLines,
   causeText,
@@ -11,10 +11,10 @@ import {
   rangeText,
   type Finding,
   type Fix,
-} from '../../../model/try';
-import { Outcome } from './Outcome';
-import { advise, applyFix, select, stopAdvising, useTry } from './try-store';
-import { OpenRun, SideBySide } from './Watch';
+} from '../../../model/try/index.ts';
+import { Outcome } from './Outcome.tsx';
+import { advise, applyFix, select, stopAdvising, useTry } from './try-store.ts';
+import { OpenRun, SideBySide } from './Watch.tsx';
 
 const SIGNS = { context: ' ', added: '+', removed: '-' };
 

@@ -1,5 +1,5 @@
 /** A finding's verdict, and a strip of its worst run over time. */
-import { findingLabel, toneOf, type Finding } from '../../../model/try';
+import { findingLabel, toneOf, type Finding } from '../../../model/try/index.ts';
 
 export function Outcome({
   finding,

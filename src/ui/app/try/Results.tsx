@@ -1,6 +1,6 @@
 /** A stack's report: its progress, what to do first, its warnings and causes, and the selected finding. */
-import { form, plural, t } from '../../../i18n';
-import { conversionAfterRefusal, warningGroups } from '../../../model/stack';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { conversionAfterRefusal, warningGroups } from '../../../model/stack/index.ts';
 import {
   causeText,
   dependsText,
@@ -13,14 +13,14 @@ import {
   warningsIn,
   type Group,
   type Report,
-} from '../../../model/try';
-import { download } from '../../kit/download';
-import { useIsNarrow } from '../../kit/use-is-phone';
-import { Assumptions } from './Assumptions';
-import { Converted } from './Converted';
-import { Detail } from './Detail';
-import { Outcome } from './Outcome';
-import { select, stopPlaying, tryStack, undoFix, useTry } from './try-store';
+} from '../../../model/try/index.ts';
+import { download } from '../../kit/download.ts';
+import { useIsNarrow } from '../../kit/use-is-phone.ts';
+import { Assumptions } from './Assumptions.tsx';
+import { Converted } from './Converted.tsx';
+import { Detail } from './Detail.tsx';
+import { Outcome } from './Outcome.tsx';
+import { select, stopPlaying, tryStack, undoFix, useTry } from './try-store.ts';
 
 export function Results({ report }: { readonly report: Report }) {
   const selected = useTry((s) => s.selected);

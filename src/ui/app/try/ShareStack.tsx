@@ -1,15 +1,15 @@
 /** The Share dialog of a stack's report: a link that contains the stack, or the report as a file. */
 import { useMemo, useState } from 'react';
-import { t } from '../../../i18n';
-import { LINK_MAX_LENGTH } from '../../../labs/files';
-import { maskInput } from '../../../model/stack';
-import { reportHtml, type Report } from '../../../model/try';
-import { copyText } from '../../kit/clipboard';
-import { Dialog } from '../../kit/controls/Dialog';
-import { download } from '../../kit/download';
-import { MaskChoice } from '../../sharing/MaskChoice';
-import { LINK, packStack } from './stack-link';
-import { useTry } from './try-store';
+import { t } from '../../../i18n/index.ts';
+import { LINK_MAX_LENGTH } from '../../../labs/files/index.ts';
+import { maskInput } from '../../../model/stack/index.ts';
+import { reportHtml, type Report } from '../../../model/try/index.ts';
+import { copyText } from '../../kit/clipboard.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { download } from '../../kit/download.ts';
+import { MaskChoice } from '../../sharing/MaskChoice.tsx';
+import { LINK, packStack } from './stack-link.ts';
+import { useTry } from './try-store.ts';
 
 export function ShareStack({
   report,

@@ -1,10 +1,15 @@
 /** The form that takes a stack file, with the file's error or Drydock's questions about it. */
 import { useState } from 'react';
-import { t } from '../../../i18n';
-import { errorText, questionText, type StackInput, type StackQuestion } from '../../../model/stack';
-import { gatherListed } from '../../kit/dropped-files';
-import { namesIn } from './Assumptions';
-import { Converted } from './Converted';
+import { t } from '../../../i18n/index.ts';
+import {
+  errorText,
+  questionText,
+  type StackInput,
+  type StackQuestion,
+} from '../../../model/stack/index.ts';
+import { gatherListed } from '../../kit/dropped-files.ts';
+import { namesIn } from './Assumptions.tsx';
+import { Converted } from './Converted.tsx';
 import {
   keepDraft,
   openFiles,
@@ -14,7 +19,7 @@ import {
   tryStack,
   useTry,
   withFacts,
-} from './try-store';
+} from './try-store.ts';
 
 // untranslated: a stack file
 const EXAMPLE = `services:

@@ -1,12 +1,12 @@
 /** The buttons that replay a finding: in the full page, or beside the same failure with a fix. */
 import { useState, useTransition } from 'react';
-import { language, t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { failureText, type Finding, type Fix, type Replay } from '../../../model/try';
-import { Dialog } from '../../kit/controls/Dialog';
-import { maskRun } from '../../state/run/mask-run';
-import { addressOf } from '../../state/run/run-link';
-import { replayOf } from './try-store';
+import { language, t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { failureText, type Finding, type Fix, type Replay } from '../../../model/try/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { maskRun } from '../../state/run/mask-run.ts';
+import { addressOf } from '../../state/run/run-link.ts';
+import { replayOf } from './try-store.ts';
 
 /** The link can be copied, and stays in the history of the browser. */
 export const runLink = async ({ run }: Replay, options: Record<string, string>) =>

@@ -1,14 +1,14 @@
 /** Renders the page that tests a user's stack (`?stack`). Its clusters run in workers, and aren't shown. */
 import { useState } from 'react';
-import { t, translated } from '../../../i18n';
-import { Boundary } from '../../errors/Boundary';
-import { gatherListed, gatherProject } from '../../kit/dropped-files';
-import { ManualLink } from '../../kit/manual/ManualLink';
-import { Results } from './Results';
-import { ShareStack } from './ShareStack';
-import { fetchStack, looksLikeStack } from './sources';
-import { LINK, unpackStack } from './stack-link';
-import { Start } from './Start';
+import { t, translated } from '../../../i18n/index.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { gatherListed, gatherProject } from '../../kit/dropped-files.ts';
+import { ManualLink } from '../../kit/manual/ManualLink.tsx';
+import { Results } from './Results.tsx';
+import { ShareStack } from './ShareStack.tsx';
+import { fetchStack, looksLikeStack } from './sources.ts';
+import { LINK, unpackStack } from './stack-link.ts';
+import { Start } from './Start.tsx';
 import {
   openFiles,
   openStack,
@@ -17,10 +17,10 @@ import {
   setEditing,
   showTrouble,
   useTry,
-} from './try-store';
-import { PageTitle, renderPage } from '../../kit/render';
-import { Logo } from '../../runs/Logo';
-import { LanguageMenu } from '../../kit/translation/LanguageMenu';
+} from './try-store.ts';
+import { PageTitle, renderPage } from '../../kit/render.tsx';
+import { Logo } from '../../runs/Logo.tsx';
+import { LanguageMenu } from '../../kit/translation/LanguageMenu.tsx';
 import './try.css';
 
 export function draw(place: HTMLElement): void {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { gatherListed } from '../../kit/dropped-files';
-import { inputFrom, withStandIns } from './sources';
+import { gatherListed } from '../../kit/dropped-files.ts';
+import { inputFrom, withStandIns } from './sources.ts';
 
 test('the files beside a stack arrive without their secrets, unless git ignores them', async () => {
   const texts = {

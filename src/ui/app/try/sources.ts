@@ -1,11 +1,16 @@
 /** The ways in which a stack reaches the page: dropped or chosen files, and a URL. */
-import { formatList, t } from '../../../i18n';
-import { decodeStackFile, gatherFiles, STACK_LIMITS, type StackInput } from '../../../model/stack';
-import { withoutSecrets } from '../../../labs/folders';
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import { fetchFile, rawAddress } from '../../guide/lab-editor/fetch-file';
-import type { Found } from '../../kit/dropped-files';
-import { storeStack } from './stack-link';
+import { formatList, t } from '../../../i18n/index.ts';
+import {
+  decodeStackFile,
+  gatherFiles,
+  STACK_LIMITS,
+  type StackInput,
+} from '../../../model/stack/index.ts';
+import { withoutSecrets } from '../../../labs/folders/index.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import { fetchFile, rawAddress } from '../../guide/lab-editor/fetch-file.ts';
+import type { Found } from '../../kit/dropped-files.ts';
+import { storeStack } from './stack-link.ts';
 
 /** Enough to tell that a file is too large, even in UTF-16. */
 const READ_BYTES = 2 * STACK_LIMITS.bytes + 4;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readStack } from '../../../model/stack';
-import { LINK, packStack, unpackStack } from './stack-link';
+import { readStack } from '../../../model/stack/index.ts';
+import { LINK, packStack, unpackStack } from './stack-link.ts';
 
 const sampleOf = (name: string) =>
   readFileSync(`e2e/golden/samples/${name}.txt`, 'utf8').trim().split(LINK)[1]!;

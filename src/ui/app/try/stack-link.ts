@@ -1,9 +1,9 @@
 /** A stack in a link's fragment, which no server sees, and in the tab's storage, which survives a reload. */
 import * as z from 'zod/mini';
-import { SIGTERM_BEHAVIORS } from '../../../api';
-import { IMPLIED, NEWEST, RELEASES } from '../../../api/versions';
-import { packText, unpackText } from '../../../labs/files';
-import { WARNING_KINDS, type StackInput } from '../../../model/stack';
+import { SIGTERM_BEHAVIORS } from '../../../api/index.ts';
+import { IMPLIED, NEWEST, RELEASES } from '../../../api/versions/index.ts';
+import { packText, unpackText } from '../../../labs/files/index.ts';
+import { WARNING_KINDS, type StackInput } from '../../../model/stack/index.ts';
 
 export const LINK = '#stack=';
 const STORED = 'drydock.stack';

@@ -14,12 +14,12 @@ import {
   upload,
   user,
   valueOf,
-} from '../../../testing/dom';
-import { Assumptions } from './Assumptions';
-import { ShareStack } from './ShareStack';
-import { LINK, storedStack, unpackStack } from './stack-link';
-import { Start } from './Start';
-import { openText, reopenStack, tryConverted, undoFix, useTry } from './try-store';
+} from '../../../testing/dom.ts';
+import { Assumptions } from './Assumptions.tsx';
+import { ShareStack } from './ShareStack.tsx';
+import { LINK, storedStack, unpackStack } from './stack-link.ts';
+import { Start } from './Start.tsx';
+import { openText, reopenStack, tryConverted, undoFix, useTry } from './try-store.ts';
 
 const STACK = `services:
   api:

@@ -1,8 +1,8 @@
 /** The user's changes to a stack, in the tab's storage, so that a reload keeps them. */
 import * as z from 'zod/mini';
-import type { StackInput } from '../../../model/stack';
-import { ownKey } from '../../kit/own-storage';
-import { packStack, unpackStack } from './stack-link';
+import type { StackInput } from '../../../model/stack/index.ts';
+import { ownKey } from '../../kit/own-storage.ts';
+import { packStack, unpackStack } from './stack-link.ts';
 
 export interface Edits {
   /** The input before each applied fix. */

@@ -1,7 +1,7 @@
 /** The state of the stack page, and the trial that runs in its workers. */
 import { create } from 'zustand';
-import { releaseNamed } from '../../../api/versions';
-import { t } from '../../../i18n';
+import { releaseNamed } from '../../../api/versions/index.ts';
+import { t } from '../../../i18n/index.ts';
 import {
   readStack,
   withFile,
@@ -9,7 +9,7 @@ import {
   type StackInput,
   type StackPlan,
   type StackReading,
-} from '../../../model/stack';
+} from '../../../model/stack/index.ts';
 import {
   StackTrial,
   workerPool,
@@ -19,11 +19,11 @@ import {
   type Fix,
   type Replay,
   type Report,
-} from '../../../model/try';
-import type { Gathered } from '../../kit/dropped-files';
-import { inputFrom, stackFilesIn, textOf, withStandIns } from './sources';
-import { storedStack, storeStack } from './stack-link';
-import { NO_EDITS, storedEdits, storeEdits, type Edits } from './stored-edits';
+} from '../../../model/try/index.ts';
+import type { Gathered } from '../../kit/dropped-files.ts';
+import { inputFrom, stackFilesIn, textOf, withStandIns } from './sources.ts';
+import { storedStack, storeStack } from './stack-link.ts';
+import { NO_EDITS, storedEdits, storeEdits, type Edits } from './stored-edits.ts';
 
 const MAX_WORKERS = 8;
 /** The share of the device's memory for the workers. The browser and its other tabs need the rest. */

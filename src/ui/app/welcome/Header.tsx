@@ -1,11 +1,11 @@
 /** The site's header on a page without a workspace, which would otherwise provide the search. */
-import { t } from '../../../i18n';
-import { Boundary } from '../../errors/Boundary';
-import { SiteHeader, type SiteHeaderProps } from '../../runs/SiteHeader';
-import { PAGE_ACTIONS } from '../../state/page-actions';
-import { usePageKeys } from '../../state/page-keys';
-import { usePage } from '../../state/page-store';
-import { Palette } from '../search/Palette';
+import { t } from '../../../i18n/index.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { SiteHeader, type SiteHeaderProps } from '../../runs/SiteHeader.tsx';
+import { PAGE_ACTIONS } from '../../state/page-actions.ts';
+import { usePageKeys } from '../../state/page-keys.ts';
+import { usePage } from '../../state/page-store.ts';
+import { Palette } from '../search/Palette.tsx';
 
 export function Header(props: SiteHeaderProps) {
   const isSearching = usePage((s) => s.paletteOpen);

@@ -1,5 +1,5 @@
 /** The first page's four ways in: Raft, gossip, image layers and an incident. */
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import {
   Box,
   Cross,
@@ -9,8 +9,8 @@ import {
   Wire,
   columns,
   each,
-} from '../../catalog/thumbnail/shapes';
-import { hasBackend } from '../../state/mode';
+} from '../../catalog/thumbnail/shapes.tsx';
+import { hasBackend } from '../../state/mode.ts';
 import '../../catalog/thumbnail/thumbnail.css';
 
 const RAFT = (

@@ -1,14 +1,14 @@
 /** Rendering of the first page, which the full page replaces when the visitor chooses to explore. */
-import { t } from '../../../i18n';
-import { Boundary } from '../../errors/Boundary';
-import { hasBackend } from '../../state/mode';
-import { openTabRun, type TabRun } from '../../state/run/tab-run';
-import { host } from '../../state/cluster';
-import { select, showTerminal, startFreePlay } from '../../state/page-store';
-import { markHome, wasHome } from './is-home';
-import { nodeToPlayOn, startSwarm } from './living-swarm';
-import { Opening } from './Opening';
-import { renderPage } from '../../kit/render';
+import { t } from '../../../i18n/index.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { hasBackend } from '../../state/mode.ts';
+import { openTabRun, type TabRun } from '../../state/run/tab-run.ts';
+import { host } from '../../state/cluster.ts';
+import { select, showTerminal, startFreePlay } from '../../state/page-store.ts';
+import { markHome, wasHome } from './is-home.ts';
+import { nodeToPlayOn, startSwarm } from './living-swarm.ts';
+import { Opening } from './Opening.tsx';
+import { renderPage } from '../../kit/render.tsx';
 
 /** Gives this tab the workspace's address, so that a reload resumes its run. */
 function leaveHome(): void {
@@ -31,7 +31,7 @@ export async function draw(place: HTMLElement): Promise<void> {
   const play = async () => {
     if (isOver) return;
     isOver = true;
-    const whole = await import('../draw');
+    const whole = await import('../draw.tsx');
     // Back returns to the first page, and Forward to the workspace.
     history.pushState(null, '');
     leaveHome();

@@ -2,11 +2,11 @@
  * The choice of the first page: `?home`, a history entry that showed it, or a plain address
  * with no work to resume.
  */
-import { LAST_LAB, stored } from '../../lab-state/lab-records';
-import { hasBackend } from '../../state/mode';
-import { CLASS_SEAT } from '../../state/page-store';
-import { unfinishedRun } from '../../state/run/tab-run';
-import { ownKey } from '../../kit/own-storage';
+import { LAST_LAB, stored } from '../../lab-state/lab-records.ts';
+import { hasBackend } from '../../state/mode.ts';
+import { CLASS_SEAT } from '../../state/page-store.ts';
+import { unfinishedRun } from '../../state/run/tab-run.ts';
+import { ownKey } from '../../kit/own-storage.ts';
 
 export const wasHome = () => (history.state as { isHome?: true } | null)?.isHome === true;
 

@@ -1,7 +1,7 @@
 /** `?example=layers`: an image with two containers, in the Layers view. */
-import { runCommand, writeLabFile } from '../../lab-state/run-command';
-import { hostStarted } from '../../state/cluster';
-import { setView, showCard } from '../../state/page-store';
+import { runCommand, writeLabFile } from '../../lab-state/run-command.ts';
+import { hostStarted } from '../../state/cluster.ts';
+import { setView, showCard } from '../../state/page-store.ts';
 
 // untranslated: a Dockerfile
 const DOCKERFILE = `FROM alpine

@@ -1,16 +1,16 @@
 import { afterAll, expect, test, vi } from 'vitest';
-import { host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
-import { selectScene } from '../../views/swarm/model';
-import { nodeToPlayOn, startSwarm, still } from './living-swarm';
+import { host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { selectScene } from '../../views/swarm/model.ts';
+import { nodeToPlayOn, startSwarm, still } from './living-swarm.ts';
 
-vi.mock(import('../../../host/create'), async (original) => {
+vi.mock(import('../../../host/create.ts'), async (original) => {
   const real = await original();
   return { ...real, createHost: (_kind, options) => real.createHost('inline', options) };
 });
-vi.mock('../../state/mode', () => ({ hasBackend: () => false }));
-vi.mock('../../state/pace', () => ({ afterDrawing: () => Promise.resolve() }));
+vi.mock('../../state/mode.ts', () => ({ hasBackend: () => false }));
+vi.mock('../../state/pace.ts', () => ({ afterDrawing: () => Promise.resolve() }));
 
 afterAll(() => host().stop());
 

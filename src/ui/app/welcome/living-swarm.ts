@@ -1,11 +1,11 @@
 /** The first page's cluster. Until it has formed its swarm, the page draws a still of the same run. */
 import { createStore } from 'zustand';
-import { isRunningNode, type ClusterModel } from '../../../model';
-import { hostStarted, optionsFromAddress, simulated, startSession } from '../../state/cluster';
-import { useCluster, type ClusterState } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
+import { isRunningNode, type ClusterModel } from '../../../model/index.ts';
+import { hostStarted, optionsFromAddress, simulated, startSession } from '../../state/cluster.ts';
+import { useCluster, type ClusterState } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
 import STILL from './still.json?raw';
-import { CLUSTER, setUpSwarm } from './swarm-setup';
+import { CLUSTER, setUpSwarm } from './swarm-setup.ts';
 
 export const still = createStore<ClusterState>(() => ({
   ...useCluster.getInitialState(),

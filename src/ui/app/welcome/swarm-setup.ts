@@ -2,8 +2,8 @@
  * The swarm on the first page: three managers, a website with six replicas, and steady traffic.
  * Untranslated: shell commands.
  */
-import type { SimulatedHost } from '../../../host';
-import { firstNodes } from '../../../host/create';
+import type { SimulatedHost } from '../../../host/index.ts';
+import { firstNodes } from '../../../host/create.ts';
 
 export const SITE = 'web';
 const REQUESTS_PER_SECOND = 6;

@@ -1,7 +1,7 @@
 /** The caption of the first page, written for someone who has never heard of Swarm. */
-import { formatList, t } from '../../../i18n';
-import { nodeNamed, type ClusterModel } from '../../../model';
-import { SITE } from './swarm-setup';
+import { formatList, t } from '../../../i18n/index.ts';
+import { nodeNamed, type ClusterModel } from '../../../model/index.ts';
+import { SITE } from './swarm-setup.ts';
 
 export interface Crash {
   readonly node: string;

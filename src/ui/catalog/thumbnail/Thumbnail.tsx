@@ -1,7 +1,7 @@
 /** A lab's thumbnail: a miniature of its main view, drawn from the lab's own data, with an icon for its topic. */
 import { createElement, type ComponentType } from 'react';
-import type { LabCard, LabSketch } from '../../../labs/built-in/catalog-index';
-import { Goal, Gossip, Host, Raft, Swarm } from './cluster-scenes';
+import type { LabCard, LabSketch } from '../../../labs/built-in/catalog-index.ts';
+import { Goal, Gossip, Host, Raft, Swarm } from './cluster-scenes.tsx';
 import {
   Build,
   ImageStack,
@@ -11,9 +11,9 @@ import {
   Quiz,
   Runtimes,
   Sharing,
-} from './internals-scenes';
+} from './internals-scenes.tsx';
 import './thumbnail.css';
-import { topicIcon } from './topic-icons';
+import { topicIcon } from './topic-icons.ts';
 
 /** The scenes by view name. Any other view is a form of the Overview. */
 const SCENES: Readonly<Record<string, ComponentType<LabSketch>>> = {

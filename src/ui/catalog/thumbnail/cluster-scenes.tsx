@@ -1,8 +1,8 @@
 /** Thumbnails of a cluster: one host from inside, a swarm, Raft, gossip, and a challenge's goal. */
 import { Cloud, Cylinder, Folder } from 'lucide-react';
-import type { PictureBox } from '../../../labs';
-import type { LabSketch } from '../../../labs/built-in/catalog-index';
-import { Box, columns, Container, Cross, Crown, Dot, each, Layers, Wall, Wire } from './shapes';
+import type { PictureBox } from '../../../labs/index.ts';
+import type { LabSketch } from '../../../labs/built-in/catalog-index.ts';
+import { Box, columns, Container, Cross, Crown, Dot, each, Layers, Wall, Wire } from './shapes.tsx';
 
 const NODES_MAX = 7;
 

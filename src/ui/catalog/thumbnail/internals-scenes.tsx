@@ -1,7 +1,7 @@
 /** Thumbnails of the views that look inside an image, a container or an orchestrator, and of a quiz. */
 import { RefreshCw } from 'lucide-react';
-import type { LabSketch } from '../../../labs/built-in/catalog-index';
-import { Box, columns, Container, Dot, each, Layers, Wire } from './shapes';
+import type { LabSketch } from '../../../labs/built-in/catalog-index.ts';
+import { Box, columns, Container, Dot, each, Layers, Wire } from './shapes.tsx';
 
 /** The layers of the lab's images, or a file that is copied from an image into a container. */
 export function ImageStack({ objects: { container = 0, image = 1 }, actions }: LabSketch) {

@@ -39,8 +39,8 @@ import {
   Zap,
   type LucideIcon,
 } from 'lucide-react';
-import { isIncident } from '../../../labs';
-import type { LabCard } from '../../../labs/built-in/catalog-index';
+import { isIncident } from '../../../labs/index.ts';
+import type { LabCard } from '../../../labs/built-in/catalog-index.ts';
 
 const ICONS: Readonly<Record<string, LucideIcon>> = {
   '01-environment': SlidersHorizontal,

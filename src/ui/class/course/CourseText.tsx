@@ -1,6 +1,6 @@
 /** A course's Markdown. It comes from the site itself, so it keeps its links and images. */
-import { inContext, localized, t } from '../../../i18n';
-import { escapeHtml, htmlWithTables } from '../../../labs/markdown';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import { escapeHtml, htmlWithTables } from '../../../labs/markdown.ts';
 
 /** The buttons and tabs that a course can name in bold, with their labels in the reader's language. */
 const LABELS: Readonly<Record<string, string>> = localized(() => ({

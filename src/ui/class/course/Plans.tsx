@@ -1,15 +1,20 @@
 /** The teacher's pages of a course: the overview with the students' link, and each week's plan. */
 import { useState } from 'react';
-import { inContext, t } from '../../../i18n';
-import { linkWarnings, type Assignment } from '../../../labs/class';
-import { AUTO_RELEASE, TERM_MAX, type Course, type PlanSection } from '../../../labs/format/course';
-import { NEWEST_LABS } from '../../../labs/released';
-import { pageAddress, setAssignment } from '../teacher/teach-store';
-import { rememberTerm } from '../term';
-import { courseUrl } from '../../catalog/courses';
-import type { CourseWork } from './assignments';
-import { CourseText } from './CourseText';
-import { WorkButton } from './WorkButton';
+import { inContext, t } from '../../../i18n/index.ts';
+import { linkWarnings, type Assignment } from '../../../labs/class/index.ts';
+import {
+  AUTO_RELEASE,
+  TERM_MAX,
+  type Course,
+  type PlanSection,
+} from '../../../labs/format/course.ts';
+import { NEWEST_LABS } from '../../../labs/released/index.ts';
+import { pageAddress, setAssignment } from '../teacher/teach-store.ts';
+import { rememberTerm } from '../term.ts';
+import { courseUrl } from '../../catalog/courses.ts';
+import type { CourseWork } from './assignments.ts';
+import { CourseText } from './CourseText.tsx';
+import { WorkButton } from './WorkButton.tsx';
 
 export function TeacherOverview({ course }: { readonly course: Course }) {
   const [term, setTerm] = useState(course.term);

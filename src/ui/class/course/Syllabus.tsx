@@ -1,16 +1,16 @@
 /** The students' page of a course: its weeks, with their progress. */
-import { labText, demoText } from '../../../labs';
+import { labText, demoText } from '../../../labs/index.ts';
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
-import { inContext, t } from '../../../i18n';
-import { assignmentHash, studentCopy, type Assignment } from '../../../labs/class';
-import { OLD_LINK_MAX_LENGTH } from '../../../labs/files';
-import type { Course } from '../../../labs/format/course';
-import { word, type Wording } from '../../../lib/base';
-import type { CourseWork } from './assignments';
-import { CourseText } from './CourseText';
-import { standingIn, tally, useProgress, type Progress, type Standing } from './progress';
-import { WorkButton } from './WorkButton';
+import { inContext, t } from '../../../i18n/index.ts';
+import { assignmentHash, studentCopy, type Assignment } from '../../../labs/class/index.ts';
+import { OLD_LINK_MAX_LENGTH } from '../../../labs/files/index.ts';
+import type { Course } from '../../../labs/format/course.ts';
+import { word, type Wording } from '../../../lib/base/index.ts';
+import type { CourseWork } from './assignments.ts';
+import { CourseText } from './CourseText.tsx';
+import { standingIn, tally, useProgress, type Progress, type Standing } from './progress.ts';
+import { WorkButton } from './WorkButton.tsx';
 
 const STANDINGS: Wording<Standing> = {
   new: () => t`Not started`,

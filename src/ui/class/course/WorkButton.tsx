@@ -1,8 +1,8 @@
 /** A button that makes one of a course's assignments, and does something with it. */
 import { useState, type ReactNode } from 'react';
-import { t, translated } from '../../../i18n';
-import type { Assignment } from '../../../labs/class';
-import { assignmentOf, type CourseWork } from './assignments';
+import { t, translated } from '../../../i18n/index.ts';
+import type { Assignment } from '../../../labs/class/index.ts';
+import { assignmentOf, type CourseWork } from './assignments.ts';
 
 interface Props {
   readonly work: CourseWork;

@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Course } from '../../../labs/format/course';
-import { NEWEST_LABS } from '../../../labs/released';
-import { rememberedTerm, rememberTerm } from '../term';
-import { courseUrl, takeCourseUrl } from '../../catalog/courses';
-import { openCourse } from './address';
+import type { Course } from '../../../labs/format/course.ts';
+import { NEWEST_LABS } from '../../../labs/released/index.ts';
+import { rememberedTerm, rememberTerm } from '../term.ts';
+import { courseUrl, takeCourseUrl } from '../../catalog/courses.ts';
+import { openCourse } from './address.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 

@@ -1,9 +1,9 @@
 /** The term and the release of an open course, which come from its address and select the assignments. */
-import { AUTO_RELEASE, TERM_MAX, type Course } from '../../../labs/format/course';
-import { NEWEST_LABS } from '../../../labs/released';
-import { courseUrl, lastKey } from '../../catalog/courses';
-import { store, stored } from '../../lab-state/lab-records';
-import { rememberedTerm, rememberTerm } from '../term';
+import { AUTO_RELEASE, TERM_MAX, type Course } from '../../../labs/format/course.ts';
+import { NEWEST_LABS } from '../../../labs/released/index.ts';
+import { courseUrl, lastKey } from '../../catalog/courses.ts';
+import { store, stored } from '../../lab-state/lab-records.ts';
+import { rememberedTerm, rememberTerm } from '../term.ts';
 
 const releasesKey = (id: string) => `drydock.releases.${id}`;
 const storedQuery = (key: string) => new URLSearchParams(stored(key) ?? '');

@@ -7,9 +7,9 @@ import {
   hasSamples,
   readAssignment,
   type Assignment,
-} from '../../../labs/class';
-import type { Course, CourseLab, Week } from '../../../labs/format/course';
-import { builtInVersion, digestIn } from '../../../labs/released';
+} from '../../../labs/class/index.ts';
+import type { Course, CourseLab, Week } from '../../../labs/format/course.ts';
+import { builtInVersion, digestIn } from '../../../labs/released/index.ts';
 
 /** A week's assignment or, with `practice`, one of the course's own labs. */
 export interface CourseWork {
@@ -23,7 +23,7 @@ export const assignmentId = ({ course, week, practice }: CourseWork): string =>
 
 async function labsOf({ course, week, practice }: CourseWork): Promise<Assignment> {
   if (week.examCopy && !practice) return readAssignment(week.examCopy);
-  const { makeAssignment, picked } = await import('../teacher/make-assignment');
+  const { makeAssignment, picked } = await import('../teacher/make-assignment.ts');
   const picks = (practice ? [practice] : week.assignment).map(async ({ id, files }) =>
     picked(id, files ? new Map(files) : await builtInVersion(id, digestIn(course.release, id))),
   );

@@ -1,23 +1,23 @@
 /** Renders the pages of courses (`?course`). They have no cluster of their own. */
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n';
-import { AUTO_RELEASE, COURSE_ID, COURSE_INDEX, courseFile } from '../../../labs/format/course';
-import type { Course, CourseEntry } from '../../../labs/format/course';
-import { Boundary } from '../../errors/Boundary';
-import { ManualLink } from '../../kit/manual/ManualLink';
+import { t } from '../../../i18n/index.ts';
+import { AUTO_RELEASE, COURSE_ID, COURSE_INDEX, courseFile } from '../../../labs/format/course.ts';
+import type { Course, CourseEntry } from '../../../labs/format/course.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { ManualLink } from '../../kit/manual/ManualLink.tsx';
 import '../class.css';
-import { printInLightTheme } from '../print-theme';
+import { printInLightTheme } from '../print-theme.ts';
 import '../teacher/teach.css';
-import { courseUrl, takeCourseUrl } from '../../catalog/courses';
-import { openCourse } from './address';
+import { courseUrl, takeCourseUrl } from '../../catalog/courses.ts';
+import { openCourse } from './address.ts';
 import './course.css';
-import { CourseText } from './CourseText';
-import { TeacherOverview, WeekPlan } from './Plans';
-import { readProgress } from './progress';
-import { Syllabus } from './Syllabus';
-import { PageTitle, renderPage } from '../../kit/render';
-import { Logo } from '../../runs/Logo';
-import { LanguageMenu } from '../../kit/translation/LanguageMenu';
+import { CourseText } from './CourseText.tsx';
+import { TeacherOverview, WeekPlan } from './Plans.tsx';
+import { readProgress } from './progress.ts';
+import { Syllabus } from './Syllabus.tsx';
+import { PageTitle, renderPage } from '../../kit/render.tsx';
+import { Logo } from '../../runs/Logo.tsx';
+import { LanguageMenu } from '../../kit/translation/LanguageMenu.tsx';
 
 /** Resolves to undefined if the file is missing. Some servers answer with their index page then. */
 const fetchJson = <T,>(path: string): Promise<T | undefined> =>

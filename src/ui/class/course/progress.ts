@@ -1,9 +1,9 @@
 /** A student's progress in a course, from what this browser has stored. */
 import { useEffect, useState } from 'react';
-import type { Course, CourseLab, Week } from '../../../labs/format/course';
-import { readRecords } from '../../lab-state/lab-records';
-import { savedProgress } from '../student/records';
-import { assignmentId, type CourseWork } from './assignments';
+import type { Course, CourseLab, Week } from '../../../labs/format/course.ts';
+import { readRecords } from '../../lab-state/lab-records.ts';
+import { savedProgress } from '../student/records.ts';
+import { assignmentId, type CourseWork } from './assignments.ts';
 
 export type Standing =
   | { readonly kind: 'new' | 'done' }

@@ -3,15 +3,15 @@
  */
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n';
-import type { Cell, Column, StudentAnswer } from '../../../labs/class';
-import * as gradebook from '../../../labs/gradebook';
-import { groupBy } from '../../../model';
-import { CodeText } from '../../kit/CodeText';
-import { rich } from '../../kit/language';
-import { useGradeWords } from '../grid/grade-words';
-import { studentCount } from '../grid/words';
-import { book } from './book-store';
+import { t } from '../../../i18n/index.ts';
+import type { Cell, Column, StudentAnswer } from '../../../labs/class/index.ts';
+import * as gradebook from '../../../labs/gradebook/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { rich } from '../../kit/language.ts';
+import { useGradeWords } from '../grid/grade-words.ts';
+import { studentCount } from '../grid/words.ts';
+import { book } from './book-store.ts';
 
 interface Props {
   readonly page: gradebook.BookPage;

@@ -1,9 +1,9 @@
 /** The grades of one assignment, which are also the printed report. */
-import { useGradeWords } from '../grid/grade-words';
+import { useGradeWords } from '../grid/grade-words.ts';
 import { useDeferredValue, useMemo, useState } from 'react';
-import { useLanguage } from '../../kit/language';
-import { dateLocale, english, inContext, t } from '../../../i18n';
-import { fileName, numberedTitle, type Column } from '../../../labs/class';
+import { useLanguage } from '../../kit/language.ts';
+import { dateLocale, english, inContext, t } from '../../../i18n/index.ts';
+import { fileName, numberedTitle, type Column } from '../../../labs/class/index.ts';
 import {
   assignmentCsv,
   MAX_POINTS,
@@ -13,23 +13,23 @@ import {
   stuckOn,
   stuckText,
   type BookPage,
-} from '../../../labs/gradebook';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { download } from '../../kit/download';
-import { ClassGrid, type Selected } from '../grid/ClassGrid';
-import { CommonErrors, StudentPanel } from '../grid/StudentPanel';
-import { submissionCount } from '../grid/words';
-import { columnsFor } from '../teacher/teach-store';
-import { ClassAnswers, StudentAnswers } from './Answers';
-import { book, refuse, removePage } from './book-store';
-import { BookWarning } from './BookWarning';
-import { Button, Field, NoteList, PointsField } from './controls';
-import { DropHint } from './DropHint';
-import { ExportButton, useExport } from './exporting';
-import { Questions } from './Questions';
-import { replay, useReplays } from './replays';
-import { RowActions } from './RowActions';
-import { StudentWritten, WrittenAnswers, WrittenButton } from './WrittenAnswers';
+} from '../../../labs/gradebook/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { download } from '../../kit/download.ts';
+import { ClassGrid, type Selected } from '../grid/ClassGrid.tsx';
+import { CommonErrors, StudentPanel } from '../grid/StudentPanel.tsx';
+import { submissionCount } from '../grid/words.ts';
+import { columnsFor } from '../teacher/teach-store.ts';
+import { ClassAnswers, StudentAnswers } from './Answers.tsx';
+import { book, refuse, removePage } from './book-store.ts';
+import { BookWarning } from './BookWarning.tsx';
+import { Button, Field, NoteList, PointsField } from './controls.tsx';
+import { DropHint } from './DropHint.tsx';
+import { ExportButton, useExport } from './exporting.tsx';
+import { Questions } from './Questions.tsx';
+import { replay, useReplays } from './replays.ts';
+import { RowActions } from './RowActions.tsx';
+import { StudentWritten, WrittenAnswers, WrittenButton } from './WrittenAnswers.tsx';
 
 const TODAY = new Date();
 

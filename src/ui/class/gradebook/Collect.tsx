@@ -1,13 +1,13 @@
 /** The Grade tab's button that collects the work in a live class, and says who has none or has gone on. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import { t } from '../../../i18n';
-import type { Assignment, ListedCopy } from '../../../labs/class';
-import { listed } from '../grid/words';
-import { useClass } from '../teacher/class-store';
-import { exchangeWithFolder } from './backups';
-import { clearRefusals, refuse } from './book-store';
-import { collect, hasWork, listCopies, uncollected, useListedCopies } from './class-work';
-import { Button } from './controls';
+import { t } from '../../../i18n/index.ts';
+import type { Assignment, ListedCopy } from '../../../labs/class/index.ts';
+import { listed } from '../grid/words.ts';
+import { useClass } from '../teacher/class-store.ts';
+import { exchangeWithFolder } from './backups.ts';
+import { clearRefusals, refuse } from './book-store.ts';
+import { collect, hasWork, listCopies, uncollected, useListedCopies } from './class-work.ts';
+import { Button } from './controls.tsx';
 
 const LIST_MS = 5000;
 

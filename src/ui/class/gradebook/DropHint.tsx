@@ -1,5 +1,5 @@
 /** The drop area of an empty gradebook or assignment, which also says who else can reach the grades. */
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 
 export function DropHint({ children }: { readonly children: string }) {
   const { host, pathname } = location;

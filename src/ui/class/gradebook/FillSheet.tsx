@@ -1,7 +1,7 @@
 /** A dropped grade sheet: the column of each assignment, what doesn't match, and the filled-in file. */
 import { useState } from 'react';
-import { localized, t } from '../../../i18n';
-import { fileName } from '../../../labs/class';
+import { localized, t } from '../../../i18n/index.ts';
+import { fileName } from '../../../labs/class/index.ts';
 import {
   fillSheet,
   findingText,
@@ -10,14 +10,20 @@ import {
   placementIn,
   readMaximum,
   worksheetAdvice,
-} from '../../../labs/gradebook';
-import type { BookPage, Finding, LmsSheet, Maximums, Placement } from '../../../labs/gradebook';
-import { download } from '../../kit/download';
-import { closeSheet } from './book-store';
-import { Button, Field } from './controls';
-import { ExportButton } from './exporting';
-import { Omitted } from './Omitted';
-import { Questions } from './Questions';
+} from '../../../labs/gradebook/index.ts';
+import type {
+  BookPage,
+  Finding,
+  LmsSheet,
+  Maximums,
+  Placement,
+} from '../../../labs/gradebook/index.ts';
+import { download } from '../../kit/download.ts';
+import { closeSheet } from './book-store.ts';
+import { Button, Field } from './controls.tsx';
+import { ExportButton } from './exporting.tsx';
+import { Omitted } from './Omitted.tsx';
+import { Questions } from './Questions.tsx';
 
 const TITLES: Readonly<Record<LmsSheet['kind'], string>> = localized(() => ({
   worksheet: t`Moodle grading worksheet`,

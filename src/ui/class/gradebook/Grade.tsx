@@ -1,23 +1,23 @@
 /** The Grade tab: a toolbar above one assignment, a whole term, or a dropped grade sheet. */
 import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { form, inContext, plural, t } from '../../../i18n';
-import type { Misfiled } from '../../../labs/gradebook';
-import { groupBy } from '../../../model';
-import { FileButton } from '../FileButton';
-import type { Selected } from '../grid/ClassGrid';
-import { useTeach } from '../teacher/teach-store';
-import { acceptMisfiled, addFiles, moveMisfiled } from './add-files';
-import { AssignmentGrades } from './AssignmentGrades';
-import { saveBook, useBackups, useIsOnlyInBrowser } from './backups';
-import { book, closeSheet, showAssignment, showView, useBook } from './book-store';
-import { Collect } from './Collect';
-import { Button, NoteList } from './controls';
-import { DropHint } from './DropHint';
-import { FillSheet } from './FillSheet';
+import { form, inContext, plural, t } from '../../../i18n/index.ts';
+import type { Misfiled } from '../../../labs/gradebook/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import { FileButton } from '../FileButton.tsx';
+import type { Selected } from '../grid/ClassGrid.tsx';
+import { useTeach } from '../teacher/teach-store.ts';
+import { acceptMisfiled, addFiles, moveMisfiled } from './add-files.ts';
+import { AssignmentGrades } from './AssignmentGrades.tsx';
+import { saveBook, useBackups, useIsOnlyInBrowser } from './backups.ts';
+import { book, closeSheet, showAssignment, showView, useBook } from './book-store.ts';
+import { Collect } from './Collect.tsx';
+import { Button, NoteList } from './controls.tsx';
+import { DropHint } from './DropHint.tsx';
+import { FillSheet } from './FillSheet.tsx';
 import './gradebook.css';
-import { stopReplays, useReplays } from './replays';
-import { TermGrades } from './TermGrades';
+import { stopReplays, useReplays } from './replays.ts';
+import { TermGrades } from './TermGrades.tsx';
 
 export function Grade() {
   const id = useTeach((s) => s.assignment?.id);

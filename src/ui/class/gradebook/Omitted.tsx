@@ -1,8 +1,8 @@
 /** The graded assignments that the shown term leaves out. One without a term probably belongs to it. */
-import { t } from '../../../i18n';
-import { findingText, omittedFrom } from '../../../labs/gradebook';
-import { book } from './book-store';
-import { Button } from './controls';
+import { t } from '../../../i18n/index.ts';
+import { findingText, omittedFrom } from '../../../labs/gradebook/index.ts';
+import { book } from './book-store.ts';
+import { Button } from './controls.tsx';
 
 export function Omitted({ term }: { readonly term: string }) {
   return omittedFrom(book, term).map((omitted) => {

@@ -1,12 +1,17 @@
 /** The questions that keep students from a total: who handed in a file, and whether a correction still applies. */
 import type { ReactNode } from 'react';
-import { dateLocale, t } from '../../../i18n';
-import { STATE_LABELS } from '../../../labs/class';
-import { answerAuthor, answerNamesakes, correct, pointsText } from '../../../labs/gradebook';
-import type { BookPage, BookRow, Outdated } from '../../../labs/gradebook';
-import { book } from './book-store';
-import { Button } from './controls';
-import { useIsReplaying } from './replays';
+import { dateLocale, t } from '../../../i18n/index.ts';
+import { STATE_LABELS } from '../../../labs/class/index.ts';
+import {
+  answerAuthor,
+  answerNamesakes,
+  correct,
+  pointsText,
+} from '../../../labs/gradebook/index.ts';
+import type { BookPage, BookRow, Outdated } from '../../../labs/gradebook/index.ts';
+import { book } from './book-store.ts';
+import { Button } from './controls.tsx';
+import { useIsReplaying } from './replays.ts';
 
 interface Props {
   readonly page: BookPage;

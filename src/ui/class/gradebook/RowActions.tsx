@@ -1,13 +1,13 @@
 /** A teacher's actions on one row: opening the run, and correcting the points or the name. */
 import { useState } from 'react';
-import { t, translated } from '../../../i18n';
-import type { Column } from '../../../labs/class';
-import { askAgain, comment, correct, removeRows, rename } from '../../../labs/gradebook';
-import type { BookPage, BookRow } from '../../../labs/gradebook';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { book } from './book-store';
-import { Button, Field, PointsField } from './controls';
-import { openStudentRun } from './open-run';
+import { t, translated } from '../../../i18n/index.ts';
+import type { Column } from '../../../labs/class/index.ts';
+import { askAgain, comment, correct, removeRows, rename } from '../../../labs/gradebook/index.ts';
+import type { BookPage, BookRow } from '../../../labs/gradebook/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { book } from './book-store.ts';
+import { Button, Field, PointsField } from './controls.tsx';
+import { openStudentRun } from './open-run.ts';
 
 interface Props {
   readonly page: BookPage;

@@ -1,8 +1,8 @@
 /** The table of students by assignments. */
 import { strToU8, zipSync } from 'fflate';
 import { useMemo } from 'react';
-import { language, t } from '../../../i18n';
-import { assignedColumns, fileName } from '../../../labs/class';
+import { language, t } from '../../../i18n/index.ts';
+import { assignedColumns, fileName } from '../../../labs/class/index.ts';
 import {
   feedbackPages,
   pointsText,
@@ -12,19 +12,19 @@ import {
   type BookPage,
   type BookRow,
   type Student,
-} from '../../../labs/gradebook';
-import { writeCsv } from '../../../lib/base';
-import { download } from '../../kit/download';
-import { FileButton } from '../FileButton';
-import type { Selected } from '../grid/ClassGrid';
-import { gradeWordsIn } from '../grid/grade-words';
-import { studentCount, submissionCount, focusOf } from '../grid/words';
-import { addFiles } from './add-files';
-import { book, showAssignment } from './book-store';
-import { BookWarning } from './BookWarning';
-import { ExportButton, useExport } from './exporting';
-import { Omitted } from './Omitted';
-import { Questions } from './Questions';
+} from '../../../labs/gradebook/index.ts';
+import { writeCsv } from '../../../lib/base/index.ts';
+import { download } from '../../kit/download.ts';
+import { FileButton } from '../FileButton.tsx';
+import type { Selected } from '../grid/ClassGrid.tsx';
+import { gradeWordsIn } from '../grid/grade-words.ts';
+import { studentCount, submissionCount, focusOf } from '../grid/words.ts';
+import { addFiles } from './add-files.ts';
+import { book, showAssignment } from './book-store.ts';
+import { BookWarning } from './BookWarning.tsx';
+import { ExportButton, useExport } from './exporting.tsx';
+import { Omitted } from './Omitted.tsx';
+import { Questions } from './Questions.tsx';
 
 interface Props {
   readonly pages: readonly BookPage[];

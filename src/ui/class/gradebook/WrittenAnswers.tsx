@@ -1,15 +1,15 @@
 /** All answers to one open question on one screen, each with its points and comment. */
 import { memo, useEffect, useRef, type KeyboardEvent } from 'react';
-import { t } from '../../../i18n';
-import { numberedTitle, type Column } from '../../../labs/class';
-import * as gradebook from '../../../labs/gradebook';
-import type { BookPage, BookRow, OpenStep } from '../../../labs/gradebook';
-import { groupBy } from '../../../model';
-import { CodeText } from '../../kit/CodeText';
-import { useLanguage } from '../../kit/language';
-import { useGradeWords } from '../grid/grade-words';
-import { book } from './book-store';
-import { Button, Field, PointsField } from './controls';
+import { t } from '../../../i18n/index.ts';
+import { numberedTitle, type Column } from '../../../labs/class/index.ts';
+import * as gradebook from '../../../labs/gradebook/index.ts';
+import type { BookPage, BookRow, OpenStep } from '../../../labs/gradebook/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { useLanguage } from '../../kit/language.ts';
+import { useGradeWords } from '../grid/grade-words.ts';
+import { book } from './book-store.ts';
+import { Button, Field, PointsField } from './controls.tsx';
 import './written-answers.css';
 
 interface Props {

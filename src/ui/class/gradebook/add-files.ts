@@ -2,18 +2,18 @@
  * Files that a teacher gives the gradebook. They never leave the browser, but a live class's folder gets their
  * grades.
  */
-import { english, t } from '../../../i18n';
-import * as grading from '../../../labs/class';
-import { readTextFile } from '../../../labs/files';
-import * as gradebook from '../../../labs/gradebook';
-import { builtInVersion } from '../../../labs/released';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { setTab } from '../teacher/class-store';
-import { setAssignment, useTeach } from '../teacher/teach-store';
-import { rememberedTerm, rememberTerm } from '../term';
-import type { Drop } from '../use-drops';
-import { followFolder, noteSavedFile } from './backups';
-import { keepSubmissions } from './book-db';
+import { english, t } from '../../../i18n/index.ts';
+import * as grading from '../../../labs/class/index.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
+import * as gradebook from '../../../labs/gradebook/index.ts';
+import { builtInVersion } from '../../../labs/released/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { setTab } from '../teacher/class-store.ts';
+import { setAssignment, useTeach } from '../teacher/teach-store.ts';
+import { rememberedTerm, rememberTerm } from '../term.ts';
+import type { Drop } from '../use-drops.ts';
+import { followFolder, noteSavedFile } from './backups.ts';
+import { keepSubmissions } from './book-db.ts';
 import {
   book,
   clearRefusals,
@@ -25,8 +25,8 @@ import {
   showView,
   track,
   withdrawRefusal,
-} from './book-store';
-import { replayPending } from './replays';
+} from './book-store.ts';
+import { replayPending } from './replays.ts';
 
 /** Enough of a file to see what it is. */
 const HEAD_BYTES = 200;

@@ -3,16 +3,21 @@
  * saves.
  */
 import { create } from 'zustand';
-import { t, translated } from '../../../i18n';
-import * as gradebook from '../../../labs/gradebook';
-import type { BookRecord, ClassScope, FromFolder, ToFolder } from '../../../labs/gradebook';
-import { groupBy } from '../../../model';
-import { download } from '../../kit/download';
-import { store, stored } from '../../lab-state/lab-records';
-import { postBook, useClass } from '../teacher/class-store';
-import { setAssignment, useTeach } from '../teacher/teach-store';
-import { book, changeListeners, useBook } from './book-store';
-import { FolderCopy } from './folder-copy';
+import { t, translated } from '../../../i18n/index.ts';
+import * as gradebook from '../../../labs/gradebook/index.ts';
+import type {
+  BookRecord,
+  ClassScope,
+  FromFolder,
+  ToFolder,
+} from '../../../labs/gradebook/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import { download } from '../../kit/download.ts';
+import { store, stored } from '../../lab-state/lab-records.ts';
+import { postBook, useClass } from '../teacher/class-store.ts';
+import { setAssignment, useTeach } from '../teacher/teach-store.ts';
+import { book, changeListeners, useBook } from './book-store.ts';
+import { FolderCopy } from './folder-copy.ts';
 
 /** Followed by an assignment's ID, or by nothing for the students' names, their state in the last saved file. */
 const SAVED = 'drydock.gradebook.saved.';

@@ -3,9 +3,9 @@
  * gradebook doesn't need them.
  */
 import { openDB, unwrap, type DBSchema } from 'idb';
-import type { Accepted } from '../../../labs/class';
-import { replaces, type BookRecord } from '../../../labs/gradebook';
-import { Connection } from '../../runs/connection';
+import type { Accepted } from '../../../labs/class/index.ts';
+import { replaces, type BookRecord } from '../../../labs/gradebook/index.ts';
+import { Connection } from '../../runs/connection.ts';
 
 export type Key = [kind: BookRecord['kind'], of: string, id: string];
 export type Change = readonly [record: BookRecord, isRemoved: boolean];

@@ -1,11 +1,16 @@
 /** The page's gradebook, which is saved after every change, and the state of the Grade tab. */
 import { create } from 'zustand';
-import type { RefusedFile } from '../../../labs/class';
-import { pagesOf, type BookPage, type LmsSheet, type Misfiled } from '../../../labs/gradebook';
-import { requestPersistence } from '../../kit/persistence';
-import { setAssignment, useTeach } from '../teacher/teach-store';
-import { dropSubmissions, type Change } from './book-db';
-import { StoredBook } from './stored-book';
+import type { RefusedFile } from '../../../labs/class/index.ts';
+import {
+  pagesOf,
+  type BookPage,
+  type LmsSheet,
+  type Misfiled,
+} from '../../../labs/gradebook/index.ts';
+import { requestPersistence } from '../../kit/persistence.ts';
+import { setAssignment, useTeach } from '../teacher/teach-store.ts';
+import { dropSubmissions, type Change } from './book-db.ts';
+import { StoredBook } from './stored-book.ts';
 
 interface BookState {
   /** The assignments of the selected assignment's term; undefined until the gradebook is loaded. */

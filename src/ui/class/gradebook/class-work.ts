@@ -1,14 +1,14 @@
 /** The collection of students' work from the server of a live class, which has a copy of each student's. */
 import * as z from 'zod/mini';
 import { create } from 'zustand';
-import { english } from '../../../i18n';
-import { readSubmission, type Assignment, type ListedCopy } from '../../../labs/class';
-import { fileUploads } from '../../../labs/gradebook';
-import { store, stored } from '../../lab-state/lab-records';
-import { fetchCopies } from '../teacher/class-store';
-import { keepSubmissions } from './book-db';
-import { book, refuse, track } from './book-store';
-import { replayPending } from './replays';
+import { english } from '../../../i18n/index.ts';
+import { readSubmission, type Assignment, type ListedCopy } from '../../../labs/class/index.ts';
+import { fileUploads } from '../../../labs/gradebook/index.ts';
+import { store, stored } from '../../lab-state/lab-records.ts';
+import { fetchCopies } from '../teacher/class-store.ts';
+import { keepSubmissions } from './book-db.ts';
+import { book, refuse, track } from './book-store.ts';
+import { replayPending } from './replays.ts';
 
 /** For each assignment, the version of each seat's copy that was collected. A removed row so stays removed. */
 const COLLECTED = 'drydock.collected.';

@@ -1,21 +1,21 @@
 /** The Grade tab in a live class, whose server has copies of the students' work. */
 import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import { beforeAll, expect, test } from 'vitest';
-import { answer, click, expectText, FakeSocket, fetched } from '../../../testing/dom';
+import { answer, click, expectText, FakeSocket, fetched } from '../../../testing/dom.ts';
 import {
   BOOK_PATH,
   COPIES_PATH,
   EXAM_SETTINGS,
   writeSubmission,
   type Assignment,
-} from '../../../labs/class';
-import { pagesOf } from '../../../labs/gradebook';
-import { SMALL_EXAM } from '../../../testing/class/small-exam';
-import { connectClass } from '../teacher/class-store';
-import { setAssignment } from '../teacher/teach-store';
-import { openGradebook } from './add-files';
-import { book } from './book-store';
-import { Grade } from './Grade';
+} from '../../../labs/class/index.ts';
+import { pagesOf } from '../../../labs/gradebook/index.ts';
+import { SMALL_EXAM } from '../../../testing/class/small-exam.ts';
+import { connectClass } from '../teacher/class-store.ts';
+import { setAssignment } from '../teacher/teach-store.ts';
+import { openGradebook } from './add-files.ts';
+import { book } from './book-store.ts';
+import { Grade } from './Grade.tsx';
 
 const HOMEWORK: Assignment = {
   drydock: 'assignment',

@@ -1,8 +1,8 @@
 /** Small controls that the gradebook's views share. */
-import { t, translated } from '../../../i18n';
-import { readPoints } from '../../../labs/gradebook';
+import { t, translated } from '../../../i18n/index.ts';
+import { readPoints } from '../../../labs/gradebook/index.ts';
 import { useEffect, useState, type ReactNode } from 'react';
-import { drafts } from './book-store';
+import { drafts } from './book-store.ts';
 
 interface ButtonProps {
   readonly onClick: () => unknown;

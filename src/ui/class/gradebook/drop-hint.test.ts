@@ -1,7 +1,7 @@
 /** Tests for the gradebook's sentence about shared storage. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, expect, test, vi } from 'vitest';
-import { DropHint } from './DropHint';
+import { DropHint } from './DropHint.tsx';
 
 afterEach(() => void vi.unstubAllGlobals());
 

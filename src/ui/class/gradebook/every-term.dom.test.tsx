@@ -1,17 +1,17 @@
 /** Grading a course's exam, of which the site has only the students' copy. */
 import { expect, test } from 'vitest';
-import '../../../testing/dom';
+import '../../../testing/dom.ts';
 import {
   courseAssignmentId,
   studentCopy,
   writeAssignment,
   writeSubmission,
-} from '../../../labs/class';
-import type { Assignment } from '../../../labs/class';
-import { examOf, SMALL_EXAM } from '../../../testing/class/small-exam';
-import { setAssignment, useTeach } from '../teacher/teach-store';
-import { addFiles, openGradebook } from './add-files';
-import { book } from './book-store';
+} from '../../../labs/class/index.ts';
+import type { Assignment } from '../../../labs/class/index.ts';
+import { examOf, SMALL_EXAM } from '../../../testing/class/small-exam.ts';
+import { setAssignment, useTeach } from '../teacher/teach-store.ts';
+import { addFiles, openGradebook } from './add-files.ts';
+import { book } from './book-store.ts';
 
 const idIn = (term: string) => courseAssignmentId({ id: 'docker', term }, 'final');
 const COPY: Assignment = {

@@ -4,12 +4,12 @@
  */
 import { useEffect, useEffectEvent, useState, type ComponentProps } from 'react';
 import { flushSync } from 'react-dom';
-import { t } from '../../../i18n';
-import { lacksIn, lackText, type BookPage } from '../../../labs/gradebook';
-import { book } from './book-store';
-import { uncollected, useListedCopies } from './class-work';
-import { Button } from './controls';
-import { useIsReplaying } from './replays';
+import { t } from '../../../i18n/index.ts';
+import { lacksIn, lackText, type BookPage } from '../../../labs/gradebook/index.ts';
+import { book } from './book-store.ts';
+import { uncollected, useListedCopies } from './class-work.ts';
+import { Button } from './controls.tsx';
+import { useIsReplaying } from './replays.ts';
 
 /** A click during replays takes effect when they end, so that the export has their results. */
 export function ExportButton({ onClick, children, ...rest }: ComponentProps<typeof Button>) {

@@ -1,8 +1,14 @@
 /** A browser's side of the gradebook in a live class's folder. */
-import * as gradebook from '../../../labs/gradebook';
-import type { BookRecord, ClassScope, Edits, FromFolder, ToFolder } from '../../../labs/gradebook';
-import { groupBy } from '../../../model';
-import type { Change } from './book-db';
+import * as gradebook from '../../../labs/gradebook/index.ts';
+import type {
+  BookRecord,
+  ClassScope,
+  Edits,
+  FromFolder,
+  ToFolder,
+} from '../../../labs/gradebook/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import type { Change } from './book-db.ts';
 
 /** Followed by an assignment's ID, the edits that the class server hasn't confirmed. All tabs share them. */
 const UNSENT = 'drydock.unsent.';

@@ -13,15 +13,15 @@ import {
   fill,
   upload,
   user,
-} from '../../../testing/dom';
-import { correct, pagesOf, writeGradebook } from '../../../labs/gradebook';
-import { canvasSheet } from '../../../testing/class/lms-files';
-import { readGolden } from '../../../testing/compatibility/golden';
-import { openGradebook } from './add-files';
-import { keptRecords } from './book-db';
-import { book, closeSheet, removePage, useBook } from './book-store';
-import { Grade } from './Grade';
-import { StoredBook } from './stored-book';
+} from '../../../testing/dom.ts';
+import { correct, pagesOf, writeGradebook } from '../../../labs/gradebook/index.ts';
+import { canvasSheet } from '../../../testing/class/lms-files.ts';
+import { readGolden } from '../../../testing/compatibility/golden.ts';
+import { openGradebook } from './add-files.ts';
+import { keptRecords } from './book-db.ts';
+import { book, closeSheet, removePage, useBook } from './book-store.ts';
+import { Grade } from './Grade.tsx';
+import { StoredBook } from './stored-book.ts';
 
 const golden = (file: string) => readGolden('5835c5859', 'class', file);
 const add = (name: string, text = golden(name)) => upload('Add files', name, text);

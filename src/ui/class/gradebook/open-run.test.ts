@@ -1,16 +1,16 @@
 import { randomBytes } from 'node:crypto';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { partsIn, readAssignment, readSubmission } from '../../../labs/class';
-import { packText } from '../../../labs/files';
-import { readGolden } from '../../../testing/compatibility/golden';
-import { download } from '../../kit/download';
-import { readRun } from '../../state/run/read-run';
-import { keptSubmission } from './book-db';
-import { openStudentRun } from './open-run';
+import { partsIn, readAssignment, readSubmission } from '../../../labs/class/index.ts';
+import { packText } from '../../../labs/files/index.ts';
+import { readGolden } from '../../../testing/compatibility/golden.ts';
+import { download } from '../../kit/download.ts';
+import { readRun } from '../../state/run/read-run.ts';
+import { keptSubmission } from './book-db.ts';
+import { openStudentRun } from './open-run.ts';
 
-vi.mock('./book-db', () => ({ keptSubmission: vi.fn() }));
-vi.mock('../../kit/download', () => ({ download: vi.fn() }));
-vi.mock('../teacher/teach-store', () => ({ pageAddress: () => 'http://site.test/' }));
+vi.mock('./book-db.ts', () => ({ keptSubmission: vi.fn() }));
+vi.mock('../../kit/download.ts', () => ({ download: vi.fn() }));
+vi.mock('../teacher/teach-store.ts', () => ({ pageAddress: () => 'http://site.test/' }));
 
 test('a run whose link Firefox would refuse comes as a file, which opens', async () => {
   const assignment = readAssignment(readGolden('1cfe2aefe', 'class/teacher.json'));

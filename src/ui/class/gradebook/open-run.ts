@@ -1,12 +1,12 @@
 /** A student's run, opened from the gradebook. */
-import { t } from '../../../i18n';
-import { EDITION, puzzleIn } from '../../../labs';
-import * as grading from '../../../labs/class';
-import { LINK_MAX_LENGTH } from '../../../labs/files';
-import { download } from '../../kit/download';
-import { addressOf } from '../../state/run/run-link';
-import { pageAddress } from '../teacher/teach-store';
-import { keptSubmission } from './book-db';
+import { t } from '../../../i18n/index.ts';
+import { EDITION, puzzleIn } from '../../../labs/index.ts';
+import * as grading from '../../../labs/class/index.ts';
+import { LINK_MAX_LENGTH } from '../../../labs/files/index.ts';
+import { download } from '../../kit/download.ts';
+import { addressOf } from '../../state/run/run-link.ts';
+import { pageAddress } from '../teacher/teach-store.ts';
+import { keptSubmission } from './book-db.ts';
 
 /** Opens the run in a new tab, with the guide at that step. Throws an error for the teacher. */
 export async function openStudentRun(

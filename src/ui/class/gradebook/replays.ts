@@ -1,9 +1,9 @@
 /** The page's replays. Any submission without a result is due, so grading resumes when the page opens again. */
 import { create } from 'zustand';
-import { scoreOf, type Accepted, type GradeOptions } from '../../../labs/class';
-import { replayInto } from '../../../labs/gradebook';
-import { keptSubmission } from './book-db';
-import { book, refresh } from './book-store';
+import { scoreOf, type Accepted, type GradeOptions } from '../../../labs/class/index.ts';
+import { replayInto } from '../../../labs/gradebook/index.ts';
+import { keptSubmission } from './book-db.ts';
+import { book, refresh } from './book-store.ts';
 
 /** `overtime` counts the submissions that reached the time limit, and are being replayed again without one. */
 export const useReplays = create(() => ({ done: 0, total: 0, overtime: 0 }));

@@ -2,9 +2,9 @@
  * A tab's gradebook, kept in step with the stored one. A change shows at once. The transaction that saves it
  * compares it with the stored record, so it needs no lock, and the other tabs then read what was stored.
  */
-import { Gradebook, RECORD, type BookRecord } from '../../../labs/gradebook';
-import { store, stored } from '../../lab-state/lab-records';
-import { keepChanges, keptAt, keptRecords, keyOf, type Change, type Key } from './book-db';
+import { Gradebook, RECORD, type BookRecord } from '../../../labs/gradebook/index.ts';
+import { store, stored } from '../../lab-state/lab-records.ts';
+import { keepChanges, keptAt, keptRecords, keyOf, type Change, type Key } from './book-db.ts';
 
 const CHANNEL = 'drydock-gradebook';
 /** The teacher's edits that a closing page couldn't finish writing. */

@@ -1,13 +1,13 @@
 /** Grading written answers by keyboard. */
 import { act, render } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { rename } from '../../../labs/gradebook';
-import { readGolden } from '../../../testing/compatibility/golden';
-import { click, downloaded, expectAlert, expectText, upload, user } from '../../../testing/dom';
-import { openGradebook } from './add-files';
-import { book, useBook } from './book-store';
-import { Grade } from './Grade';
-import { useReplays } from './replays';
+import { rename } from '../../../labs/gradebook/index.ts';
+import { readGolden } from '../../../testing/compatibility/golden.ts';
+import { click, downloaded, expectAlert, expectText, upload, user } from '../../../testing/dom.ts';
+import { openGradebook } from './add-files.ts';
+import { book, useBook } from './book-store.ts';
+import { Grade } from './Grade.tsx';
+import { useReplays } from './replays.ts';
 
 const NO_FILE = 'Some grades aren’t in a saved file';
 const rows = () => useBook.getState().pages![0]!.rows;

@@ -1,6 +1,6 @@
 /** The grid of students by steps. It always fits its width: the narrower the cells, the less they say. */
-import { labText } from '../../../labs';
-import { useGradeWords } from './grade-words';
+import { labText } from '../../../labs/index.ts';
+import { useGradeWords } from './grade-words.ts';
 import {
   Check,
   Ellipsis,
@@ -12,9 +12,9 @@ import {
   X,
 } from 'lucide-react';
 import { memo, useMemo, type CSSProperties, type ReactNode } from 'react';
-import { useLanguage } from '../../kit/language';
-import { useSize } from '../../kit/use-size';
-import { t } from '../../../i18n';
+import { useLanguage } from '../../kit/language.ts';
+import { useSize } from '../../kit/use-size.ts';
+import { t } from '../../../i18n/index.ts';
 import {
   NO_CELL,
   numberedTitle,
@@ -22,11 +22,11 @@ import {
   scoreOf,
   type Column,
   type Row,
-} from '../../../labs/class';
-import { useGradual } from '../use-gradual';
+} from '../../../labs/class/index.ts';
+import { useGradual } from '../use-gradual.ts';
 import './grid.css';
-import { useSeen } from './use-seen';
-import { cellText, focusOf, lookOf, placeOf, stuckFor, type Look } from './words';
+import { useSeen } from './use-seen.ts';
+import { cellText, focusOf, lookOf, placeOf, stuckFor, type Look } from './words.ts';
 
 /** A student, by the ID of their row, and one of their steps. */
 export interface Selected {

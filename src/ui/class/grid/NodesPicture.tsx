@@ -1,6 +1,6 @@
 /** A student's nodes, with a box for each running container. */
-import { form, inContext, localized, plural, t } from '../../../i18n';
-import type { Status } from '../../../labs/class';
+import { form, inContext, localized, plural, t } from '../../../i18n/index.ts';
+import type { Status } from '../../../labs/class/index.ts';
 
 const BOXES_MAX = 6;
 

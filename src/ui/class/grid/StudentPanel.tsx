@@ -1,9 +1,9 @@
 /** The panel beside the class grid: one student's step, or else the most common errors. */
-import { savedText } from '../../../model/why/saved';
-import { useGradeWords } from './grade-words';
+import { savedText } from '../../../model/why/saved.ts';
+import { useGradeWords } from './grade-words.ts';
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { t, translated } from '../../../i18n';
+import { t, translated } from '../../../i18n/index.ts';
 import {
   commonErrors,
   errorKind,
@@ -12,9 +12,9 @@ import {
   STATE_LABELS,
   type Column,
   type Row,
-} from '../../../labs/class';
-import type { Selected } from './ClassGrid';
-import { cellText, listed, studentCount, lookOf } from './words';
+} from '../../../labs/class/index.ts';
+import type { Selected } from './ClassGrid.tsx';
+import { cellText, listed, studentCount, lookOf } from './words.ts';
 
 interface Sheet {
   readonly columns: readonly Column[];

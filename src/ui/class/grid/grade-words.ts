@@ -1,12 +1,12 @@
 /** Step titles and failing checks in the teacher's language. They belong to labs that aren't open. */
 import { useEffect, useState } from 'react';
-import { SAVED_WORDS, type Column, type GradeWords } from '../../../labs/class';
-import { useLanguage } from '../../kit/language';
+import { SAVED_WORDS, type Column, type GradeWords } from '../../../labs/class/index.ts';
+import { useLanguage } from '../../kit/language.ts';
 
 /** Undefined in English, or if the translation can't be downloaded. */
 export async function gradeWordsIn(columns: readonly Column[], tag: string) {
   if (tag === 'en') return undefined;
-  return import('../../../labs/class/graded')
+  return import('../../../labs/class/graded.ts')
     .then((module) => module.gradeWords(columns, tag))
     .catch(() => undefined);
 }

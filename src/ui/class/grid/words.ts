@@ -1,6 +1,6 @@
 /** The text in and about the cells of the class grid. */
-import { form, plural, t } from '../../../i18n';
-import { isStuck, STATE_LABELS, tookLong, type Cell, type Row } from '../../../labs/class';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { isStuck, STATE_LABELS, tookLong, type Cell, type Row } from '../../../labs/class/index.ts';
 
 export type Look = Cell['state'] | 'stuck' | 'offline';
 

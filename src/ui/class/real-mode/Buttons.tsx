@@ -1,8 +1,8 @@
 /** Buttons shared by the teacher's lists. */
 import { useState } from 'react';
-import { t } from '../../../i18n';
-import { copyText } from '../../kit/clipboard';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
+import { t } from '../../../i18n/index.ts';
+import { copyText } from '../../kit/clipboard.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
 
 interface LossProps {
   readonly text: string;

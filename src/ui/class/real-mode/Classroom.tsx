@@ -1,17 +1,17 @@
 /** The teacher's panel in real mode: the students' clusters and progress, and announcements. */
 import { useCallback, useEffect, useState, type FormEvent } from 'react';
-import { localized, t } from '../../../i18n';
-import type { ClassCpu, ClassList } from '../../../host';
-import { PROGRESS_PATH, type LabReports } from '../../../labs/class';
-import { Dialog } from '../../kit/controls/Dialog';
-import { Tabs } from '../../kit/controls/Tabs';
-import { setClass } from '../../state/page-store';
+import { localized, t } from '../../../i18n/index.ts';
+import type { ClassCpu, ClassList } from '../../../host/index.ts';
+import { PROGRESS_PATH, type LabReports } from '../../../labs/class/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { Tabs } from '../../kit/controls/Tabs.tsx';
+import { setClass } from '../../state/page-store.ts';
 import './classroom.css';
-import { ClusterRow } from './ClusterRow';
-import { Kept } from './Kept';
-import { LabProgress } from './LabProgress';
-import { Online } from './Online';
-import { Students } from './Students';
+import { ClusterRow } from './ClusterRow.tsx';
+import { Kept } from './Kept.tsx';
+import { LabProgress } from './LabProgress.tsx';
+import { Online } from './Online.tsx';
+import { Students } from './Students.tsx';
 
 const LOOK_MS = 3000;
 const TABS = localized(

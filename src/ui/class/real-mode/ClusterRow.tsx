@@ -1,8 +1,8 @@
 /** One cluster in the teacher's panel, with its View and End buttons. */
-import { form, inContext, plural, t } from '../../../i18n';
-import type { ClassCluster } from '../../../host';
-import { LossButton } from './Buttons';
-import { minutes } from './lists';
+import { form, inContext, plural, t } from '../../../i18n/index.ts';
+import type { ClassCluster } from '../../../host/index.ts';
+import { LossButton } from './Buttons.tsx';
+import { minutes } from './lists.ts';
 
 interface Props {
   readonly cluster: ClassCluster;

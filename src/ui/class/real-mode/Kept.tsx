@@ -1,9 +1,9 @@
 /** The powered-off clusters in the teacher's panel. Deleting one frees its disk space. */
-import { formatNumber, t } from '../../../i18n';
-import type { KeptCluster } from '../../../host';
-import { LossButton } from './Buttons';
-import { deleteCluster, nameOf } from './ClusterRow';
-import { localTime } from './lists';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import type { KeptCluster } from '../../../host/index.ts';
+import { LossButton } from './Buttons.tsx';
+import { deleteCluster, nameOf } from './ClusterRow.tsx';
+import { localTime } from './lists.ts';
 
 interface Props {
   readonly clusters: readonly KeptCluster[];

@@ -1,16 +1,22 @@
 /** The class grid in real mode, for one of the labs that students have open. */
-import { labText, openQuestionIn } from '../../../labs';
+import { labText, openQuestionIn } from '../../../labs/index.ts';
 import { useEffect, useMemo, useState } from 'react';
-import { t, translated } from '../../../i18n';
-import type { ClassCluster } from '../../../host';
-import type { Lab } from '../../../labs';
-import { LAB_INDEX } from '../../../labs/built-in/catalog-index';
-import { columnsOf, isGradable, NO_CELL, type LabReports, type Row } from '../../../labs/class';
+import { t, translated } from '../../../i18n/index.ts';
+import type { ClassCluster } from '../../../host/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { LAB_INDEX } from '../../../labs/built-in/catalog-index.ts';
+import {
+  columnsOf,
+  isGradable,
+  NO_CELL,
+  type LabReports,
+  type Row,
+} from '../../../labs/class/index.ts';
 import '../class.css';
-import { ClassGrid, type Selected } from '../grid/ClassGrid';
-import { CommonErrors, StudentPanel } from '../grid/StudentPanel';
-import { studentCount } from '../grid/words';
-import { ClusterRow, nameOf } from './ClusterRow';
+import { ClassGrid, type Selected } from '../grid/ClassGrid.tsx';
+import { CommonErrors, StudentPanel } from '../grid/StudentPanel.tsx';
+import { studentCount } from '../grid/words.ts';
+import { ClusterRow, nameOf } from './ClusterRow.tsx';
 
 interface Props {
   readonly clusters: readonly ClassCluster[];
@@ -66,7 +72,7 @@ function Sheet({ labId, clusters, reports, done }: Props & { readonly labId: str
   const [lab, setLab] = useState<Lab | Error>();
   const [selected, onSelect] = useState<Selected>();
   useEffect(() => {
-    import('../../../labs/texts').then(({ openLab }) => openLab(labId)).then(setLab, setLab);
+    import('../../../labs/texts.ts').then(({ openLab }) => openLab(labId)).then(setLab, setLab);
   }, [labId]);
   const columns = useMemo(() => {
     if (!lab || lab instanceof Error) return [];

@@ -2,9 +2,9 @@
  * The class's image cache, Docker Hub's remaining pulls, and the names that the server refused, with
  * `--online`.
  */
-import { formatNumber, t, translated } from '../../../i18n';
-import type { ClassOnline, HubPulls, Preload } from '../../../host';
-import { GB } from './lists';
+import { formatNumber, t, translated } from '../../../i18n/index.ts';
+import type { ClassOnline, HubPulls, Preload } from '../../../host/index.ts';
+import { GB } from './lists.ts';
 
 const inGigabytes = (bytes: number) => formatNumber(bytes / GB, 1);
 

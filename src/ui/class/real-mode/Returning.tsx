@@ -1,7 +1,7 @@
 /** The question for a browser that returns by the class link: is this one of the students who used it before? */
-import { dateLocale, t } from '../../../i18n';
-import type { EarlierCluster } from '../../../host';
-import { PageTitle, renderPage } from '../../kit/render';
+import { dateLocale, t } from '../../../i18n/index.ts';
+import type { EarlierCluster } from '../../../host/index.ts';
+import { PageTitle, renderPage } from '../../kit/render.tsx';
 import './returning.css';
 
 export function draw(place: HTMLElement): void {

@@ -1,10 +1,10 @@
 /** The class roster: lists of students, each with a personal link, an expiry date and quotas. */
 import { useEffect, useState, type ReactNode } from 'react';
-import { form, inContext, plural, t, translated } from '../../../i18n';
-import type { ClassRoster, ListedStudent } from '../../../host';
-import { CopyLink, LossButton } from './Buttons';
-import { askRoster, linkOf, tableOf, termsInWords, type Order } from './lists';
-import { TermsForm } from './TermsForm';
+import { form, inContext, plural, t, translated } from '../../../i18n/index.ts';
+import type { ClassRoster, ListedStudent } from '../../../host/index.ts';
+import { CopyLink, LossButton } from './Buttons.tsx';
+import { askRoster, linkOf, tableOf, termsInWords, type Order } from './lists.ts';
+import { TermsForm } from './TermsForm.tsx';
 
 const LOOK_MS = 20_000;
 

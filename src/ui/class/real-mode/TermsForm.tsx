@@ -1,8 +1,8 @@
 /** The form for a link's expiry date and a student's quotas. An empty field means the class default. */
 import { useState, type FormEvent, type ReactNode } from 'react';
-import { formatNumber, t } from '../../../i18n';
-import type { ClassRoster, StudentTerms } from '../../../host';
-import { GB, HOUR_MS, localTime } from './lists';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import type { ClassRoster, StudentTerms } from '../../../host/index.ts';
+import { GB, HOUR_MS, localTime } from './lists.ts';
 
 const WEEK_MS = 7 * 24 * HOUR_MS;
 

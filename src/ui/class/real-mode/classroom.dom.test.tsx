@@ -13,10 +13,10 @@ import {
   fill,
   user,
   valueOf,
-} from '../../../testing/dom';
-import type { ClassList, ClassRoster } from '../../../host';
-import { Classroom } from './Classroom';
-import { GB } from './lists';
+} from '../../../testing/dom.ts';
+import type { ClassList, ClassRoster } from '../../../host/index.ts';
+import { Classroom } from './Classroom.tsx';
+import { GB } from './lists.ts';
 
 const LIST: ClassList = {
   limit: 4,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { GB, HOUR_MS, tableOf, termsInWords } from './lists';
+import { GB, HOUR_MS, tableOf, termsInWords } from './lists.ts';
 
 const until = new Date(2030, 2, 1, 14, 30).getTime();
 const student = { id: 'a1', name: 'Ada', list: '7b', token: 'a1.x', usedMs: 0, terms: { until } };

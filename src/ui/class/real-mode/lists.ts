@@ -1,7 +1,7 @@
 /** Student lists: requests to the backend, formatting and CSV export. */
-import { english, form, formatNumber, plural, t } from '../../../i18n';
-import type { ClassRoster, ListedStudent, StudentTerms } from '../../../host';
-import { writeCsv } from '../../../lib/base';
+import { english, form, formatNumber, plural, t } from '../../../i18n/index.ts';
+import type { ClassRoster, ListedStudent, StudentTerms } from '../../../host/index.ts';
+import { writeCsv } from '../../../lib/base/index.ts';
 
 export const GB = 2 ** 30;
 export const HOUR_MS = 3_600_000;

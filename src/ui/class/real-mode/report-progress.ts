@@ -1,10 +1,10 @@
 /** Reports a real-mode student's progress in the open built-in lab, for the teacher's grid. */
-import type { Lab } from '../../../labs';
-import { cellOf, PROGRESS_PATH, type LabReport } from '../../../labs/class';
-import { recordSteps, type LabRecord } from '../record-steps';
-import { sleep } from '../../state/cluster-waits';
-import { useLab } from '../../lab-state/lab-store';
-import { useCluster } from '../../state/cluster-store';
+import type { Lab } from '../../../labs/index.ts';
+import { cellOf, PROGRESS_PATH, type LabReport } from '../../../labs/class/index.ts';
+import { recordSteps, type LabRecord } from '../record-steps.ts';
+import { sleep } from '../../state/cluster-waits.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 const PAUSE_MS = 2000;
 /** An unchanged report is repeated after this long, because a restarted backend has forgotten it. */

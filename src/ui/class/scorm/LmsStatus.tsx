@@ -1,15 +1,15 @@
 /** The messages that a student sees in a SCORM package, and Finish. */
 import { useState } from 'react';
-import { localized, t } from '../../../i18n';
-import { passedIn, passesIn } from '../../../labs/class';
-import { confirmLoss, type Loss } from '../../kit/controls/confirm-loss';
-import { useLab } from '../../lab-state/lab-store';
-import { setDesk } from '../../state/page-store';
-import { cellsOf, isOpenPart, showTrouble, useDesk } from '../student/desk-store';
-import { EARLIER_ATTEMPT, keptWork } from '../student/records';
-import type { Bridge } from './bridge';
-import { finishLms, scoredSteps, takePackagedAssignment, useLms } from './follow-lms';
-import type { Delivery, LmsSession } from './session';
+import { localized, t } from '../../../i18n/index.ts';
+import { passedIn, passesIn } from '../../../labs/class/index.ts';
+import { confirmLoss, type Loss } from '../../kit/controls/confirm-loss.tsx';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { setDesk } from '../../state/page-store.ts';
+import { cellsOf, isOpenPart, showTrouble, useDesk } from '../student/desk-store.ts';
+import { EARLIER_ATTEMPT, keptWork } from '../student/records.ts';
+import type { Bridge } from './bridge.ts';
+import { finishLms, scoredSteps, takePackagedAssignment, useLms } from './follow-lms.ts';
+import type { Delivery, LmsSession } from './session.ts';
 
 const NOTES = localized(() => ({
   failed: t`Your latest progress may not have reached your LMS. If this message stays, open the assignment from your course again, or use Hand in.`,

@@ -1,11 +1,11 @@
 /** The button that exports an assignment for an LMS. */
 import { useState, type FormEvent } from 'react';
-import { formatNumber, t, translated } from '../../../i18n';
-import { fileName, type Assignment } from '../../../labs/class';
-import { openStepsOf } from '../../../labs/gradebook';
-import { download } from '../../kit/download';
-import { makePackage } from './make-package';
-import { packageNotes } from './package-notes';
+import { formatNumber, t, translated } from '../../../i18n/index.ts';
+import { fileName, type Assignment } from '../../../labs/class/index.ts';
+import { openStepsOf } from '../../../labs/gradebook/index.ts';
+import { download } from '../../kit/download.ts';
+import { makePackage } from './make-package.ts';
+import { packageNotes } from './package-notes.ts';
 
 export function ScormExport({ assignment }: { readonly assignment: Assignment }) {
   const [isBusy, setBusy] = useState(false);

@@ -2,7 +2,7 @@
  * The interface between the two pages of a package. The launch page holds the LMS session, and shows the student's
  * page in a frame, so that the student's page can reload without ending the session.
  */
-import type { LmsSession } from './session';
+import type { LmsSession } from './session.ts';
 
 export interface Bridge {
   /** The text of the assignment's file. */

@@ -1,17 +1,17 @@
 /** The student's side of a SCORM package: it opens the package's assignment, and reports progress to the LMS. */
 import { create } from 'zustand';
-import { openQuestionIn } from '../../../labs';
-import { NAME_MAX, readAssignment } from '../../../labs/class';
-import type { Assignment, Cell, Part } from '../../../labs/class';
-import { useLab } from '../../lab-state/lab-store';
-import { saveRunNow } from '../../state/run/change-run';
-import { usePage } from '../../state/page-store';
-import { cellsOf, isOpenPart, takeAssignment, useDesk } from '../student/desk-store';
-import { closeLabOf, labSettled, openPart } from '../student/parts';
-import { read, remove, write } from '../student/record-storage';
-import { EARLIER_ATTEMPT, setAside } from '../student/records';
-import type { Bridge } from './bridge';
-import type { LmsSession } from './session';
+import { openQuestionIn } from '../../../labs/index.ts';
+import { NAME_MAX, readAssignment } from '../../../labs/class/index.ts';
+import type { Assignment, Cell, Part } from '../../../labs/class/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { saveRunNow } from '../../state/run/change-run.ts';
+import { usePage } from '../../state/page-store.ts';
+import { cellsOf, isOpenPart, takeAssignment, useDesk } from '../student/desk-store.ts';
+import { closeLabOf, labSettled, openPart } from '../student/parts.ts';
+import { read, remove, write } from '../student/record-storage.ts';
+import { EARLIER_ATTEMPT, setAside } from '../student/records.ts';
+import type { Bridge } from './bridge.ts';
+import type { LmsSession } from './session.ts';
 
 const LOOK_MS = 5000;
 /** The attempt that this browser's work belongs to. */

@@ -1,5 +1,5 @@
 /** The script of the page that an LMS launches. It starts the session, and then opens the student's page. */
-import { findApi, LmsSession, type LmsTerms } from './session';
+import { findApi, LmsSession, type LmsTerms } from './session.ts';
 
 /** The LMS serves this page too. Any answer shows that the network is up, even a refusal of the method. */
 const isReachable = () =>

@@ -1,11 +1,11 @@
 /** Builds a SCORM package in the browser, from the files of the site that serves this page. */
 import { strToU8 } from 'fflate';
-import { t } from '../../../i18n';
-import type { Assignment } from '../../../labs/class';
-import { measureNeeds } from './measure-needs';
-import { packagedCopy, siteFiles, translationFiles, writtenFiles } from './package-files';
-import { PLAN_FILE, type PackagePlan } from './plan';
-import { zipOf } from './zip';
+import { t } from '../../../i18n/index.ts';
+import type { Assignment } from '../../../labs/class/index.ts';
+import { measureNeeds } from './measure-needs.ts';
+import { packagedCopy, siteFiles, translationFiles, writtenFiles } from './package-files.ts';
+import { PLAN_FILE, type PackagePlan } from './plan.ts';
+import { zipOf } from './zip.ts';
 
 const DOWNLOADS_AT_ONCE = 6;
 

@@ -1,15 +1,15 @@
 /** Finds the runtimes, servers, npm packs and snapshots that an assignment needs, by playing its solutions. */
-import { t } from '../../../i18n';
-import { buildOf, onCurrentBuild } from '../../../host';
-import { findSnapshot } from '../../../host/sources/snapshots';
-import { createWatchedHost } from '../../../host/watched-host';
-import { hasSolutions, partsOf, type Assignment, type Part } from '../../../labs/class';
-import { singleQuote } from '../../../lib/base';
-import { PageMachines, type CreateCluster } from '../../guide/lab-editor/page-machines';
-import { siteSnapshots, snapshotsOnly } from '../../state/registry/site-snapshots';
-import type { ListedSnapshot } from '../../state/registry/site-snapshots';
-import { readRun } from '../../state/run/read-run';
-import { isSolvable } from '../teacher/make-assignment';
+import { t } from '../../../i18n/index.ts';
+import { buildOf, onCurrentBuild } from '../../../host/index.ts';
+import { findSnapshot } from '../../../host/sources/snapshots.ts';
+import { createWatchedHost } from '../../../host/watched-host.ts';
+import { hasSolutions, partsOf, type Assignment, type Part } from '../../../labs/class/index.ts';
+import { singleQuote } from '../../../lib/base/index.ts';
+import { PageMachines, type CreateCluster } from '../../guide/lab-editor/page-machines.ts';
+import { siteSnapshots, snapshotsOnly } from '../../state/registry/site-snapshots.ts';
+import type { ListedSnapshot } from '../../state/registry/site-snapshots.ts';
+import { readRun } from '../../state/run/read-run.ts';
+import { isSolvable } from '../teacher/make-assignment.ts';
 
 /** A lab that couldn't be played through, and so may need more than was measured. */
 export interface Unsolved {

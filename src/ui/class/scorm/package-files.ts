@@ -2,20 +2,20 @@
  * The contents of a SCORM 1.2 package: the site's files that it needs, and the files that are written for it.
  * Untranslated: markup, and an error that terminals print.
  */
-import { SNAPSHOT_INDEX, SNAPSHOTS } from '../../../host/sources/snapshots';
-import { english } from '../../../i18n';
-import { openQuestionIn, translationsOf } from '../../../labs';
-import { cardTitled } from '../../../labs/built-in/catalog-index';
+import { SNAPSHOT_INDEX, SNAPSHOTS } from '../../../host/sources/snapshots.ts';
+import { english } from '../../../i18n/index.ts';
+import { openQuestionIn, translationsOf } from '../../../labs/index.ts';
+import { cardTitled } from '../../../labs/built-in/catalog-index.ts';
 import {
   partsOf,
   studentCopy,
   withPrunedTranslations,
   writeAssignment,
   type Assignment,
-} from '../../../labs/class';
-import { STATIC_SCRIPT, staticTexts, type StaticText } from '../../kit/translation/static-texts';
-import type { Needs } from './measure-needs';
-import type { PackagePlan } from './plan';
+} from '../../../labs/class/index.ts';
+import { STATIC_SCRIPT, staticTexts, type StaticText } from '../../kit/translation/static-texts.ts';
+import type { Needs } from './measure-needs.ts';
+import type { PackagePlan } from './plan.ts';
 
 const LAUNCH_PAGE = 'index.html';
 const LEFT_OUT = english`this SCORM package includes only what the labs of its assignment need`;

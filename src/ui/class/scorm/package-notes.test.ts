@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { hasSolutions, studentFiles } from '../../../labs/class';
-import { SMALL_EXAM, examOf } from '../../../testing/class/small-exam';
-import type { Needs } from './measure-needs';
-import { siteFiles, writtenFiles } from './package-files';
-import { packageNotes } from './package-notes';
+import { hasSolutions, studentFiles } from '../../../labs/class/index.ts';
+import { SMALL_EXAM, examOf } from '../../../testing/class/small-exam.ts';
+import type { Needs } from './measure-needs.ts';
+import { siteFiles, writtenFiles } from './package-files.ts';
+import { packageNotes } from './package-notes.ts';
 
 const APP = { source: 'image', name: 'school/app:1', branch: '', file: 'a.pack' } as const;
 const NEEDS: Needs = {

@@ -1,6 +1,6 @@
 /** The notes after a SCORM export: the site's snapshots that the package has, and what it may lack. */
-import { formatList, t } from '../../../i18n';
-import type { Needs, Unsolved } from './measure-needs';
+import { formatList, t } from '../../../i18n/index.ts';
+import type { Needs, Unsolved } from './measure-needs.ts';
 
 function unsolvedNote({ title, hasSolutions, missing }: Unsolved): string {
   const names = formatList(missing);

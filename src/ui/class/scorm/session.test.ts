@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { moodleApi, type MoodleServer } from '../../../testing/class/moodle-mock';
-import { findApi, LmsSession, RETRY_MS, type LmsTerms } from './session';
+import { moodleApi, type MoodleServer } from '../../../testing/class/moodle-mock.ts';
+import { findApi, LmsSession, RETRY_MS, type LmsTerms } from './session.ts';
 
 const STATUS = 'cmi.core.lesson_status';
 const SCORE = 'cmi.core.score.raw';

@@ -4,7 +4,7 @@
  * A commit's result proves little. Moodle answers "true" after a network error, and it posts a value only when the
  * value changes, even if the last post failed.
  */
-import type { Assignment } from '../../../labs/class';
+import type { Assignment } from '../../../labs/class/index.ts';
 
 export interface ScormApi {
   LMSInitialize(empty: ''): unknown;

@@ -1,15 +1,15 @@
 /** The line above a lab of an assignment: whether the step counts, a hand to raise, and the way to Hand in. */
 import { Hand } from 'lucide-react';
-import { t } from '../../../i18n';
-import type { Part } from '../../../labs/class';
-import { useLab } from '../../lab-state/lab-store';
-import { setDesk } from '../../state/page-store';
+import { t } from '../../../i18n/index.ts';
+import type { Part } from '../../../labs/class/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { setDesk } from '../../state/page-store.ts';
 import '../class.css';
-import { isOpenPart, useDesk } from './desk-store';
-import { ExamNote } from './ExamNote';
-import { openWork } from './follow-work';
-import { toggleHand, useLive } from './live';
-import { showPart } from './parts';
+import { isOpenPart, useDesk } from './desk-store.ts';
+import { ExamNote } from './ExamNote.tsx';
+import { openWork } from './follow-work.ts';
+import { toggleHand, useLive } from './live.ts';
+import { showPart } from './parts.ts';
 
 export function AssignmentBar() {
   const part = useDesk((s) => s.parts).find(isOpenPart);

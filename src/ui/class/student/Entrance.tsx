@@ -1,13 +1,13 @@
 /** The ways into an assignment: a class's join code, a file, or an earlier visit. */
 import { useState, type FormEvent } from 'react';
-import { t, translated } from '../../../i18n';
-import { NAME, NAME_MAX } from '../../../labs/class';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { FileButton } from '../FileButton';
-import { takeAssignment, takeAssignmentFile } from './desk-store';
-import { leaveClass, useLive } from './live';
-import { enterName, useNaming } from './naming';
-import { keptAssignments } from './records';
+import { t, translated } from '../../../i18n/index.ts';
+import { NAME, NAME_MAX } from '../../../labs/class/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { FileButton } from '../FileButton.tsx';
+import { takeAssignment, takeAssignmentFile } from './desk-store.ts';
+import { leaveClass, useLive } from './live.ts';
+import { enterName, useNaming } from './naming.ts';
+import { keptAssignments } from './records.ts';
 
 /** The value of a form's field. */
 export function fieldOf(event: FormEvent<HTMLFormElement>, name: string): string {

@@ -1,9 +1,9 @@
 /** The warning that a fault may cost a student the rest of an exam's lab, while Reset can still undo it. */
-import { t } from '../../../i18n';
-import { useLab } from '../../lab-state/lab-store';
-import { useCommands } from '../../state/command-store';
-import { faultsIn } from './exam-faults';
-import { openWork } from './follow-work';
+import { t } from '../../../i18n/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { faultsIn } from './exam-faults.ts';
+import { openWork } from './follow-work.ts';
 
 export function ExamNote() {
   const isExam = useLab((s) => s.lab.isExam);

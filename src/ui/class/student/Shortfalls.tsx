@@ -2,10 +2,10 @@
  * The steps of a lab that wouldn't count if the student handed in now, each with the reason that the teacher gets.
  */
 import { useMemo } from 'react';
-import { formatList, t } from '../../../i18n';
-import { columnsOf, isDone, type Cell, type Part } from '../../../labs/class';
-import { useGradeWords } from '../grid/grade-words';
-import { useDesk } from './desk-store';
+import { formatList, t } from '../../../i18n/index.ts';
+import { columnsOf, isDone, type Cell, type Part } from '../../../labs/class/index.ts';
+import { useGradeWords } from '../grid/grade-words.ts';
+import { useDesk } from './desk-store.ts';
 
 export function Shortfalls({
   part,

@@ -1,10 +1,10 @@
 /** The question after a change of name: another student, or the same one? */
-import { t } from '../../../i18n';
-import { isSimilarName } from '../../../labs/class';
-import { rich } from '../../kit/language';
-import { asAnotherStudent, asSameStudent, dropQuestion } from './naming';
-import { keepsWork } from './records';
-import { hasWorkAside, type Entry } from './students';
+import { t } from '../../../i18n/index.ts';
+import { isSimilarName } from '../../../labs/class/index.ts';
+import { rich } from '../../kit/language.ts';
+import { asAnotherStudent, asSameStudent, dropQuestion } from './naming.ts';
+import { keepsWork } from './records.ts';
+import { hasWorkAside, type Entry } from './students.ts';
 
 export function WhoseWork({ entry, former }: { readonly entry: Entry; readonly former: string }) {
   const { name, assignment } = entry;

@@ -1,7 +1,7 @@
 /** The saved runs that hold a student's work on an assignment. */
-import { runsIn } from '../../../labs/class';
-import { keys, loadRecords, refreshRecords } from './record-storage';
-import { ASIDE, keptAssignments, WORK, workAt, type RunWork } from './records';
+import { runsIn } from '../../../labs/class/index.ts';
+import { keys, loadRecords, refreshRecords } from './record-storage.ts';
+import { ASIDE, keptAssignments, WORK, workAt, type RunWork } from './records.ts';
 
 /** The title of the assignment that needs this run to be handed in, if one does. */
 export async function assignmentWith(run: string): Promise<string | undefined> {

@@ -4,12 +4,18 @@
  * Untranslated: no text in this file is shown.
  */
 import { create } from 'zustand';
-import { HANDED_IN, LIMITS, passesIn, readSubmission, WORK_PATH } from '../../../labs/class';
-import type { Assignment } from '../../../labs/class';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { linesTyped } from '../../state/command-store';
-import { isOpenPart, takeAssignment, useDesk } from './desk-store';
-import { read, write } from './record-storage';
+import {
+  HANDED_IN,
+  LIMITS,
+  passesIn,
+  readSubmission,
+  WORK_PATH,
+} from '../../../labs/class/index.ts';
+import type { Assignment } from '../../../labs/class/index.ts';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { linesTyped } from '../../state/command-store.ts';
+import { isOpenPart, takeAssignment, useDesk } from './desk-store.ts';
+import { read, write } from './record-storage.ts';
 import {
   keepName,
   keepStartingName,
@@ -18,8 +24,8 @@ import {
   REMOVED,
   TAKEN,
   type OwnAssignment,
-} from './records';
-import { takeWork, writeWork } from './work-file';
+} from './records.ts';
+import { takeWork, writeWork } from './work-file.ts';
 
 /** A large run is sent less often, so that a student uses at most this much of the room's network. */
 const BYTES_PER_MS = 20;

@@ -1,8 +1,8 @@
 /** The way back to the assignment dialog: a button in the top bar, and the tab's history entry for a reload. */
-import { leftDesk, setDeskButton, usePage, type LeftDesk } from '../../state/page-store';
-import { isOpenPart, takeAssignment, useDesk } from './desk-store';
-import { useLive } from './live';
-import { keptAssignment } from './records';
+import { leftDesk, setDeskButton, usePage, type LeftDesk } from '../../state/page-store.ts';
+import { isOpenPart, takeAssignment, useDesk } from './desk-store.ts';
+import { useLive } from './live.ts';
+import { keptAssignment } from './records.ts';
 
 /** Reopens the assignment that this tab had before a reload, and remembers each later one. */
 export function followDesk(): void {

@@ -1,18 +1,18 @@
 /** The assignment that a student has open, and the student's progress in it. */
 import { create } from 'zustand';
-import { t, translated } from '../../../i18n';
+import { t, translated } from '../../../i18n/index.ts';
 import {
   ASSIGNMENT_HASH,
   ASSIGNMENT_MAX_BYTES,
   openAssignment,
   termsIn,
-} from '../../../labs/class';
-import type { Assignment, Cell, Part } from '../../../labs/class';
-import { readTextFile } from '../../../labs/files';
-import { builtInVersion } from '../../../labs/released';
-import { useLab } from '../../lab-state/lab-store';
-import { requestPersistence } from '../../kit/persistence';
-import { loadRecords } from './record-storage';
+} from '../../../labs/class/index.ts';
+import type { Assignment, Cell, Part } from '../../../labs/class/index.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
+import { builtInVersion } from '../../../labs/released/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { requestPersistence } from '../../kit/persistence.ts';
+import { loadRecords } from './record-storage.ts';
 import {
   keepAssignment,
   keepName,
@@ -20,8 +20,8 @@ import {
   keptCells,
   keptName,
   ownAssignment,
-} from './records';
-import { followBrowserLanguage } from '../../kit/translation/choice';
+} from './records.ts';
+import { followBrowserLanguage } from '../../kit/translation/choice.ts';
 
 interface Desk {
   readonly assignment: Assignment | undefined;

@@ -16,21 +16,21 @@ import {
   textsOf,
   upload,
   valueOf,
-} from '../../../testing/dom';
-import { studentCopy, type Assignment, type Part } from '../../../labs/class';
-import { REFUSED } from '../../../labs/class/protocol';
-import { assignmentOf } from '../../../testing/class/scripted-student';
-import { SMALL_LAB } from '../../../testing/class/small-lab';
-import { examOf, SMALL_EXAM } from '../../../testing/class/small-exam';
-import { readGolden } from '../../../testing/compatibility/golden';
-import { endLoading, noteRunLoaded } from '../../lab-state/lab-store';
-import { host, startSession } from '../../state/cluster';
-import { setDesk, usePage } from '../../state/page-store';
-import { Desk } from './Desk';
-import { noteRevision, useDesk } from './desk-store';
-import { leaveClass, useLive } from './live';
-import { changeWork, forgetAssignment, keptAssignments } from './records';
-import { hasUnsavedWork } from './work-file';
+} from '../../../testing/dom.ts';
+import { studentCopy, type Assignment, type Part } from '../../../labs/class/index.ts';
+import { REFUSED } from '../../../labs/class/protocol.ts';
+import { assignmentOf } from '../../../testing/class/scripted-student.ts';
+import { SMALL_LAB } from '../../../testing/class/small-lab.ts';
+import { examOf, SMALL_EXAM } from '../../../testing/class/small-exam.ts';
+import { readGolden } from '../../../testing/compatibility/golden.ts';
+import { endLoading, noteRunLoaded } from '../../lab-state/lab-store.ts';
+import { host, startSession } from '../../state/cluster.ts';
+import { setDesk, usePage } from '../../state/page-store.ts';
+import { Desk } from './Desk.tsx';
+import { noteRevision, useDesk } from './desk-store.ts';
+import { leaveClass, useLive } from './live.ts';
+import { changeWork, forgetAssignment, keptAssignments } from './records.ts';
+import { hasUnsavedWork } from './work-file.ts';
 
 const golden = (file: string) => readGolden('5835c5859', 'class', file);
 

@@ -2,12 +2,12 @@
  * Migration of shared computers. Releases before 1.5 kept every student's work in the first student's storage:
  * under another assignment, under another variant, or set aside with the name as its label.
  */
-import { passesIn, plainName, readAssignment, variantOf } from '../../../labs/class';
-import { OWN_PREFIX } from '../../kit/own-storage';
-import { openRunStore } from '../../runs/open-store';
-import { RUNS_DATABASE, RunStore } from '../../runs/run-store';
-import { localEntries, read, removeFirstStudents, write } from './record-storage';
-import { ASSIGNMENT, EARLIER_ATTEMPT, NAME, STARTED, WORK, workAt, workIn } from './records';
+import { passesIn, plainName, readAssignment, variantOf } from '../../../labs/class/index.ts';
+import { OWN_PREFIX } from '../../kit/own-storage.ts';
+import { openRunStore } from '../../runs/open-store.ts';
+import { RUNS_DATABASE, RunStore } from '../../runs/run-store.ts';
+import { localEntries, read, removeFirstStudents, write } from './record-storage.ts';
+import { ASSIGNMENT, EARLIER_ATTEMPT, NAME, STARTED, WORK, workAt, workIn } from './records.ts';
 
 /** Holds the runs of work that was set aside, where My runs doesn't list them. */
 const ASIDE_DATABASE = 'drydock-aside';

@@ -1,9 +1,9 @@
 /** The faults in the open lab of an exam that no task asked for. */
-import { addedFaults, faultStepsIn, termsIn, unaskedFaults } from '../../../labs/class';
-import type { WorkByStep } from '../../../labs/class';
-import type { CommandTrace } from '../../../api';
-import { useLab } from '../../lab-state/lab-store';
-import { keptAssignment } from './records';
+import { addedFaults, faultStepsIn, termsIn, unaskedFaults } from '../../../labs/class/index.ts';
+import type { WorkByStep } from '../../../labs/class/index.ts';
+import type { CommandTrace } from '../../../api/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { keptAssignment } from './records.ts';
 
 /** By a lab's files, because finding them parses the assignment. */
 const faultSteps = new WeakMap<object, readonly number[]>();

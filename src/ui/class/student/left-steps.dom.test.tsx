@@ -1,22 +1,22 @@
 /** Steps that a student leaves before their goals are reached, on a simulated node, and their grades. */
 import { strToU8 } from 'fflate';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import '../../../testing/dom';
-import { grade, Intake, type Assignment } from '../../../labs/class';
-import { SECOND_US } from '../../../lib/base';
-import { assignmentOf } from '../../../testing/class/scripted-student';
-import { moveStep } from '../../guide/steps/move-step';
-import { awaitRun, endLoading, isBusy, noteRunLoaded, useLab } from '../../lab-state/lab-store';
-import { keepRun } from '../../runs/go-on';
-import { host, simulated, startSession } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { sleep, syncState } from '../../state/cluster-waits';
-import { followSeeks } from '../../state/seek';
-import { cellsOf, takeAssignment, useDesk } from './desk-store';
-import { followWork } from './follow-work';
-import { finishCommands, followLeftSteps } from './left-steps';
-import { openPart } from './parts';
-import { writeWork } from './work-file';
+import '../../../testing/dom.ts';
+import { grade, Intake, type Assignment } from '../../../labs/class/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { assignmentOf } from '../../../testing/class/scripted-student.ts';
+import { moveStep } from '../../guide/steps/move-step.ts';
+import { awaitRun, endLoading, isBusy, noteRunLoaded, useLab } from '../../lab-state/lab-store.ts';
+import { keepRun } from '../../runs/go-on.ts';
+import { host, simulated, startSession } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { sleep, syncState } from '../../state/cluster-waits.ts';
+import { followSeeks } from '../../state/seek.ts';
+import { cellsOf, takeAssignment, useDesk } from './desk-store.ts';
+import { followWork } from './follow-work.ts';
+import { finishCommands, followLeftSteps } from './left-steps.ts';
+import { openPart } from './parts.ts';
+import { writeWork } from './work-file.ts';
 
 const step = (title: string, command: string, check: string) =>
   `## ${title}\n\n~~~run\n${command}\n~~~\n~~~check${check}\n~~~\n`;

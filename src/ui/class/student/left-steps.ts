@@ -2,22 +2,22 @@
  * Credit for the steps of an assignment that the student has left. The guide judges only the step on the screen,
  * but a command can reach its goal later. A setup or the guide's own solution earns the student nothing.
  */
-import { areMet, isAttempt, isByLearner, isPlayed } from '../../../labs';
-import { notePrinted, SETTLE_US, type LabProgress, type Check } from '../../../labs';
-import { failingText, stepAt } from '../../../labs/class';
-import { isAboutTerminal } from '../../../labs/format/check';
-import { SECOND_US } from '../../../lib/base';
-import { commandFacts, type CommandFacts } from '../../../model';
-import { evaluateLeftStep } from '../../guide/checks/left-goals';
-import { connectOwnWork } from '../../guide/solutions/own-work';
-import { fastForward, resumeClock } from '../../guide/solutions/pace';
-import { creditStep, isBusy, useLab } from '../../lab-state/lab-store';
-import { useCluster } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
-import { useCommands } from '../../state/command-store';
-import { onPrinted } from '../../terminal/terminal-session';
-import { openWork } from './follow-work';
-import type { TabWork } from './tab-work';
+import { areMet, isAttempt, isByLearner, isPlayed } from '../../../labs/index.ts';
+import { notePrinted, SETTLE_US, type LabProgress, type Check } from '../../../labs/index.ts';
+import { failingText, stepAt } from '../../../labs/class/index.ts';
+import { isAboutTerminal } from '../../../labs/format/check.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { commandFacts, type CommandFacts } from '../../../model/index.ts';
+import { evaluateLeftStep } from '../../guide/checks/left-goals.ts';
+import { connectOwnWork } from '../../guide/solutions/own-work.ts';
+import { fastForward, resumeClock } from '../../guide/solutions/pace.ts';
+import { creditStep, isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { onPrinted } from '../../terminal/terminal-session.ts';
+import { openWork } from './follow-work.ts';
+import type { TabWork } from './tab-work.ts';
 
 const LOOK_MS = 300;
 /** A script needs a copy of the cluster, so the next look waits this many times as long as the last one took. */
@@ -164,7 +164,7 @@ async function judgeTried(work: TabWork, before: LabProgress, tried: readonly Co
   if (scripts.length === 0 || isTried) return false;
   if (watch.triedAt === now()) return true;
   watch.triedAt = now();
-  const { exitCodesOf } = await import('../../guide/checks/script-checks');
+  const { exitCodesOf } = await import('../../guide/checks/script-checks.ts');
   const codes = await exitCodesOf(scripts, true);
   // The student may have returned to the step, or reset it.
   const isSame =
@@ -228,8 +228,8 @@ async function awaitCommands(): Promise<void> {
 }
 
 async function judgeOpenStep(): Promise<void> {
-  const { evaluateChecks } = await import('../../guide/checks/lab-checks');
-  const { exitCodesOf } = await import('../../guide/checks/script-checks');
+  const { evaluateChecks } = await import('../../guide/checks/lab-checks.ts');
+  const { exitCodesOf } = await import('../../guide/checks/script-checks.ts');
   evaluateChecks(await exitCodesOf(evaluateChecks(), true));
 }
 

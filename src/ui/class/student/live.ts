@@ -1,24 +1,37 @@
 /** The student's side of a live class: it reports progress, and receives the teacher's messages and faults. */
 import * as z from 'zod/mini';
 import { create } from 'zustand';
-import { english, t, translated, language, onLanguageChange } from '../../../i18n';
-import { FILES_PATH, LIMITS, RUN_PATH, STUDENT_PATH, StudentLink } from '../../../labs/class';
-import type { Assignment, Entry, FaultOutcome, Part, Notice, ToStudent } from '../../../labs/class';
-import { labToSave } from '../../guide/setup/lab-loading';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { sleep } from '../../state/cluster-waits';
-import { labToShare } from '../../lab-state/saved-lab';
-import { pictureOf } from '../../runs/picture';
-import { addressOf } from '../../state/run/run-link';
-import { host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { CLASS_SEAT, setDesk, usePage } from '../../state/page-store';
-import { masked } from '../../state/run/mask-run';
-import { seekToPresent, wholeRun } from '../../state/seek';
-import { isClassRunning, openSocket } from '../open-socket';
-import { ClassCopy, forgetCopies } from './class-copy';
-import { cellsOf, isOpenPart, takeAssignment, useDesk } from './desk-store';
-import { read, write } from './record-storage';
+import { english, t, translated, language, onLanguageChange } from '../../../i18n/index.ts';
+import {
+  FILES_PATH,
+  LIMITS,
+  RUN_PATH,
+  STUDENT_PATH,
+  StudentLink,
+} from '../../../labs/class/index.ts';
+import type {
+  Assignment,
+  Entry,
+  FaultOutcome,
+  Part,
+  Notice,
+  ToStudent,
+} from '../../../labs/class/index.ts';
+import { labToSave } from '../../guide/setup/lab-loading.ts';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { sleep } from '../../state/cluster-waits.ts';
+import { labToShare } from '../../lab-state/saved-lab.ts';
+import { pictureOf } from '../../runs/picture.ts';
+import { addressOf } from '../../state/run/run-link.ts';
+import { host } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { CLASS_SEAT, setDesk, usePage } from '../../state/page-store.ts';
+import { masked } from '../../state/run/mask-run.ts';
+import { seekToPresent, wholeRun } from '../../state/seek.ts';
+import { isClassRunning, openSocket } from '../open-socket.ts';
+import { ClassCopy, forgetCopies } from './class-copy.ts';
+import { cellsOf, isOpenPart, takeAssignment, useDesk } from './desk-store.ts';
+import { read, write } from './record-storage.ts';
 import {
   changeName,
   IN_CLASS,
@@ -28,7 +41,7 @@ import {
   keptAssignment,
   MESSAGES,
   nameWithWork,
-} from './records';
+} from './records.ts';
 
 interface Live {
   /** `outside`: not in a class. `away`: in a class whose server can't be reached. */

@@ -1,13 +1,13 @@
 /** Entering a name. If the work in this browser was done under another one, the student says whose it is. */
 import { create } from 'zustand';
-import { t } from '../../../i18n';
-import { plainName } from '../../../labs/class';
-import { setDesk } from '../../state/page-store';
-import { showTrouble, takeAssignment } from './desk-store';
-import { reclaimWork } from './earlier-work';
-import { joinClass, useLive } from './live';
-import { changeName, IN_CLASS, keptName, keptNames } from './records';
-import { handOver, prefixOf, type Entry } from './students';
+import { t } from '../../../i18n/index.ts';
+import { plainName } from '../../../labs/class/index.ts';
+import { setDesk } from '../../state/page-store.ts';
+import { showTrouble, takeAssignment } from './desk-store.ts';
+import { reclaimWork } from './earlier-work.ts';
+import { joinClass, useLive } from './live.ts';
+import { changeName, IN_CLASS, keptName, keptNames } from './records.ts';
+import { handOver, prefixOf, type Entry } from './students.ts';
 
 interface Naming {
   /** The latest entry, which a form shows again after a refusal. */

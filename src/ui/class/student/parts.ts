@@ -1,22 +1,22 @@
 /** Opening and closing the labs of an assignment. Neither loads a page, so both work without the server. */
-import { onCurrentBuild, serializeRun } from '../../../host';
-import { t, translated } from '../../../i18n';
-import { EDITION, type Lab } from '../../../labs';
-import { scenarioOf, termsIn, type Part } from '../../../labs/class';
-import { isSettingUp, useLab } from '../../lab-state/lab-store';
-import { sleep } from '../../state/cluster-waits';
-import { openRunStore } from '../../runs/open-store';
-import { labIn } from '../../runs/view';
-import { openRun } from '../../sharing/open-run';
-import { beginFresh, forgetLast } from '../../state/run/tab-run';
-import { writeRun } from '../../state/run/write-run';
-import { host, hostStarted } from '../../state/cluster';
-import { setDesk, setGuide, showTerminal } from '../../state/page-store';
-import { takeCurrentBuild, useSeek } from '../../state/seek';
-import { isOpenPart, showTrouble } from './desk-store';
-import { openWork } from './follow-work';
-import { finishCommands } from './left-steps';
-import { keptRuns } from './records';
+import { onCurrentBuild, serializeRun } from '../../../host/index.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { EDITION, type Lab } from '../../../labs/index.ts';
+import { scenarioOf, termsIn, type Part } from '../../../labs/class/index.ts';
+import { isSettingUp, useLab } from '../../lab-state/lab-store.ts';
+import { sleep } from '../../state/cluster-waits.ts';
+import { openRunStore } from '../../runs/open-store.ts';
+import { labIn } from '../../runs/view.ts';
+import { openRun } from '../../sharing/open-run.ts';
+import { beginFresh, forgetLast } from '../../state/run/tab-run.ts';
+import { writeRun } from '../../state/run/write-run.ts';
+import { host, hostStarted } from '../../state/cluster.ts';
+import { setDesk, setGuide, showTerminal } from '../../state/page-store.ts';
+import { takeCurrentBuild, useSeek } from '../../state/seek.ts';
+import { isOpenPart, showTrouble } from './desk-store.ts';
+import { openWork } from './follow-work.ts';
+import { finishCommands } from './left-steps.ts';
+import { keptRuns } from './records.ts';
 
 /** The stored run of a lab that the student has started. */
 export async function storedRun(id: string | undefined) {

@@ -3,8 +3,8 @@
  * closing page can still write, and to IndexedDB, because Moodle clears localStorage at every login.
  */
 import { openDB, type DBSchema } from 'idb';
-import { Connection } from '../../runs/connection';
-import { ownKey, OWN_PREFIX } from '../../kit/own-storage';
+import { Connection } from '../../runs/connection.ts';
+import { ownKey, OWN_PREFIX } from '../../kit/own-storage.ts';
 
 interface Shape extends DBSchema {
   records: { key: string; value: { key: string; text: string } };

@@ -12,9 +12,9 @@ import {
   studentCopy,
   variantOf,
   writeAssignment,
-} from '../../../labs/class';
-import type { Assignment, Cell, Part, Terms, WorkByStep } from '../../../labs/class';
-import { keys, loadRecords, read, remove, update, write } from './record-storage';
+} from '../../../labs/class/index.ts';
+import type { Assignment, Cell, Part, Terms, WorkByStep } from '../../../labs/class/index.ts';
+import { keys, loadRecords, read, remove, update, write } from './record-storage.ts';
 
 export const ASSIGNMENT = 'drydock.assignment.';
 export const NAME = 'drydock.name.';

@@ -1,8 +1,13 @@
 /** Whether the file that a student last saved has all of the work in this browser. */
-import { passesIn, runsIn, type SubmittedPart, type SubmittedRun } from '../../../labs/class';
-import { Fingerprint } from '../../../lib/base';
-import { read, write } from './record-storage';
-import { SAVED } from './records';
+import {
+  passesIn,
+  runsIn,
+  type SubmittedPart,
+  type SubmittedRun,
+} from '../../../labs/class/index.ts';
+import { Fingerprint } from '../../../lib/base/index.ts';
+import { read, write } from './record-storage.ts';
+import { SAVED } from './records.ts';
 
 type Work = readonly (SubmittedPart | null)[];
 

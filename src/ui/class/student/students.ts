@@ -1,9 +1,9 @@
 /** The students of a shared computer, and the switch to another's storage (see `kit/own-storage.ts`). */
-import { JOIN_HASH, plainName, type Assignment } from '../../../labs/class';
-import { Fingerprint } from '../../../lib/base';
-import { OWN_PREFIX, STUDENT_KEY } from '../../kit/own-storage';
-import { localEntries, restoreLocal } from './record-storage';
-import { NAME, WORK } from './records';
+import { JOIN_HASH, plainName, type Assignment } from '../../../labs/class/index.ts';
+import { Fingerprint } from '../../../lib/base/index.ts';
+import { OWN_PREFIX, STUDENT_KEY } from '../../kit/own-storage.ts';
+import { localEntries, restoreLocal } from './record-storage.ts';
+import { NAME, WORK } from './records.ts';
 
 /** A name that a student has entered, for an assignment or to join a class. */
 export type Entry = { readonly name: string } & (

@@ -2,13 +2,13 @@
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { afterEach, expect, test } from 'vitest';
-import { recordWork, withShared, type Assignment } from '../../../labs/class';
-import { goToStep, noteAnswer, type LabProgress } from '../../../labs/progress/progress';
-import { assignmentOf } from '../../../testing/class/scripted-student';
-import { examOf, SMALL_EXAM } from '../../../testing/class/small-exam';
-import { SMALL_LAB } from '../../../testing/class/small-lab';
-import { readGolden } from '../../../testing/compatibility/golden';
-import { refreshRecords, write } from './record-storage';
+import { recordWork, withShared, type Assignment } from '../../../labs/class/index.ts';
+import { goToStep, noteAnswer, type LabProgress } from '../../../labs/progress/progress.ts';
+import { assignmentOf } from '../../../testing/class/scripted-student.ts';
+import { examOf, SMALL_EXAM } from '../../../testing/class/small-exam.ts';
+import { SMALL_LAB } from '../../../testing/class/small-lab.ts';
+import { readGolden } from '../../../testing/compatibility/golden.ts';
+import { refreshRecords, write } from './record-storage.ts';
 import {
   forgetAssignment,
   keptCells,
@@ -16,8 +16,8 @@ import {
   ownAssignment,
   WORK,
   type RunWork,
-} from './records';
-import { TabWork } from './tab-work';
+} from './records.ts';
+import { TabWork } from './tab-work.ts';
 
 const HOMEWORK = assignmentOf([[['lab.md', SMALL_LAB]]]);
 const EXAM = examOf(SMALL_EXAM, [0, 1]);

@@ -8,10 +8,10 @@ import {
   runsIn,
   withoutRepeats,
   withSharedNotes,
-} from '../../../labs/class';
-import type { Terms, WorkByStep } from '../../../labs/class';
-import { newId } from '../../runs/kept-run';
-import { changeWork, keptRuns, keptWork, type RunWork, type WorkRecord } from './records';
+} from '../../../labs/class/index.ts';
+import type { Terms, WorkByStep } from '../../../labs/class/index.ts';
+import { newId } from '../../runs/kept-run.ts';
+import { changeWork, keptRuns, keptWork, type RunWork, type WorkRecord } from './records.ts';
 
 /** How many runs that add nothing are remembered, in case the student returns to one. */
 const SPARE_RUNS = 4;

@@ -1,6 +1,6 @@
 /** A student's work as a submission file. The same file is handed in, and carries the work to another browser. */
-import { t } from '../../../i18n';
-import { parseRun } from '../../../host';
+import { t } from '../../../i18n/index.ts';
+import { parseRun } from '../../../host/index.ts';
 import {
   addsWork,
   fileName,
@@ -13,23 +13,23 @@ import {
   variantOf,
   withShared,
   writeSubmission,
-} from '../../../labs/class';
-import type { Part, Submission, SubmittedPart, SubmittedRun } from '../../../labs/class';
-import { readTextFile } from '../../../labs/files';
-import { labToSave } from '../../guide/setup/lab-loading';
-import { download } from '../../kit/download';
-import { isSettingUp, useLab } from '../../lab-state/lab-store';
-import { labToShare } from '../../lab-state/saved-lab';
-import { newKeptRun } from '../../runs/autosave';
-import { newId } from '../../runs/kept-run';
-import { openRunStore } from '../../runs/open-store';
-import { additionsText } from '../../state/run/private-additions';
-import { wholeRun } from '../../state/seek';
-import { isOpenPart, noteRevision, takeAssignment, useDesk } from './desk-store';
-import { openWork } from './follow-work';
-import { finishCommands } from './left-steps';
-import { closeLabOf, storedRun } from './parts';
-import { refreshRecords } from './record-storage';
+} from '../../../labs/class/index.ts';
+import type { Part, Submission, SubmittedPart, SubmittedRun } from '../../../labs/class/index.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
+import { labToSave } from '../../guide/setup/lab-loading.ts';
+import { download } from '../../kit/download.ts';
+import { isSettingUp, useLab } from '../../lab-state/lab-store.ts';
+import { labToShare } from '../../lab-state/saved-lab.ts';
+import { newKeptRun } from '../../runs/autosave.ts';
+import { newId } from '../../runs/kept-run.ts';
+import { openRunStore } from '../../runs/open-store.ts';
+import { additionsText } from '../../state/run/private-additions.ts';
+import { wholeRun } from '../../state/seek.ts';
+import { isOpenPart, noteRevision, takeAssignment, useDesk } from './desk-store.ts';
+import { openWork } from './follow-work.ts';
+import { finishCommands } from './left-steps.ts';
+import { closeLabOf, storedRun } from './parts.ts';
+import { refreshRecords } from './record-storage.ts';
 import {
   changeWork,
   keepStartingName,
@@ -37,9 +37,9 @@ import {
   keptWork,
   type OwnAssignment,
   type RunWork,
-} from './records';
-import { isUnsaved, noteSaved } from './saved-work';
-import { recordOf } from './tab-work';
+} from './records.ts';
+import { isUnsaved, noteSaved } from './saved-work.ts';
+import { recordOf } from './tab-work.ts';
 
 /** A stored run as it is handed in. Undefined if this browser no longer has the run. */
 async function submittedRun({ tab, run, steps }: RunWork): Promise<SubmittedRun | undefined> {

@@ -1,9 +1,9 @@
 /** Keeps the answers to open questions in a student's work, so that they are handed in with it. */
-import type { Assignment } from '../../../labs/class';
-import type { AnswerPlace } from '../../lab-state/written-store';
-import { recordWritten } from '../record-steps';
-import { hasUnstored } from './record-storage';
-import type { TabWork } from './tab-work';
+import type { Assignment } from '../../../labs/class/index.ts';
+import type { AnswerPlace } from '../../lab-state/written-store.ts';
+import { recordWritten } from '../record-steps.ts';
+import { hasUnstored } from './record-storage.ts';
+import type { TabWork } from './tab-work.ts';
 
 export function answerPlace(assignment: Assignment, work: TabWork, step: number): AnswerPlace {
   const isCounted = assignment.labs[work.terms.part]!.counted.includes(step);

@@ -1,16 +1,16 @@
 /** The form that makes an assignment. */
-import { labText, puzzleIn } from '../../../labs';
+import { labText, puzzleIn } from '../../../labs/index.ts';
 import { X } from 'lucide-react';
 import { useMemo, useState, type FormEvent, type ReactNode } from 'react';
-import { inContext, localized, t } from '../../../i18n';
-import { labCard } from '../../../labs/built-in/catalog-index';
-import { examFlaws, isGradable, MAX_LABS, type ExamFlaw } from '../../../labs/class';
-import { TERM_MAX } from '../../../labs/format/course';
-import { leftOutText } from '../../guide/lab-editor/left-out';
-import { gradeDrop } from '../gradebook/add-files';
-import { SimulatorNote } from '../SimulatorNote';
-import { rememberedTerm, rememberTerm } from '../term';
-import { useDrops } from '../use-drops';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import { labCard } from '../../../labs/built-in/catalog-index.ts';
+import { examFlaws, isGradable, MAX_LABS, type ExamFlaw } from '../../../labs/class/index.ts';
+import { TERM_MAX } from '../../../labs/format/course.ts';
+import { leftOutText } from '../../guide/lab-editor/left-out.ts';
+import { gradeDrop } from '../gradebook/add-files.ts';
+import { SimulatorNote } from '../SimulatorNote.tsx';
+import { rememberedTerm, rememberTerm } from '../term.ts';
+import { useDrops } from '../use-drops.ts';
 import {
   addPicks,
   attempt,
@@ -19,12 +19,12 @@ import {
   setPicks,
   useAssignDraft,
   type Settings,
-} from './draft-store';
-import { labsAmong } from './dropped-labs';
-import { HandOut } from './HandOut';
-import { LabPicker } from './LabPicker';
-import { makeAssignment, pickedExternal, type PickedLab } from './make-assignment';
-import { setAssignment, useTeach } from './teach-store';
+} from './draft-store.ts';
+import { labsAmong } from './dropped-labs.ts';
+import { HandOut } from './HandOut.tsx';
+import { LabPicker } from './LabPicker.tsx';
+import { makeAssignment, pickedExternal, type PickedLab } from './make-assignment.ts';
+import { setAssignment, useTeach } from './teach-store.ts';
 
 export function Assign() {
   const assignment = useTeach((s) => s.assignment);

@@ -1,11 +1,11 @@
 /** The faults that a teacher can send to a live class, and the report of whom the last one reached. */
 import { useMemo } from 'react';
-import { form, plural, t } from '../../../i18n';
-import { partsOf, type Assignment, type LiveStudent } from '../../../labs/class';
-import { groupBy } from '../../../model';
-import { MenuButton } from '../../kit/controls/Menu';
-import { listed } from '../grid/words';
-import { tellClass, useClass, type SentFault } from './class-store';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { partsOf, type Assignment, type LiveStudent } from '../../../labs/class/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import { MenuButton } from '../../kit/controls/Menu.tsx';
+import { listed } from '../grid/words.ts';
+import { tellClass, useClass, type SentFault } from './class-store.ts';
 
 export function FaultMenu({ assignment }: { readonly assignment: Assignment }) {
   const size = useMemo(

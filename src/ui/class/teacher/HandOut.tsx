@@ -1,22 +1,22 @@
 /** A finished assignment, and the ways to give it to students. */
-import { labText } from '../../../labs';
+import { labText } from '../../../labs/index.ts';
 import { useMemo } from 'react';
-import { form, plural, t } from '../../../i18n';
+import { form, plural, t } from '../../../i18n/index.ts';
 import {
   fileName,
   partsOf,
   studentCopy,
   writeAssignment,
   type Assignment,
-} from '../../../labs/class';
-import { download } from '../../kit/download';
+} from '../../../labs/class/index.ts';
+import { download } from '../../kit/download.ts';
 
-import { ScormExport } from '../scorm/ScormExport';
-import { startInClass, useClass } from './class-store';
-import { changeSettings, useAssignDraft } from './draft-store';
-import { describeVariation } from './make-assignment';
-import { StudentsLink } from './StudentsLink';
-import { Revise } from './Revise';
+import { ScormExport } from '../scorm/ScormExport.tsx';
+import { startInClass, useClass } from './class-store.ts';
+import { changeSettings, useAssignDraft } from './draft-store.ts';
+import { describeVariation } from './make-assignment.ts';
+import { StudentsLink } from './StudentsLink.tsx';
+import { Revise } from './Revise.tsx';
 
 interface Props {
   readonly assignment: Assignment;

@@ -1,9 +1,9 @@
 /** The students who need help, whose rows may be out of sight. */
 import { Fragment } from 'react';
-import type { Row } from '../../../labs/class';
-import { rich } from '../../kit/language';
-import type { Selected } from '../grid/ClassGrid';
-import { focusOf, placeOf } from '../grid/words';
+import type { Row } from '../../../labs/class/index.ts';
+import { rich } from '../../kit/language.ts';
+import type { Selected } from '../grid/ClassGrid.tsx';
+import { focusOf, placeOf } from '../grid/words.ts';
 
 const NAMES_SHOWN = 6;
 

@@ -1,17 +1,17 @@
 /** The list of labs that a teacher can add to an assignment, each with its summary and a link to try it. */
 import { useState } from 'react';
-import { t } from '../../../i18n';
-import { labText } from '../../../labs';
-import { LAB_PATHS, PRACTICE_TASKS } from '../../../labs/built-in/catalog-index';
-import { puzzleLab, SERIES, SERIES_PATH, seriesLab } from '../../../labs/built-in/puzzle-labs';
-import { LAB_FILE } from '../../../labs/texts';
-import { puzzleWords, seriesWords } from '../../../model/puzzles';
-import { searchLabs } from '../../catalog/search';
-import { editorAddress } from '../../guide/lab-editor/editor-address';
-import { linksOf, useSiteLabs } from '../../guide/lab-editor/site-labs';
-import { FileButton } from '../FileButton';
-import { addPicks, useAssignDraft } from './draft-store';
-import { pickBuiltIn, picked, pickHosted, pickOwn, type PickedLab } from './make-assignment';
+import { t } from '../../../i18n/index.ts';
+import { labText } from '../../../labs/index.ts';
+import { LAB_PATHS, PRACTICE_TASKS } from '../../../labs/built-in/catalog-index.ts';
+import { puzzleLab, SERIES, SERIES_PATH, seriesLab } from '../../../labs/built-in/puzzle-labs.ts';
+import { LAB_FILE } from '../../../labs/texts.ts';
+import { puzzleWords, seriesWords } from '../../../model/puzzles/index.ts';
+import { searchLabs } from '../../catalog/search.ts';
+import { editorAddress } from '../../guide/lab-editor/editor-address.ts';
+import { linksOf, useSiteLabs } from '../../guide/lab-editor/site-labs.ts';
+import { FileButton } from '../FileButton.tsx';
+import { addPicks, useAssignDraft } from './draft-store.ts';
+import { pickBuiltIn, picked, pickHosted, pickOwn, type PickedLab } from './make-assignment.ts';
 
 interface Entry {
   readonly id: string;

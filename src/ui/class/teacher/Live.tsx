@@ -1,24 +1,24 @@
 /** A live class: the grid, and the teacher's actions. */
 import { useMemo, useState, type FormEvent } from 'react';
-import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
+import { rich } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
 import {
   unverified,
   LIMITS,
   type Assignment,
   type LiveStudent,
   type Row,
-} from '../../../labs/class';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { ClassGrid, type Selected } from '../grid/ClassGrid';
-import { NodesPicture } from '../grid/NodesPicture';
-import { CommonErrors, StudentPanel } from '../grid/StudentPanel';
-import { studentCount } from '../grid/words';
-import { tellClass, useClass, type LiveClass } from './class-store';
-import { FaultMenu, FaultReport } from './Faults';
-import { HelpList } from './HelpList';
-import { AddressNotes, AssignmentPicker, GiveSeatBack } from './LiveSetup';
-import { columnsFor, exportCsv, pageAddress } from './teach-store';
+} from '../../../labs/class/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { ClassGrid, type Selected } from '../grid/ClassGrid.tsx';
+import { NodesPicture } from '../grid/NodesPicture.tsx';
+import { CommonErrors, StudentPanel } from '../grid/StudentPanel.tsx';
+import { studentCount } from '../grid/words.ts';
+import { tellClass, useClass, type LiveClass } from './class-store.ts';
+import { FaultMenu, FaultReport } from './Faults.tsx';
+import { HelpList } from './HelpList.tsx';
+import { AddressNotes, AssignmentPicker, GiveSeatBack } from './LiveSetup.tsx';
+import { columnsFor, exportCsv, pageAddress } from './teach-store.ts';
 
 const NAME_ORDER = new Intl.Collator(undefined, { numeric: true });
 

@@ -1,9 +1,9 @@
 /** The parts of a live class that matter from week to week: its address, its seats and its assignments. */
 import { useState } from 'react';
-import { dateLocale, t } from '../../../i18n';
-import { addressWarnings, type Assignment } from '../../../labs/class';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { startInClass, tellClass, useClass, type LiveClass } from './class-store';
+import { dateLocale, t } from '../../../i18n/index.ts';
+import { addressWarnings, type Assignment } from '../../../labs/class/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { startInClass, tellClass, useClass, type LiveClass } from './class-store.ts';
 
 export function AddressNotes({ live }: { readonly live: LiveClass }) {
   return (

@@ -1,20 +1,20 @@
 /** Forms that correct a lab of an assignment, and that reuse the assignment in a new term. */
 import { useState, type FormEvent } from 'react';
-import { formatList, LANGUAGES, localized, t, translated } from '../../../i18n';
-import { translationsOf } from '../../../labs';
+import { formatList, LANGUAGES, localized, t, translated } from '../../../i18n/index.ts';
+import { translationsOf } from '../../../labs/index.ts';
 import {
   corrected,
   forNewTerm,
   partsOf,
   writtenQuestions,
   type Assignment,
-} from '../../../labs/class';
-import { LAB_FILE, languageOfFile } from '../../../labs/texts';
-import { outdatedTranslations } from '../../../labs/translation/review';
-import { Button } from '../gradebook/controls';
-import { rememberTerm } from '../term';
-import { withCurrentLabs } from './make-assignment';
-import { setAssignment } from './teach-store';
+} from '../../../labs/class/index.ts';
+import { LAB_FILE, languageOfFile } from '../../../labs/texts.ts';
+import { outdatedTranslations } from '../../../labs/translation/review.ts';
+import { Button } from '../gradebook/controls.tsx';
+import { rememberTerm } from '../term.ts';
+import { withCurrentLabs } from './make-assignment.ts';
+import { setAssignment } from './teach-store.ts';
 
 interface Props {
   readonly assignment: Assignment;

@@ -1,17 +1,17 @@
 /** The link of an assignment, with the reasons why it may not work for students. */
 import { useEffect, useState } from 'react';
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import {
   assignmentHash,
   linkWarnings,
   shortHash,
   studentCopy,
   type Assignment,
-} from '../../../labs/class';
-import { copyText } from '../../kit/clipboard';
-import { builtInSource } from './built-in-source';
-import { useClass } from './class-store';
-import { pageAddress } from './teach-store';
+} from '../../../labs/class/index.ts';
+import { copyText } from '../../kit/clipboard.ts';
+import { builtInSource } from './built-in-source.ts';
+import { useClass } from './class-store.ts';
+import { pageAddress } from './teach-store.ts';
 
 async function hashesOf(assignment: Assignment) {
   const copy = studentCopy(assignment);

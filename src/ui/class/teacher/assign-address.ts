@@ -1,7 +1,7 @@
 /** The ways into the Assign tab from other pages: the lab editor brings a lab, and a course an assignment. */
-import { filesOfLink } from '../../guide/lab-editor/lab-files';
-import { addPicks, changeSettings, loadDraft } from './draft-store';
-import { pickedExternal } from './make-assignment';
+import { filesOfLink } from '../../guide/lab-editor/lab-files.ts';
+import { addPicks, changeSettings, loadDraft } from './draft-store.ts';
+import { pickedExternal } from './make-assignment.ts';
 
 /** The lab's title is its key, so that it replaces its earlier version. */
 async function pickWritten(hash: string) {

@@ -1,9 +1,14 @@
 /** Recognition of a built-in lab among an assignment's labs. */
-import { openQuestionIn } from '../../../labs';
-import { cardTitled } from '../../../labs/built-in/catalog-index';
-import { filesDigest, studentFiles, type FileList, type BuiltInSource } from '../../../labs/class';
-import { builtInVersion, RELEASED_LABS } from '../../../labs/released';
-import { LAB_FILE, readLab } from '../../../labs/texts';
+import { openQuestionIn } from '../../../labs/index.ts';
+import { cardTitled } from '../../../labs/built-in/catalog-index.ts';
+import {
+  filesDigest,
+  studentFiles,
+  type FileList,
+  type BuiltInSource,
+} from '../../../labs/class/index.ts';
+import { builtInVersion, RELEASED_LABS } from '../../../labs/released/index.ts';
+import { LAB_FILE, readLab } from '../../../labs/texts.ts';
 
 /** The version of the built-in lab that these files are, with or without its sample answers. */
 export async function builtInSource(files: FileList): Promise<BuiltInSource | undefined> {

@@ -1,16 +1,16 @@
 /** The teacher's side of a live class. */
 import { create } from 'zustand';
-import { english } from '../../../i18n';
-import { BOOK_PATH, COPIES_PATH, SteadySocket, TEACHER_PATH } from '../../../labs/class';
+import { english } from '../../../i18n/index.ts';
+import { BOOK_PATH, COPIES_PATH, SteadySocket, TEACHER_PATH } from '../../../labs/class/index.ts';
 import type {
   Assignment,
   FaultOutcome,
   FromTeacher,
   LiveStudent,
   ToTeacher,
-} from '../../../labs/class';
-import { openSocket } from '../open-socket';
-import { setAssignment, useTeach } from './teach-store';
+} from '../../../labs/class/index.ts';
+import { openSocket } from '../open-socket.ts';
+import { setAssignment, useTeach } from './teach-store.ts';
 
 const TABS = ['assign', 'live', 'grade'] as const;
 type TeachTab = (typeof TABS)[number];

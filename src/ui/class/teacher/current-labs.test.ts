@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { corrected } from '../../../labs/class';
-import { builtInVersion, digestIn } from '../../../labs/released';
+import { corrected } from '../../../labs/class/index.ts';
+import { builtInVersion, digestIn } from '../../../labs/released/index.ts';
 import {
   makeAssignment,
   pickBuiltIn,
   picked,
   withCurrentLabs,
   type PickedLab,
-} from './make-assignment';
+} from './make-assignment.ts';
 
 /** This lab has gained steps since the first release. */
 const ID = '91-raft-review';

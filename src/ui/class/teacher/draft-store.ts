@@ -1,9 +1,9 @@
 /** The assignment that the teacher is putting together. The browser stores it, and all of its tabs share it. */
 import * as z from 'zod/mini';
 import { create } from 'zustand';
-import { t, translated } from '../../../i18n';
-import { store, stored } from '../../lab-state/lab-records';
-import { picked, type PickedLab } from './make-assignment';
+import { t, translated } from '../../../i18n/index.ts';
+import { store, stored } from '../../lab-state/lab-records.ts';
+import { picked, type PickedLab } from './make-assignment.ts';
 
 const SETTINGS_KEY = 'drydock.assign';
 /** The labs can be megabytes, so they aren't written again for each character of the title. */

@@ -1,22 +1,22 @@
 /** Renders the teacher's page (`?teach`). It has no cluster of its own. */
-import { rich } from '../../kit/language';
-import { inContext, localized, t, translated } from '../../../i18n';
-import { Tabs } from '../../kit/controls/Tabs';
-import { Boundary } from '../../errors/Boundary';
-import { ManualLink } from '../../kit/manual/ManualLink';
+import { rich } from '../../kit/language.ts';
+import { inContext, localized, t, translated } from '../../../i18n/index.ts';
+import { Tabs } from '../../kit/controls/Tabs.tsx';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { ManualLink } from '../../kit/manual/ManualLink.tsx';
 import '../class.css';
-import { Grade } from '../gradebook/Grade';
-import { gradeDrop, openGradebook } from '../gradebook/add-files';
-import { printInLightTheme } from '../print-theme';
-import { useDrops } from '../use-drops';
-import { Assign } from './Assign';
-import { openAssign } from './assign-address';
-import { connectClass, setTab, useClass } from './class-store';
-import { Live } from './Live';
-import { useTeach } from './teach-store';
-import { PageTitle, renderPage } from '../../kit/render';
-import { Logo } from '../../runs/Logo';
-import { LanguageMenu } from '../../kit/translation/LanguageMenu';
+import { Grade } from '../gradebook/Grade.tsx';
+import { gradeDrop, openGradebook } from '../gradebook/add-files.ts';
+import { printInLightTheme } from '../print-theme.ts';
+import { useDrops } from '../use-drops.ts';
+import { Assign } from './Assign.tsx';
+import { openAssign } from './assign-address.ts';
+import { connectClass, setTab, useClass } from './class-store.ts';
+import { Live } from './Live.tsx';
+import { useTeach } from './teach-store.ts';
+import { PageTitle, renderPage } from '../../kit/render.tsx';
+import { Logo } from '../../runs/Logo.tsx';
+import { LanguageMenu } from '../../kit/translation/LanguageMenu.tsx';
 import './teach.css';
 
 const TABS = localized(

@@ -1,10 +1,10 @@
 /** Detection of labs among the files that a teacher drops. */
-import { originOf } from '../../../labs/class';
-import { decodeTextFile, isText } from '../../../labs/files';
-import { isMarkdown } from '../../../labs/markdown';
-import { LAB_FILE, type LabFiles } from '../../../labs/texts';
-import { isPacked, labFolders, unpackTexts } from '../../guide/lab-editor/unpack';
-import { BYTES_MAX } from '../../kit/dropped-files';
+import { originOf } from '../../../labs/class/index.ts';
+import { decodeTextFile, isText } from '../../../labs/files/index.ts';
+import { isMarkdown } from '../../../labs/markdown.ts';
+import { LAB_FILE, type LabFiles } from '../../../labs/texts.ts';
+import { isPacked, labFolders, unpackTexts } from '../../guide/lab-editor/unpack.ts';
+import { BYTES_MAX } from '../../kit/dropped-files.ts';
 
 const SUBMISSION = /^[^]{0,200}"drydock":\s*"submission"/;
 

@@ -1,10 +1,10 @@
 /** The labs that a teacher has picked, and the assignment made from them. */
-import { refuseWrongTranslations } from '../../../labs/translation/review';
-import { labCard } from '../../../labs/built-in/catalog-index';
-import { openQuestionIn, translationsOf } from '../../../labs';
-import { formatList, t } from '../../../i18n';
-import { parseRun } from '../../../host';
-import type { Lab } from '../../../labs';
+import { refuseWrongTranslations } from '../../../labs/translation/review.ts';
+import { labCard } from '../../../labs/built-in/catalog-index.ts';
+import { openQuestionIn, translationsOf } from '../../../labs/index.ts';
+import { formatList, t } from '../../../i18n/index.ts';
+import { parseRun } from '../../../host/index.ts';
+import type { Lab } from '../../../labs/index.ts';
 import {
   assignedLab,
   beginningOf,
@@ -13,9 +13,9 @@ import {
   filesDigest,
   gradableSteps,
   isGradable,
-} from '../../../labs/class';
-import type { Assignment, FileList, Variation } from '../../../labs/class';
-import { readTextFile } from '../../../labs/files';
+} from '../../../labs/class/index.ts';
+import type { Assignment, FileList, Variation } from '../../../labs/class/index.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
 import {
   builtInFiles,
   LAB_FILE,
@@ -24,14 +24,14 @@ import {
   readDemo,
   sortOutFiles,
   type LabFiles,
-} from '../../../labs/texts';
-import { verifyLab } from '../../../labs/writing';
-import { readRun } from '../../state/run/read-run';
+} from '../../../labs/texts.ts';
+import { verifyLab } from '../../../labs/writing.ts';
+import { readRun } from '../../state/run/read-run.ts';
 
-import { fetchLab } from '../../guide/lab-editor/fetch-lab';
-import { PageMachines, type CreateCluster } from '../../guide/lab-editor/page-machines';
-import { isPacked, labFolders, unpackTexts } from '../../guide/lab-editor/unpack';
-import { builtInSource } from './built-in-source';
+import { fetchLab } from '../../guide/lab-editor/fetch-lab.ts';
+import { PageMachines, type CreateCluster } from '../../guide/lab-editor/page-machines.ts';
+import { isPacked, labFolders, unpackTexts } from '../../guide/lab-editor/unpack.ts';
+import { builtInSource } from './built-in-source.ts';
 
 export interface PickedLab {
   /** A built-in lab's ID, a site lab's URL, or the name of the teacher's file. */
@@ -83,7 +83,7 @@ export async function pickHosted(url: string): Promise<PickedLab> {
 }
 
 export async function pickedExternal(key: string, files: LabFiles): Promise<PickedLab> {
-  const { importLab } = await import('../../../labs/import');
+  const { importLab } = await import('../../../labs/import/index.ts');
   const names = [...files.keys()];
   const main = names.find((name) => name.toLowerCase() === LAB_FILE) ?? names[0]!;
   const imported = importLab(files);

@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { pickOwn } from './make-assignment';
+import { pickOwn } from './make-assignment.ts';
 
 const LAB = '# Web\n\n## Start\n\nRun `web`.\n\n```check\ncontainer web is running on node1\n```\n';
 

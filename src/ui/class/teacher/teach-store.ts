@@ -6,10 +6,10 @@ import {
   fileName,
   readAssignment,
   writeAssignment,
-} from '../../../labs/class';
-import type { Assignment, Column, Row } from '../../../labs/class';
-import { store, stored } from '../../lab-state/lab-records';
-import { download } from '../../kit/download';
+} from '../../../labs/class/index.ts';
+import type { Assignment, Column, Row } from '../../../labs/class/index.ts';
+import { store, stored } from '../../lab-state/lab-records.ts';
+import { download } from '../../kit/download.ts';
 
 const KEY = 'drydock.teach';
 

@@ -17,7 +17,7 @@ import {
   user,
   valueOf,
   visited,
-} from '../../../testing/dom';
+} from '../../../testing/dom.ts';
 import {
   NO_CELL,
   readAssignment,
@@ -25,20 +25,20 @@ import {
   type Cell,
   type LiveStudent,
   type ToTeacher,
-} from '../../../labs/class';
-import { labCard } from '../../../labs/built-in/catalog-index';
-import type { Course } from '../../../labs/format/course';
-import { NEWEST_LABS } from '../../../labs/released';
-import { SMALL_EXAM } from '../../../testing/class/small-exam';
-import { linkOf } from '../../guide/lab-editor/lab-files';
-import { TeacherOverview } from '../course/Plans';
-import { rememberedTerm } from '../term';
-import { Assign } from './Assign';
-import { openAssign } from './assign-address';
-import { connectClass, useClass } from './class-store';
-import { labsAmong } from './dropped-labs';
-import { Live } from './Live';
-import { setAssignment } from './teach-store';
+} from '../../../labs/class/index.ts';
+import { labCard } from '../../../labs/built-in/catalog-index.ts';
+import type { Course } from '../../../labs/format/course.ts';
+import { NEWEST_LABS } from '../../../labs/released/index.ts';
+import { SMALL_EXAM } from '../../../testing/class/small-exam.ts';
+import { linkOf } from '../../guide/lab-editor/lab-files.ts';
+import { TeacherOverview } from '../course/Plans.tsx';
+import { rememberedTerm } from '../term.ts';
+import { Assign } from './Assign.tsx';
+import { openAssign } from './assign-address.ts';
+import { connectClass, useClass } from './class-store.ts';
+import { labsAmong } from './dropped-labs.ts';
+import { Live } from './Live.tsx';
+import { setAssignment } from './teach-store.ts';
 
 const HOMEWORK: Assignment = {
   drydock: 'assignment',

@@ -1,21 +1,21 @@
 /** One failure demo to tap through at your own pace, with the speaker notes as its explanation. */
-import { demoText } from '../../../labs';
+import { demoText } from '../../../labs/index.ts';
 import { useEffect, useState } from 'react';
-import { form, plural, t } from '../../../i18n';
-import type { Demo } from '../../../host';
-import { markdownHtml } from '../../../labs/markdown';
-import { useIsNarrow } from '../../kit/use-is-phone';
-import { turnWhatIf } from '../../views/what-if/remote';
-import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
-import { MovingStill } from './MovingStill';
-import { demoAfter } from './order';
-import { stillsOf } from './stills';
-import { whatIfQuestion } from '../what-if-question';
+import { form, plural, t } from '../../../i18n/index.ts';
+import type { Demo } from '../../../host/index.ts';
+import { markdownHtml } from '../../../labs/markdown.ts';
+import { useIsNarrow } from '../../kit/use-is-phone.ts';
+import { turnWhatIf } from '../../views/what-if/remote.ts';
+import { usePreparedWhatIf } from '../../views/what-if/use-prepared.ts';
+import { MovingStill } from './MovingStill.tsx';
+import { demoAfter } from './order.ts';
+import { stillsOf } from './stills.ts';
+import { whatIfQuestion } from '../what-if-question.ts';
 
 const KEYS = new Map(Object.entries({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }));
 
 export const showWhatIf = (text: string, demo: Demo): void =>
-  void import('../../views/what-if/open').then(({ openWhatIf }) => openWhatIf(text, demo));
+  void import('../../views/what-if/open.tsx').then(({ openWhatIf }) => openWhatIf(text, demo));
 
 function useTurnKeys(turn: (by: number) => void): void {
   useEffect(() => {

@@ -1,12 +1,12 @@
 /** The list of failure demos. Each thumbnail steps through its demo's pauses. */
-import { demoText } from '../../../labs';
+import { demoText } from '../../../labs/index.ts';
 import { Play, Presentation } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { inContext, t } from '../../../i18n';
-import type { Demo } from '../../../host';
-import { ScenePicture } from '../../views/diagram/ScenePicture';
-import { EASY_DEMOS, OTHER_GROUPS } from './order';
-import { stillsOf } from './stills';
+import { inContext, t } from '../../../i18n/index.ts';
+import type { Demo } from '../../../host/index.ts';
+import { ScenePicture } from '../../views/diagram/ScenePicture.tsx';
+import { EASY_DEMOS, OTHER_GROUPS } from './order.ts';
+import { stillsOf } from './stills.ts';
 
 const FRAME_MS = 1400;
 

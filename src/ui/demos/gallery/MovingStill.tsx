@@ -1,13 +1,13 @@
 /** A still in the gallery's player, with the stage's motion of requests and timers. */
 import { useEffect, useState } from 'react';
-import { useIsStill } from '../../kit/theme/use-is-still';
-import { AppPicture } from '../../views/app/AppPicture';
-import type { Layout } from '../../views/app/layout';
-import { MovingScene } from '../../views/diagram/LiveScene';
-import { ScenePicture } from '../../views/diagram/ScenePicture';
-import { Motion } from '../../views/marks/Motion';
-import { LEAD_US, repeated, rewound } from './still-motion';
-import type { Still } from './stills';
+import { useIsStill } from '../../kit/theme/use-is-still.ts';
+import { AppPicture } from '../../views/app/AppPicture.tsx';
+import type { Layout } from '../../views/app/layout.ts';
+import { MovingScene } from '../../views/diagram/LiveScene.tsx';
+import { ScenePicture } from '../../views/diagram/ScenePicture.tsx';
+import { Motion } from '../../views/marks/Motion.tsx';
+import { LEAD_US, repeated, rewound } from './still-motion.ts';
+import type { Still } from './stills.ts';
 
 interface Props {
   readonly still: Still;

@@ -2,9 +2,9 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { DEMOS, demoNamed } from '../../../host';
-import { ScenePicture } from '../../views/diagram/ScenePicture';
-import { stillsOf, type Still } from './stills';
+import { DEMOS, demoNamed } from '../../../host/index.ts';
+import { ScenePicture } from '../../views/diagram/ScenePicture.tsx';
+import { stillsOf, type Still } from './stills.ts';
 
 const MAX_WORDS = 40;
 

@@ -2,13 +2,13 @@
 // @vitest-environment happy-dom
 import { render, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { demoGroups, demoNamed } from '../../../host';
-import { button, click, visited } from '../../../testing/dom';
-import { Explainer } from './Explainer';
-import { Gallery } from './Gallery';
-import { whatIfQuestion } from '../what-if-question';
+import { demoGroups, demoNamed } from '../../../host/index.ts';
+import { button, click, visited } from '../../../testing/dom.ts';
+import { Explainer } from './Explainer.tsx';
+import { Gallery } from './Gallery.tsx';
+import { whatIfQuestion } from '../what-if-question.ts';
 
-vi.mock('../../views/what-if/use-prepared');
+vi.mock('../../views/what-if/use-prepared.ts');
 
 test('the gallery starts with a link to each subject, and Raft comes later', () => {
   render(<Gallery unknown="" />);

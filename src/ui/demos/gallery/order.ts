@@ -1,5 +1,5 @@
 /** The order of the gallery's demos: three easy ones, and then the rest by subject. */
-import { demoGroups, demoNamed, type Demo } from '../../../host';
+import { demoGroups, demoNamed, type Demo } from '../../../host/index.ts';
 
 /** These need no knowledge of Raft or gossip. */
 export const EASY_DEMOS = ['container-killed', 'worker-crash', 'bad-update'].map((name) =>

@@ -1,6 +1,6 @@
 /** The motion of a still: its timers run up to the pause once, and its last few requests repeat. */
-import { SECOND_US } from '../../../lib/base';
-import type { InFlightFacts, RequestLife, Scene, SceneNode } from '../../../model';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { InFlightFacts, RequestLife, Scene, SceneNode } from '../../../model/index.ts';
 
 /** The timers start this long before the pause. */
 export const LEAD_US = 4 * SECOND_US;

@@ -1,7 +1,7 @@
 /** Each pause of the built-in demos, as the simulator played it. host/inline/demos.test.ts keeps them current. */
-import type { Beat, Demo } from '../../../host';
-import type { Scene } from '../../../model';
-import { highlightOf, sceneFor } from '../../views/diagram/highlight';
+import type { Beat, Demo } from '../../../host/index.ts';
+import type { Scene } from '../../../model/index.ts';
+import { highlightOf, sceneFor } from '../../views/diagram/highlight.ts';
 
 interface Recorded {
   readonly text: string;

@@ -1,17 +1,17 @@
 /** Failure demos: the list, and the running demo with each command as it is typed. */
-import { demoText } from '../../../labs';
-import { rich } from '../../kit/language';
-import { inContext, localized, t } from '../../../i18n';
-import { OnlySimulated } from '../../views/parts/OnlySimulated';
-import { currentMode } from '../../state/cluster';
+import { demoText } from '../../../labs/index.ts';
+import { rich } from '../../kit/language.ts';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import { OnlySimulated } from '../../views/parts/OnlySimulated.tsx';
+import { currentMode } from '../../state/cluster.ts';
 import { useEffect, useRef, useState } from 'react';
-import type { DemoLine } from '../../../api';
-import { demoGroups, demoNamed, type Demo } from '../../../host';
-import { useCluster } from '../../state/cluster-store';
-import { linesOf, type Play } from '../../state/play';
-import { chaos } from '../../state/session';
+import type { DemoLine } from '../../../api/index.ts';
+import { demoGroups, demoNamed, type Demo } from '../../../host/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { linesOf, type Play } from '../../state/play.ts';
+import { chaos } from '../../state/session.ts';
 import './failures.css';
-import { startDemo } from './start';
+import { startDemo } from './start.ts';
 
 export function Failures() {
   if (currentMode() === 'simulated') return <SimulatedFailures />;

@@ -1,21 +1,21 @@
 /** A beat of a failure demo on the stage: the picture, and one sentence once the beat has paused. */
 import { FastForward } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
-import type { LookAnswer } from '../../../api';
-import { t, translated } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { DISK_LOOK, layersOf } from '../../../model/scene/layers';
-import { sceneOf, withLoad } from '../../../model/scene/scene';
-import { useIsNarrow } from '../../kit/use-is-phone';
-import { LiveScene } from '../../views/diagram/LiveScene';
-import { host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { useSeek } from '../../state/seek';
-import { useReading } from '../../state/use-reading';
-import { useTopic } from '../../state/use-topic';
-import type { ShowMoment } from '../../lab-state/show';
-import { useStage } from '../../lab-state/stage-store';
-import { showText } from './show-text';
+import type { LookAnswer } from '../../../api/index.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { DISK_LOOK, layersOf } from '../../../model/scene/layers.ts';
+import { sceneOf, withLoad } from '../../../model/scene/scene.ts';
+import { useIsNarrow } from '../../kit/use-is-phone.ts';
+import { LiveScene } from '../../views/diagram/LiveScene.tsx';
+import { host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useSeek } from '../../state/seek.ts';
+import { useReading } from '../../state/use-reading.ts';
+import { useTopic } from '../../state/use-topic.ts';
+import type { ShowMoment } from '../../lab-state/show.ts';
+import { useStage } from '../../lab-state/stage-store.ts';
+import { showText } from './show-text.ts';
 
 interface Props {
   readonly look: NonNullable<ShowMoment['look']>;

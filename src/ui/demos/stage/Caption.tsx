@@ -1,15 +1,15 @@
 /** The caption below the view: the current moment's narration, commands and output. */
-import { showText } from './show-text';
-import { rich } from '../../kit/language';
-import { inContext, t } from '../../../i18n';
-import { WhatHappened } from '../../workspace/WhatHappened';
-import { useLab } from '../../lab-state/lab-store';
-import { Preparation } from '../../guide/setup/Preparation';
-import { Prose } from '../../guide/text/Prose';
-import { useCluster } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
-import type { CaptionLine } from '../../lab-state/show';
-import { useStage } from '../../lab-state/stage-store';
+import { showText } from './show-text.ts';
+import { rich } from '../../kit/language.ts';
+import { inContext, t } from '../../../i18n/index.ts';
+import { WhatHappened } from '../../workspace/WhatHappened.tsx';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { Preparation } from '../../guide/setup/Preparation.tsx';
+import { Prose } from '../../guide/text/Prose.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import type { CaptionLine } from '../../lab-state/show.ts';
+import { useStage } from '../../lab-state/stage-store.ts';
 
 /** Characters per row at the largest size. Longer captions use a smaller size. */
 const ROW = 85;

@@ -1,20 +1,20 @@
 /** The stage's menu: the current lab, the failure demos and the puzzles. It works with a presenter's remote. */
-import { demoText, labText } from '../../../labs';
-import { t } from '../../../i18n';
-import { demoGroups } from '../../../host';
-import { SERIES } from '../../../labs/built-in/puzzle-labs';
-import { seriesWords } from '../../../model/puzzles';
-import { hasManual } from '../../kit/manual/links';
-import { puzzleUrl } from '../../guide/puzzles/links';
-import { startOver } from '../../guide/setup/open-lab';
-import { useLab } from '../../lab-state/lab-store';
-import { currentMode, host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { setCatalog } from '../../state/page-store';
-import { showDemo } from './demo-show';
-import { showLab } from './lab-show';
-import { showText } from './show-text';
-import { putOn, showPanel, useStage } from '../../lab-state/stage-store';
+import { demoText, labText } from '../../../labs/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { demoGroups } from '../../../host/index.ts';
+import { SERIES } from '../../../labs/built-in/puzzle-labs.ts';
+import { seriesWords } from '../../../model/puzzles/index.ts';
+import { hasManual } from '../../kit/manual/links.ts';
+import { puzzleUrl } from '../../guide/puzzles/links.ts';
+import { startOver } from '../../guide/setup/open-lab.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { setCatalog } from '../../state/page-store.ts';
+import { showDemo } from './demo-show.ts';
+import { showLab } from './lab-show.ts';
+import { showText } from './show-text.ts';
+import { putOn, showPanel, useStage } from '../../lab-state/stage-store.ts';
 
 const focusFirst = (list: HTMLElement | null) => list?.querySelector('button')?.focus();
 

@@ -1,15 +1,15 @@
 /** The speaker's notes, in a second window. The remote's keys work there too. */
-import { showText } from './show-text';
-import { demoText } from '../../../labs';
+import { showText } from './show-text.ts';
+import { demoText } from '../../../labs/index.ts';
 import { useEffect } from 'react';
 import { createPortal } from 'react-dom';
-import { t } from '../../../i18n';
-import { markdownHtml } from '../../../labs/markdown';
-import { plainHtml } from '../../guide/text/plain-html';
-import { useLanguage } from '../../kit/language';
-import type { ShowMoment } from '../../lab-state/show';
-import { useStage } from '../../lab-state/stage-store';
-import { routeKey } from './use-stage-keys';
+import { t } from '../../../i18n/index.ts';
+import { markdownHtml } from '../../../labs/markdown.ts';
+import { plainHtml } from '../../guide/text/plain-html.ts';
+import { useLanguage } from '../../kit/language.ts';
+import type { ShowMoment } from '../../lab-state/show.ts';
+import { useStage } from '../../lab-state/stage-store.ts';
+import { routeKey } from './use-stage-keys.ts';
 
 const captionOf = ({ lines }: ShowMoment) =>
   lines.flatMap((line) => ('text' in line ? showText(line.text) : [])).join(' ');

@@ -2,34 +2,36 @@
  * The stage: the main page in presentation mode, with one view, a terminal and a caption. A remote steps through a
  * show.
  */
-import { showText } from './show-text';
+import { showText } from './show-text.ts';
 import { useEffect, useLayoutEffect, type CSSProperties } from 'react';
-import { t } from '../../../i18n';
-import type { Demo } from '../../../host';
-import { Canvas } from '../../workspace/Canvas';
-import { Boundary } from '../../errors/Boundary';
-import { LazyInspector } from '../../views/inspector/LazyInspector';
-import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
-import { usePage } from '../../state/page-store';
-import { frontTerminal, sizeTerminals } from '../../terminal/terminal-session';
-import { TerminalPanel } from '../../terminal/TerminalPanel';
-import { useFoldsPicture } from '../../terminal/use-work';
-import { whatIfQuestion } from '../what-if-question';
-import { shortcutActions, stopTyping } from './actions';
-import { BeatCaption, BeatPicture } from './Beat';
-import { Caption } from './Caption';
+import { t } from '../../../i18n/index.ts';
+import type { Demo } from '../../../host/index.ts';
+import { Canvas } from '../../workspace/Canvas.tsx';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { LazyInspector } from '../../views/inspector/LazyInspector.tsx';
+import { usePreparedWhatIf } from '../../views/what-if/use-prepared.ts';
+import { usePage } from '../../state/page-store.ts';
+import { frontTerminal, sizeTerminals } from '../../terminal/terminal-session.ts';
+import { TerminalPanel } from '../../terminal/TerminalPanel.tsx';
+import { useFoldsPicture } from '../../terminal/use-work.ts';
+import { whatIfQuestion } from '../what-if-question.ts';
+import { shortcutActions, stopTyping } from './actions.ts';
+import { BeatCaption, BeatPicture } from './Beat.tsx';
+import { Caption } from './Caption.tsx';
 import './main-stage.css';
-import { Programme } from './Programme';
-import { SpeakerNotes } from './SpeakerNotes';
-import { StageBar } from './StageBar';
-import { TITLE, startTyping, useStage } from '../../lab-state/stage-store';
-import { lazyPart } from '../../errors/lazy-part';
-import { showsPuzzle, useLab } from '../../lab-state/lab-store';
-import { useAddress } from './use-address';
-import { useStageZoom } from './use-stage-zoom';
-import { useStageKeys } from './use-stage-keys';
+import { Programme } from './Programme.tsx';
+import { SpeakerNotes } from './SpeakerNotes.tsx';
+import { StageBar } from './StageBar.tsx';
+import { TITLE, startTyping, useStage } from '../../lab-state/stage-store.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { showsPuzzle, useLab } from '../../lab-state/lab-store.ts';
+import { useAddress } from './use-address.ts';
+import { useStageZoom } from './use-stage-zoom.ts';
+import { useStageKeys } from './use-stage-keys.ts';
 
-const LabPuzzle = lazyPart(() => import('../../guide/puzzles/LabPuzzle').then((m) => m.LabPuzzle));
+const LabPuzzle = lazyPart(() =>
+  import('../../guide/puzzles/LabPuzzle.tsx').then((m) => m.LabPuzzle),
+);
 
 /** The view's zoom factor for each layout. Without a terminal, a 12 px label is 28 px at 1920x1080. */
 const VIEW = { picture: 1.46, both: 0.85, terminal: 1 };

@@ -1,5 +1,5 @@
 /** The bar above the stage: title, progress, clock, and buttons for mouse and touch. */
-import { showText } from './show-text';
+import { showText } from './show-text.ts';
 import {
   ChevronLeft,
   ChevronRight,
@@ -11,15 +11,15 @@ import {
   Split,
   X,
 } from 'lucide-react';
-import { formatNumber, t } from '../../../i18n';
-import { applicable } from '../../kit/controls/action';
-import { hostCan } from '../../state/page-actions';
-import { Clock } from '../../workspace/Clock';
-import { looksPaused, useCluster } from '../../state/cluster-store';
-import { BeatTime } from './Beat';
-import { endVideo, TITLE, useStage } from '../../lab-state/stage-store';
-import { STAGE_ACTIONS } from './actions';
-import { LanguageMenu } from '../../kit/translation/LanguageMenu';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { applicable } from '../../kit/controls/action.ts';
+import { hostCan } from '../../state/page-actions.ts';
+import { Clock } from '../../workspace/Clock.tsx';
+import { looksPaused, useCluster } from '../../state/cluster-store.ts';
+import { BeatTime } from './Beat.tsx';
+import { endVideo, TITLE, useStage } from '../../lab-state/stage-store.ts';
+import { STAGE_ACTIONS } from './actions.ts';
+import { LanguageMenu } from '../../kit/translation/LanguageMenu.tsx';
 
 const buttons = () => [
   { ...STAGE_ACTIONS.back, applies: hostCan('rewind'), Icon: ChevronLeft },

@@ -1,19 +1,19 @@
 /** The stage's actions. Talks (keys.ts) use the same keys for the actions they share. */
-import { inContext, localized, t } from '../../../i18n';
-import { applicable, plainKeys, type Action } from '../../kit/controls/action';
-import { PAGE_ACTIONS, TIME_ACTIONS, hostCan } from '../../state/page-actions';
-import { CLEAR_FAULTS } from '../../views/menu/actions';
-import { viewList } from '../../views/navigation/table';
-import { currentMode, host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
-import { lastChange } from '../../state/command-store';
-import { showError, select, setShare, setStage, setView, usePage } from '../../state/page-store';
-import { seekBack, seeksFinished, seekToPresent } from '../../state/seek';
-import { chaos, leaderName } from '../../state/session';
-import { frontTerminal } from '../../terminal/terminal-session';
-import { openWhatIf } from '../../views/what-if/open';
-import { surviveTranslation } from '../../kit/translation/survive';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import { applicable, plainKeys, type Action } from '../../kit/controls/action.ts';
+import { PAGE_ACTIONS, TIME_ACTIONS, hostCan } from '../../state/page-actions.ts';
+import { CLEAR_FAULTS } from '../../views/menu/actions.ts';
+import { viewList } from '../../views/navigation/table.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { lastChange } from '../../state/command-store.ts';
+import { showError, select, setShare, setStage, setView, usePage } from '../../state/page-store.ts';
+import { seekBack, seeksFinished, seekToPresent } from '../../state/seek.ts';
+import { chaos, leaderName } from '../../state/session.ts';
+import { frontTerminal } from '../../terminal/terminal-session.ts';
+import { openWhatIf } from '../../views/what-if/open.tsx';
+import { surviveTranslation } from '../../kit/translation/survive.ts';
 import {
   TITLE,
   attachNotes,
@@ -35,7 +35,7 @@ import {
   turn,
   useStage,
   type StageState,
-} from '../../lab-state/stage-store';
+} from '../../lab-state/stage-store.ts';
 
 const SPEEDS = [1, 10, 0.1];
 // untranslated: values of KeyboardEvent.key

@@ -2,10 +2,10 @@
  * A failure demo on the stage. It is first played at full speed behind the title card. Runs are deterministic, so
  * the remote then only replays it from one pause to the next.
  */
-import { t, translated } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import type { DemoBeat } from '../../../api';
-import { versionNamed } from '../../../api/versions';
+import { t, translated } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { DemoBeat } from '../../../api/index.ts';
+import { versionNamed } from '../../../api/versions/index.ts';
 import {
   clusterFor,
   demoNamed,
@@ -15,24 +15,24 @@ import {
   serializeRun,
   type Beat,
   type Demo,
-} from '../../../host';
-import { isAboutLoad } from '../../../model/scene/load';
-import { highlightOf, showsTimers } from '../../views/diagram/highlight';
-import { refusalOf } from '../../views/large/capacity';
-import { changeRun } from '../../state/run/change-run';
-import { host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { knowLines } from '../../state/command-store';
-import { showError, select, setView } from '../../state/page-store';
-import { linesOf } from '../../state/play';
-import { speedOfBeat } from '../../state/run/moment';
-import { repeating } from '../../state/seek';
-import { viewNamed } from '../../state/view-names';
-import { shortly } from './passage';
-import { scriptedShow } from './scripted-show';
-import { detachLab, urlOption } from '../../lab-state/lab-store';
-import type { Show, ShowMoment } from '../../lab-state/show';
-import { lowerCurtain, putOn, raiseCurtain, useStage } from '../../lab-state/stage-store';
+} from '../../../host/index.ts';
+import { isAboutLoad } from '../../../model/scene/load.ts';
+import { highlightOf, showsTimers } from '../../views/diagram/highlight.ts';
+import { refusalOf } from '../../views/large/capacity.ts';
+import { changeRun } from '../../state/run/change-run.ts';
+import { host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { knowLines } from '../../state/command-store.ts';
+import { showError, select, setView } from '../../state/page-store.ts';
+import { linesOf } from '../../state/play.ts';
+import { speedOfBeat } from '../../state/run/moment.ts';
+import { repeating } from '../../state/seek.ts';
+import { viewNamed } from '../../state/view-names.ts';
+import { shortly } from './passage.ts';
+import { scriptedShow } from './scripted-show.ts';
+import { detachLab, urlOption } from '../../lab-state/lab-store.ts';
+import type { Show, ShowMoment } from '../../lab-state/show.ts';
+import { lowerCurtain, putOn, raiseCurtain, useStage } from '../../lab-state/stage-store.ts';
 
 export async function showDemo(demo: Demo, position?: number): Promise<void> {
   const curtain = { title: demo.title, about: demo.summary, demo };

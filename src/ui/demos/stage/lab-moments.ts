@@ -2,13 +2,13 @@
  * Splits a lab into moments: one for each action in its solution, with the paragraph that introduces it, and one
  * for every other paragraph. A question is shown first without its answer, and a task without its solution.
  */
-import { joinLines } from '../../../lib/base';
-import { YOUR_TURN } from './show-text';
-import { withoutFences } from '../../../labs/format/fences';
-import { conditionOf } from '../../../labs/translation/check-words';
-import { t } from '../../../i18n';
-import type { Lab, LabPart, LabQuestion, LabStep, SolutionLine } from '../../../labs';
-import type { CaptionLine, ShowMoment } from '../../lab-state/show';
+import { joinLines } from '../../../lib/base/index.ts';
+import { YOUR_TURN } from './show-text.ts';
+import { withoutFences } from '../../../labs/format/fences.ts';
+import { conditionOf } from '../../../labs/translation/check-words.ts';
+import { t } from '../../../i18n/index.ts';
+import type { Lab, LabPart, LabQuestion, LabStep, SolutionLine } from '../../../labs/index.ts';
+import type { CaptionLine, ShowMoment } from '../../lab-state/show.ts';
 
 export interface LabMoment extends ShowMoment {
   /** An action and the waits that follow it. A step's first moment starts with its heading. */

@@ -1,21 +1,21 @@
 /** A lab on the stage. Next types the solution, and Back reloads the run as it was before. */
-import { SECOND_US } from '../../../lib/base';
-import { directScreen } from '../../guide/screen/direct-screen';
-import { prepareStep, showStep } from '../../guide/steps/lab-steps';
-import { currentLab, rewindWork, useLab } from '../../lab-state/lab-store';
-import { perform, type Pace } from '../../guide/solutions/perform';
-import { openNamedView } from '../../guide/text/Prose';
-import { host, simulated } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { restoreLayout, usePage } from '../../state/page-store';
-import { highlightObjects, useScreen } from '../../state/screen-store';
-import { repeating, restoreLater, useSeek } from '../../state/seek';
-import { virtualNow } from '../../state/virtual-time';
-import { labMoments, type LabMoment } from './lab-moments';
-import { shortly } from './passage';
-import type { Cue } from '../../kit/playhead';
-import type { Show } from '../../lab-state/show';
-import { putOn, showParts } from '../../lab-state/stage-store';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { directScreen } from '../../guide/screen/direct-screen.ts';
+import { prepareStep, showStep } from '../../guide/steps/lab-steps.ts';
+import { currentLab, rewindWork, useLab } from '../../lab-state/lab-store.ts';
+import { perform, type Pace } from '../../guide/solutions/perform.ts';
+import { openNamedView } from '../../guide/text/Prose.tsx';
+import { host, simulated } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { restoreLayout, usePage } from '../../state/page-store.ts';
+import { highlightObjects, useScreen } from '../../state/screen-store.ts';
+import { repeating, restoreLater, useSeek } from '../../state/seek.ts';
+import { virtualNow } from '../../state/virtual-time.ts';
+import { labMoments, type LabMoment } from './lab-moments.ts';
+import { shortly } from './passage.ts';
+import type { Cue } from '../../kit/playhead.ts';
+import type { Show } from '../../lab-state/show.ts';
+import { putOn, showParts } from '../../lab-state/stage-store.ts';
 
 /** The virtual time that a skipped moment may still take. The page notices its end slightly later. */
 const PATIENCE_US = 300 * SECOND_US;

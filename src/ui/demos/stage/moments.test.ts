@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { solutionOf } from '../../../labs';
-import { allLabs } from '../../../labs/built-in/every-lab';
-import { parseLab } from '../../../labs/texts';
-import { momentIn } from '../../state/run/moment';
-import { labMoments } from './lab-moments';
+import { solutionOf } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/built-in/every-lab.ts';
+import { parseLab } from '../../../labs/texts.ts';
+import { momentIn } from '../../state/run/moment.ts';
+import { labMoments } from './lab-moments.ts';
 
 test('the moments of a lab run its whole solution in order', () => {
   for (const lab of allLabs())

@@ -1,8 +1,8 @@
 /** Replays a span of a known run and pauses exactly at its end. */
-import { host, simulated } from '../../state/cluster';
-import { repeating } from '../../state/seek';
-import type { Cue } from '../../kit/playhead';
-import type { Span } from '../../lab-state/show';
+import { host, simulated } from '../../state/cluster.ts';
+import { repeating } from '../../state/seek.ts';
+import type { Cue } from '../../kit/playhead.ts';
+import type { Span } from '../../lab-state/show.ts';
 
 const LOOK_MS = 50;
 /** Seek to the end when it is this close in wall time, so that playback never overshoots. */

@@ -1,25 +1,31 @@
 /** The stage under random keys: its position alone decides the cluster, the picture and the caption. */
 import { fireEvent, render, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { click, expectText } from '../../../testing/dom';
-import { readGolden } from '../../../testing/compatibility/golden';
-import { fc } from '../../../testing/properties';
-import { demoNamed } from '../../../host';
-import { SECOND_US } from '../../../lib/base';
-import { positionOf, putOn, showParts, stageSettled, useStage } from '../../lab-state/stage-store';
-import { followBranches } from '../../state/branches';
-import { simulated, startSession } from '../../state/cluster';
-import { currentModel, useCluster } from '../../state/cluster-store';
-import { sleep, syncState } from '../../state/cluster-waits';
-import { setStage } from '../../state/page-store';
-import { momentIn } from '../../state/run/moment';
-import { readRun } from '../../state/run/read-run';
-import type { SharedRun } from '../../state/run/run-link';
-import { followSeeks, runSoFar, seeksFinished } from '../../state/seek';
-import { showDemo } from './demo-show';
-import { presentMoment } from './present-moment';
-import { showShared } from './shared-show';
-import { Stage } from './Stage';
+import { click, expectText } from '../../../testing/dom.ts';
+import { readGolden } from '../../../testing/compatibility/golden.ts';
+import { fc } from '../../../testing/properties.ts';
+import { demoNamed } from '../../../host/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import {
+  positionOf,
+  putOn,
+  showParts,
+  stageSettled,
+  useStage,
+} from '../../lab-state/stage-store.ts';
+import { followBranches } from '../../state/branches.ts';
+import { simulated, startSession } from '../../state/cluster.ts';
+import { currentModel, useCluster } from '../../state/cluster-store.ts';
+import { sleep, syncState } from '../../state/cluster-waits.ts';
+import { setStage } from '../../state/page-store.ts';
+import { momentIn } from '../../state/run/moment.ts';
+import { readRun } from '../../state/run/read-run.ts';
+import type { SharedRun } from '../../state/run/run-link.ts';
+import { followSeeks, runSoFar, seeksFinished } from '../../state/seek.ts';
+import { showDemo } from './demo-show.ts';
+import { presentMoment } from './present-moment.ts';
+import { showShared } from './shared-show.ts';
+import { Stage } from './Stage.tsx';
 
 const SLOW = { tags: ['slow'], timeout: 100_000 };
 const HASTE = 8;

@@ -1,18 +1,18 @@
 /** The moment to share: the one on the stage, or else the time since the user's last action. */
-import { showText } from './show-text';
-import { SECOND_US } from '../../../lib/base';
+import { showText } from './show-text.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
 import {
   MAX_CAPTION,
   MAX_MOMENT_US,
   type BeatLook,
   type SharedMoment,
-} from '../../state/run/moment';
-import { useCluster } from '../../state/cluster-store';
-import { lastChange } from '../../state/command-store';
-import { usePage } from '../../state/page-store';
-import { virtualNow } from '../../state/virtual-time';
-import type { CaptionLine, Span } from '../../lab-state/show';
-import { useStage } from '../../lab-state/stage-store';
+} from '../../state/run/moment.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { lastChange } from '../../state/command-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { virtualNow } from '../../state/virtual-time.ts';
+import type { CaptionLine, Span } from '../../lab-state/show.ts';
+import { useStage } from '../../lab-state/stage-store.ts';
 
 /** If the last action is older than this, the moment is just the last few seconds. */
 const RECENT_US = 60 * SECOND_US;

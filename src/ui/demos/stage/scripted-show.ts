@@ -2,14 +2,14 @@
  * A show whose run is known in advance: a failure demo, or a shared moment. Each moment is a span of that run, so
  * its position alone decides the cluster.
  */
-import { parseRun } from '../../../host';
-import { host } from '../../state/cluster';
-import { currentModel, useCluster } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
-import { newestInput, useCommands } from '../../state/command-store';
-import { repeating } from '../../state/seek';
-import type { Show, Span } from '../../lab-state/show';
-import { pauseAt, playPassage } from './passage';
+import { parseRun } from '../../../host/index.ts';
+import { host } from '../../state/cluster.ts';
+import { currentModel, useCluster } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { newestInput, useCommands } from '../../state/command-store.ts';
+import { repeating } from '../../state/seek.ts';
+import type { Show, Span } from '../../lab-state/show.ts';
+import { pauseAt, playPassage } from './passage.ts';
 
 type Input = NonNullable<ReturnType<typeof parseRun>>['inputs'][number];
 

@@ -1,12 +1,12 @@
 /** Plays a shared moment on the stage, with its picture and caption. Used for links and video export. */
-import { viewNamed } from '../../state/view-names';
-import { speedOf, type SharedMoment } from '../../state/run/moment';
-import { host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { setStage, setView, showTerminal } from '../../state/page-store';
-import type { Show } from '../../lab-state/show';
-import { arrange, goTo, putOn } from '../../lab-state/stage-store';
-import { scriptedShow } from './scripted-show';
+import { viewNamed } from '../../state/view-names.ts';
+import { speedOf, type SharedMoment } from '../../state/run/moment.ts';
+import { host } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { setStage, setView, showTerminal } from '../../state/page-store.ts';
+import type { Show } from '../../lab-state/show.ts';
+import { arrange, goTo, putOn } from '../../lab-state/stage-store.ts';
+import { scriptedShow } from './scripted-show.ts';
 
 export async function showShared(moment: SharedMoment): Promise<void> {
   setScene(moment);

@@ -2,8 +2,8 @@
  * The text of a show in the active language. A show itself holds English, so the language can
  * change while it runs.
  */
-import { t } from '../../../i18n';
-import { demoOrLabText, labText } from '../../../labs';
+import { t } from '../../../i18n/index.ts';
+import { demoOrLabText, labText } from '../../../labs/index.ts';
 
 // untranslated: see `showText`
 export const YOUR_TURN = '**Your turn:** ';

@@ -3,16 +3,16 @@
  * `beat=3` its third pause.
  */
 import { useEffect, useRef } from 'react';
-import { t } from '../../../i18n';
-import { demoNamed } from '../../../host';
-import { foreignId, useLab } from '../../lab-state/lab-store';
-import { clearRequest, positionOf, TITLE, useStage } from '../../lab-state/stage-store';
-import { currentMode } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { showError } from '../../state/page-store';
-import { noteOwnDemo } from '../../state/run/tab-run';
-import { useSeek } from '../../state/seek';
-import { showDemo } from './demo-show';
+import { t } from '../../../i18n/index.ts';
+import { demoNamed } from '../../../host/index.ts';
+import { foreignId, useLab } from '../../lab-state/lab-store.ts';
+import { clearRequest, positionOf, TITLE, useStage } from '../../lab-state/stage-store.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { showError } from '../../state/page-store.ts';
+import { noteOwnDemo } from '../../state/run/tab-run.ts';
+import { useSeek } from '../../state/seek.ts';
+import { showDemo } from './demo-show.ts';
 
 function readAddress() {
   const query = new URLSearchParams(location.search);

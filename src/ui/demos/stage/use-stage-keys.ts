@@ -1,10 +1,10 @@
 /** Keyboard routing on the stage. A remote's keys work wherever the focus is. */
 import { useEffect } from 'react';
-import { runShortcut } from '../../kit/controls/action';
-import { setCatalog, usePage } from '../../state/page-store';
-import { shortcutActions, stopTyping } from './actions';
-import { turnWhatIf } from '../../views/what-if/remote';
-import { endVideo, isAtQuestion, showPanel, useStage } from '../../lab-state/stage-store';
+import { runShortcut } from '../../kit/controls/action.ts';
+import { setCatalog, usePage } from '../../state/page-store.ts';
+import { shortcutActions, stopTyping } from './actions.ts';
+import { turnWhatIf } from '../../views/what-if/remote.ts';
+import { endVideo, isAtQuestion, showPanel, useStage } from '../../lab-state/stage-store.ts';
 
 const REMOTE = ['PageDown', 'PageUp', 'F5'];
 /** The steps through the list. Next selects an entry, so back has to cycle through them. */

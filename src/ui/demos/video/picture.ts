@@ -2,9 +2,9 @@
  * Screenshots of an element, made by rendering a copy of it with the page's style sheets as an SVG image. Unlike
  * screen capture, this needs no permission and no secure context.
  */
-import { t } from '../../../i18n';
-import { readContentPolicy } from '../../../host';
-import { toBase64 } from '../../../lib/base';
+import { t } from '../../../i18n/index.ts';
+import { readContentPolicy } from '../../../host/index.ts';
+import { toBase64 } from '../../../lib/base/index.ts';
 
 /** Animations don't run in an image, and would show their first frame. */
 // untranslated: CSS

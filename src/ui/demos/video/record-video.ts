@@ -1,18 +1,18 @@
 /** Video and image export. A video is drawn on the stage frame by frame, and then the page is restored. */
-import { t } from '../../../i18n';
-import { fetchParts } from '../../errors/lazy-part';
-import { download } from '../../kit/download';
-import { stepByFrames } from '../../state/cluster-store';
-import { speedOf, speedOfBeat, type SharedMoment } from '../../state/run/moment';
-import { makeCamera } from './picture';
-import type { Video } from './video';
-import { host, simulated } from '../../state/cluster';
-import { showError, setShare, setStage, usePage } from '../../state/page-store';
-import { formatClock } from '../../state/virtual-time';
-import { frontTerminal } from '../../terminal/terminal-session';
-import { shortly, pauseAt } from '../stage/passage';
-import { setScene, showOf } from '../stage/shared-show';
-import type { Show } from '../../lab-state/show';
+import { t } from '../../../i18n/index.ts';
+import { fetchParts } from '../../errors/lazy-part.tsx';
+import { download } from '../../kit/download.ts';
+import { stepByFrames } from '../../state/cluster-store.ts';
+import { speedOf, speedOfBeat, type SharedMoment } from '../../state/run/moment.ts';
+import { makeCamera } from './picture.ts';
+import type { Video } from './video.ts';
+import { host, simulated } from '../../state/cluster.ts';
+import { showError, setShare, setStage, usePage } from '../../state/page-store.ts';
+import { formatClock } from '../../state/virtual-time.ts';
+import { frontTerminal } from '../../terminal/terminal-session.ts';
+import { shortly, pauseAt } from '../stage/passage.ts';
+import { setScene, showOf } from '../stage/shared-show.ts';
+import type { Show } from '../../lab-state/show.ts';
 import {
   arrange,
   endVideo,
@@ -20,9 +20,9 @@ import {
   putOn,
   startVideo,
   useStage,
-} from '../../lab-state/stage-store';
-import { FRAME_RATE, framesOf, type Shot } from './video-frames';
-import { Canceled, picturesOf } from './video-pictures';
+} from '../../lab-state/stage-store.ts';
+import { FRAME_RATE, framesOf, type Shot } from './video-frames.ts';
+import { Canceled, picturesOf } from './video-pictures.ts';
 
 /** How long the last frame of a moment is held, so that it can be read. */
 const END_SECONDS = 1.5;
@@ -79,7 +79,7 @@ async function exportVideo(
   prepare?: () => void,
 ): Promise<string> {
   try {
-    const { encodeVideo } = await import('./video');
+    const { encodeVideo } = await import('./video.ts');
     // Without its script, the show doesn't take the inputs that a video replays for the presenter's own.
     const { script: _script, ...unwatched } = show;
     await putOn(unwatched, 0);
@@ -127,7 +127,7 @@ const save = ({ data, extension }: Video, name: string) =>
 
 async function stageDrawn(): Promise<HTMLElement> {
   // The stage never appears if its code can't be loaded, and then this import fails too.
-  await import('../stage/Stage');
+  await import('../stage/Stage.tsx');
   for (; usePage.getState().stageOpen; await shortly()) {
     const stage = document.querySelector<HTMLElement>(
       '.stage:has(.canvas-view > *, .scene-picture, .stage-title), .stage[data-parts=terminal]',

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { framesOf, videoRefusal } from './video-frames';
+import { framesOf, videoRefusal } from './video-frames.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 

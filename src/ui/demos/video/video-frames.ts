@@ -1,7 +1,7 @@
 /** The plan of a video: the virtual time that each frame shows. It depends only on the run. */
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import type { Span } from '../../lab-state/show';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { Span } from '../../lab-state/show.ts';
 
 export const FRAME_RATE = 25;
 

@@ -1,9 +1,9 @@
 /** The pictures of a video. The paused cluster is moved to each frame's time, and the stage is drawn there. */
-import { host, simulated } from '../../state/cluster';
-import { syncState } from '../../state/cluster-waits';
-import { frontTerminal } from '../../terminal/terminal-session';
-import { advanceVideo, useStage } from '../../lab-state/stage-store';
-import type { Frame } from './video-frames';
+import { host, simulated } from '../../state/cluster.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { frontTerminal } from '../../terminal/terminal-session.ts';
+import { advanceVideo, useStage } from '../../lab-state/stage-store.ts';
+import type { Frame } from './video-frames.ts';
 
 /** A view needs a few rounds to read, render and measure itself. One that never rests is drawn after this many. */
 const MAX_ROUNDS = 6;

@@ -1,5 +1,5 @@
 /** Video encoding with WebCodecs. Each frame gets its timestamp from its number, never from the wall clock. */
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import {
   BufferTarget,
   CanvasSource,

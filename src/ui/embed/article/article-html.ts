@@ -1,9 +1,9 @@
 /** An article as one static page, which reads without JavaScript. Untranslated: markup. */
 import GithubSlugger from 'github-slugger';
-import { LANGUAGES } from '../../../i18n';
-import { escapeHtml, htmlWithTables } from '../../../labs/markdown';
-import { figureHtml, textHtml } from '../figure/figure-html';
-import { isCluster, type Talk } from '../talk/read-talk';
+import { LANGUAGES } from '../../../i18n/index.ts';
+import { escapeHtml, htmlWithTables } from '../../../labs/markdown.ts';
+import { figureHtml, textHtml } from '../figure/figure-html.ts';
+import { isCluster, type Talk } from '../talk/read-talk.ts';
 
 /** The folder of the script and the styles that all articles share. */
 export const ARTICLE_ASSETS = 'article/';

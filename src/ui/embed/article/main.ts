@@ -4,10 +4,10 @@ import '@fontsource-variable/jetbrains-mono/index.css';
 import '../../kit/theme/tokens.css';
 import '../figure/figure.css';
 import './article.css';
-import { languageFor, tagFor } from '../../../i18n/standalone';
-import { followTheme } from '../../kit/reader/theme';
-import { enliven } from '../figure/live-figure';
-import { figureTexts, showTexts } from '../figure/texts';
+import { languageFor, tagFor } from '../../../i18n/standalone.ts';
+import { followTheme } from '../../kit/reader/theme.ts';
+import { enliven } from '../figure/live-figure.ts';
+import { figureTexts, showTexts } from '../figure/texts.ts';
 
 /** The first figure's downloads go first. */
 const PRINT_READY_MS = 2000;

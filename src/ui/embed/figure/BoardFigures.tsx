@@ -1,10 +1,10 @@
 /** The Raft and gossip boards in a figure. Nothing on them can be clicked. */
-import type { Board, BoardNode } from '../../views/board/board';
-import { GossipBoard } from '../../views/board/GossipBoard';
-import { RaftBoard } from '../../views/board/RaftBoard';
-import { useGossipBoard } from '../../views/gossip/GossipView';
-import { useRaftBoard } from '../../views/raft/RaftView';
-import type { ViewProps } from './Picture';
+import type { Board, BoardNode } from '../../views/board/board.ts';
+import { GossipBoard } from '../../views/board/GossipBoard.tsx';
+import { RaftBoard } from '../../views/board/RaftBoard.tsx';
+import { useGossipBoard } from '../../views/gossip/GossipView.tsx';
+import { useRaftBoard } from '../../views/raft/RaftView.tsx';
+import type { ViewProps } from './Picture.tsx';
 
 function plain<Node extends BoardNode>(board: Board<Node>): Board<Node> {
   return {

@@ -1,11 +1,11 @@
 /** The layers of node1's latest image, and its containers, in a figure. */
 import { useMemo } from 'react';
-import { sizeText } from '../../../model/host';
-import { useSubject } from '../../views/focus/use-subject';
-import { LayersPicture } from '../../views/layers/LayersView';
-import { rowsIn, type Stack } from '../../views/layers/rows';
-import { useScene } from '../../views/layers/use-scene';
-import type { ViewProps } from './Picture';
+import { sizeText } from '../../../model/host/index.ts';
+import { useSubject } from '../../views/focus/use-subject.ts';
+import { LayersPicture } from '../../views/layers/LayersView.tsx';
+import { rowsIn, type Stack } from '../../views/layers/rows.ts';
+import { useScene } from '../../views/layers/use-scene.ts';
+import type { ViewProps } from './Picture.tsx';
 
 const withoutVerdicts = (stack: Stack): Stack => ({
   ...stack,

@@ -1,17 +1,17 @@
 /** A figure's picture: one of the page's own drawings without its tools, and the nodes' power switches. */
 import { Power } from 'lucide-react';
 import { useLayoutEffect, useRef, useState, type ComponentType } from 'react';
-import { isLarge } from '../../../api';
-import { t } from '../../../i18n';
-import { isEqual, nodeNamed } from '../../../model';
-import { useSize } from '../../kit/use-size';
-import { useModel } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
-import { chaos } from '../../state/session';
-import type { ViewName } from '../../state/view-names';
-import { stopTime } from '../pace';
-import { powerLine } from './figure';
-import type { FigureOrder } from './frame';
+import { isLarge } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { isEqual, nodeNamed } from '../../../model/index.ts';
+import { useSize } from '../../kit/use-size.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { chaos } from '../../state/session.ts';
+import type { ViewName } from '../../state/view-names.ts';
+import { stopTime } from '../pace.ts';
+import { powerLine } from './figure.ts';
+import type { FigureOrder } from './frame.ts';
 import './picture.css';
 
 export interface ViewProps {
@@ -25,12 +25,12 @@ type View = ComponentType<ViewProps>;
 const NARROW_PX = 700;
 
 export async function loadPicture(view: ViewName, nodes: number): Promise<View> {
-  if (view === 'containers') return (await import('./ProcessesFigure')).ProcessesFigure;
-  if (view === 'layers') return (await import('./LayersFigure')).LayersFigure;
-  if (view === 'gossip' && isLarge(nodes)) return (await import('./RumorFigure')).RumorFigure;
-  if (view === 'app') return (await import('../../views/app/LiveApp')).LiveApp;
-  if (view === 'topology') return (await import('./SceneFigure')).SceneFigure;
-  const { RaftFigure, GossipFigure } = await import('./BoardFigures');
+  if (view === 'containers') return (await import('./ProcessesFigure.tsx')).ProcessesFigure;
+  if (view === 'layers') return (await import('./LayersFigure.tsx')).LayersFigure;
+  if (view === 'gossip' && isLarge(nodes)) return (await import('./RumorFigure.tsx')).RumorFigure;
+  if (view === 'app') return (await import('../../views/app/LiveApp.tsx')).LiveApp;
+  if (view === 'topology') return (await import('./SceneFigure.tsx')).SceneFigure;
+  const { RaftFigure, GossipFigure } = await import('./BoardFigures.tsx');
   return view === 'raft' ? RaftFigure : GossipFigure;
 }
 

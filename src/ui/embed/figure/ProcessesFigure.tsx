@@ -1,12 +1,12 @@
 /** The processes and namespaces of node1's newest container, or the CPU time of each container, in a figure. */
-import { containerName } from '../../../model';
-import { useNode } from '../../state/cluster-store';
-import { boundaryText, Diagram, processText } from '../../views/processes/Diagram';
-import { Dial } from '../../views/processes/Gauges';
-import { boundariesOf, gaugesOf } from '../../views/processes/model';
-import { useContainer } from '../../views/processes/use-container';
+import { containerName } from '../../../model/index.ts';
+import { useNode } from '../../state/cluster-store.ts';
+import { boundaryText, Diagram, processText } from '../../views/processes/Diagram.tsx';
+import { Dial } from '../../views/processes/Gauges.tsx';
+import { boundariesOf, gaugesOf } from '../../views/processes/model.ts';
+import { useContainer } from '../../views/processes/use-container.ts';
 import '../../views/processes/processes.css';
-import type { ViewProps } from './Picture';
+import type { ViewProps } from './Picture.tsx';
 
 const NODE = 'node1';
 

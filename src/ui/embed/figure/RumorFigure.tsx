@@ -1,7 +1,7 @@
 /** The spread of a rumor through a large cluster, in a figure. */
-import { RUMOR_LEGEND, useRumor } from '../../views/large/LargeGossip';
-import { Legend } from '../../views/large/marks';
-import { NodeMap } from '../../views/large/NodeMap';
+import { RUMOR_LEGEND, useRumor } from '../../views/large/LargeGossip.tsx';
+import { Legend } from '../../views/large/marks.tsx';
+import { NodeMap } from '../../views/large/NodeMap.tsx';
 
 export function RumorFigure() {
   const { headline, drawing, subject } = useRumor();

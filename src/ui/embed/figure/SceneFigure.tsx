@@ -1,9 +1,9 @@
 /** The stage's picture of nodes and tasks, in a figure. */
 import { useMemo } from 'react';
-import { sceneOf, withLoad } from '../../../model/scene/scene';
-import { useCluster } from '../../state/cluster-store';
-import { LiveScene } from '../../views/diagram/LiveScene';
-import type { ViewProps } from './Picture';
+import { sceneOf, withLoad } from '../../../model/scene/scene.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { LiveScene } from '../../views/diagram/LiveScene.tsx';
+import type { ViewProps } from './Picture.tsx';
 
 export function SceneFigure({ details, isNarrow }: ViewProps) {
   const model = useCluster((s) => s.model);

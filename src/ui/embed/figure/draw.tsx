@@ -1,22 +1,22 @@
 /** The frame of a figure: its cluster and its picture. The controls are in the page around it. */
-import { language, t, translated } from '../../../i18n';
-import { playControl, playSetup, type FigureCluster } from '../../../labs/demos/play-figure';
-import { Boundary } from '../../errors/Boundary';
-import { watchPage } from '../../errors/watch-page';
-import { renderPage } from '../../kit/render';
-import { checkView } from '../../state/check-view';
-import { hostStarted, simulated, startSession } from '../../state/cluster';
-import { currentModel, useCluster } from '../../state/cluster-store';
-import { sleep, syncState } from '../../state/cluster-waits';
-import { setView, showTheme } from '../../state/page-store';
-import { linkTo } from '../../state/run/run-link';
-import { runSoFar } from '../../state/seek';
-import { watchOutages } from '../../views/spread/outages';
-import { embedOptions } from '../options';
-import { keepPace, stopTime, watchSight, whileItRuns } from '../pace';
-import { onTurnKeys } from '../turn-keys';
-import type { FigureFrame, FigureOrder } from './frame';
-import { loadPicture, Picture } from './Picture';
+import { language, t, translated } from '../../../i18n/index.ts';
+import { playControl, playSetup, type FigureCluster } from '../../../labs/demos/play-figure.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { watchPage } from '../../errors/watch-page.ts';
+import { renderPage } from '../../kit/render.tsx';
+import { checkView } from '../../state/check-view.ts';
+import { hostStarted, simulated, startSession } from '../../state/cluster.ts';
+import { currentModel, useCluster } from '../../state/cluster-store.ts';
+import { sleep, syncState } from '../../state/cluster-waits.ts';
+import { setView, showTheme } from '../../state/page-store.ts';
+import { linkTo } from '../../state/run/run-link.ts';
+import { runSoFar } from '../../state/seek.ts';
+import { watchOutages } from '../../views/spread/outages.ts';
+import { embedOptions } from '../options.ts';
+import { keepPace, stopTime, watchSight, whileItRuns } from '../pace.ts';
+import { onTurnKeys } from '../turn-keys.ts';
+import type { FigureFrame, FigureOrder } from './frame.ts';
+import { loadPicture, Picture } from './Picture.tsx';
 
 const POLL_MS = 50;
 const MAX_WAIT_MS = 3000;
@@ -81,7 +81,7 @@ async function start(place: HTMLElement, order: FigureOrder): Promise<void> {
   useCluster.subscribe(({ failure }, before) => {
     if (failure && !before.failure) order.failed(t`The cluster stopped. ${translated(failure)}`);
   });
-  setTimeout(() => void import('../../app/offline/updates').then((m) => m.keepPage()), KEEP_MS);
+  setTimeout(() => void import('../../app/offline/updates.ts').then((m) => m.keepPage()), KEEP_MS);
   order.started({
     async play(script) {
       stopTime(false);

@@ -1,5 +1,5 @@
 /** A figure as static HTML, which `live-figure.ts` brings to life. Untranslated: markup. */
-import { escapeHtml } from '../../../labs/markdown';
+import { escapeHtml } from '../../../labs/markdown.ts';
 import {
   commandsOf,
   DEFAULT_HEIGHT,
@@ -7,9 +7,9 @@ import {
   powerLine,
   type Control,
   type Figure,
-} from './figure';
-import { STILL_WIDTHS, stillName } from './stills';
-import { ENGLISH, type FigureTexts } from './texts';
+} from './figure.ts';
+import { STILL_WIDTHS, stillName } from './stills.ts';
+import { ENGLISH, type FigureTexts } from './texts.ts';
 
 export interface FigureLook {
   /** Unique in the page. */

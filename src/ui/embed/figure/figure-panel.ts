@@ -1,6 +1,6 @@
 /** The elements of a figure's HTML (figure-html.ts): its controls, its commands and its messages. */
-import { commandsOf, type Figure, type Positions } from './figure';
-import type { FigureTexts } from './texts';
+import { commandsOf, type Figure, type Positions } from './figure.ts';
+import type { FigureTexts } from './texts.ts';
 
 export type State = 'starting' | 'running' | 'done' | 'failed';
 

@@ -1,5 +1,5 @@
 /** The interface between a figure's controls and the frame that holds its cluster. Both have the same origin. */
-import type { Figure } from './figure';
+import type { Figure } from './figure.ts';
 
 /** The running figure. */
 export interface FigureRun {

@@ -2,11 +2,11 @@
  * Brings figures to life as they scroll into view. Each cluster runs in a frame, and all frames share one
  * worker. Untranslated: its texts are in texts.ts.
  */
-import { languageFor } from '../../../i18n/standalone';
-import { filled, initialPositions, positionsAtStart, restarts, type Positions } from './figure';
-import { FigurePanel } from './figure-panel';
-import type { FigureFrame, FigureRun } from './frame';
-import type { FigureTexts } from './texts';
+import { languageFor } from '../../../i18n/standalone.ts';
+import { filled, initialPositions, positionsAtStart, restarts, type Positions } from './figure.ts';
+import { FigurePanel } from './figure-panel.ts';
+import type { FigureFrame, FigureRun } from './frame.ts';
+import type { FigureTexts } from './texts.ts';
 
 export interface Surroundings {
   /** The address of Drydock's page. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { articleHtml } from '../article/article-html';
-import { figuresOf, readTalk } from '../talk/read-talk';
-import { commandsOf, filled, positionsAtStart } from './figure';
+import { articleHtml } from '../article/article-html.ts';
+import { figuresOf, readTalk } from '../talk/read-talk.ts';
+import { commandsOf, filled, positionsAtStart } from './figure.ts';
 
 const HEAD = '---\nformat: 2\ntype: article\n---\n';
 const block = (lines: string, attributes = '') => `~~~cluster ${attributes}\n${lines}\n~~~\n`;

@@ -2,9 +2,16 @@
  * The lines that turn a `cluster` block into a figure: its controls, and the claims about them.
  * Untranslated: syntax errors are for authors.
  */
-import { nearest, type Fence, type Name, type Problems } from '../../../labs/markdown';
-import { viewNamed } from '../../state/view-names';
-import { DEFAULT_HEIGHT, restarts, uses, type Control, type Figure, type Option } from './figure';
+import { nearest, type Fence, type Name, type Problems } from '../../../labs/markdown.ts';
+import { viewNamed } from '../../state/view-names.ts';
+import {
+  DEFAULT_HEIGHT,
+  restarts,
+  uses,
+  type Control,
+  type Figure,
+  type Option,
+} from './figure.ts';
 
 export type Move =
   | { readonly kind: 'control'; readonly index: number; readonly position: number }

@@ -2,11 +2,11 @@
  * The first line of a talk's `cluster` block, such as `raft terminal nodes=5 caption="Five nodes"`.
  * Untranslated: syntax errors are for authors.
  */
-import { isKnown, namesOf, nearest, newerName, type Name } from '../../../labs/markdown';
-import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../../api';
-import { versionNamed } from '../../../api/versions';
-import { puzzleNamed } from '../../../sim/experiments/puzzles/catalog';
-import { VIEW_WORDS, viewNamed } from '../../state/view-names';
+import { isKnown, namesOf, nearest, newerName, type Name } from '../../../labs/markdown.ts';
+import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../../api/index.ts';
+import { versionNamed } from '../../../api/versions/index.ts';
+import { puzzleNamed } from '../../../sim/experiments/puzzles/catalog.ts';
+import { VIEW_WORDS, viewNamed } from '../../state/view-names.ts';
 
 const VIEWS = ['terminal', ...VIEW_WORDS];
 

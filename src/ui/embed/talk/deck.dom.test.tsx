@@ -1,24 +1,24 @@
 /** A talk under random keys, with a simulated cluster: its position alone decides the cluster and the caption. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import '../../../testing/dom';
-import { fc } from '../../../testing/properties';
-import { SECOND_US } from '../../../lib/base';
-import { followBranches } from '../../state/branches';
-import { simulated, startSession } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { sleep, syncState } from '../../state/cluster-waits';
-import { followSeeks } from '../../state/seek';
-import { CALLS } from '../calls';
-import type { DrydockCluster } from '../embed-api';
-import { checkAttributes, useMistakes } from '../mistakes';
-import { embedOptions } from '../options';
-import { keepPace, usePace, whileItRuns } from '../pace';
-import { watchReader } from '../reader-input';
-import { begin, startedAt } from '../start-state';
-import { listenToTerminals } from '../wait-for';
-import { Deck } from './deck';
-import { listenToKeys } from './keys';
-import { readTalk } from './read-talk';
+import '../../../testing/dom.ts';
+import { fc } from '../../../testing/properties.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { followBranches } from '../../state/branches.ts';
+import { simulated, startSession } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { sleep, syncState } from '../../state/cluster-waits.ts';
+import { followSeeks } from '../../state/seek.ts';
+import { CALLS } from '../calls.ts';
+import type { DrydockCluster } from '../embed-api.ts';
+import { checkAttributes, useMistakes } from '../mistakes.ts';
+import { embedOptions } from '../options.ts';
+import { keepPace, usePace, whileItRuns } from '../pace.ts';
+import { watchReader } from '../reader-input.ts';
+import { begin, startedAt } from '../start-state.ts';
+import { listenToTerminals } from '../wait-for.ts';
+import { Deck } from './deck.ts';
+import { listenToKeys } from './keys.ts';
+import { readTalk } from './read-talk.ts';
 
 const SLOW = { tags: ['slow'], timeout: 100_000 };
 const TALK = `# Title

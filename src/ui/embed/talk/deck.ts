@@ -1,16 +1,16 @@
 /** A talk's slide deck. Its position is a slide, and a number of that slide's moments. */
-import { inContext, language, onLanguageChange, t } from '../../../i18n';
-import { htmlWithTables } from '../../../labs/markdown';
-import type { DrydockCluster } from '../embed-api';
-import { figureHtml } from '../figure/figure-html';
-import { enliven } from '../figure/live-figure';
-import { figureTexts, showTexts } from '../figure/texts';
+import { inContext, language, onLanguageChange, t } from '../../../i18n/index.ts';
+import { htmlWithTables } from '../../../labs/markdown.ts';
+import type { DrydockCluster } from '../embed-api.ts';
+import { figureHtml } from '../figure/figure-html.ts';
+import { enliven } from '../figure/live-figure.ts';
+import { figureTexts, showTexts } from '../figure/texts.ts';
 import '../figure/figure.css';
-import type { ClusterElement } from '../protocol';
-import { drawDiagram } from './draw-diagram';
-import { isCluster, type Piece, type StageCluster, type Talk } from './read-talk';
-import { mistakeOf, SlideScript, type Caption, type Step } from './slide-script';
-import { ProblemList } from './talk-problems';
+import type { ClusterElement } from '../protocol.ts';
+import { drawDiagram } from './draw-diagram.ts';
+import { isCluster, type Piece, type StageCluster, type Talk } from './read-talk.ts';
+import { mistakeOf, SlideScript, type Caption, type Step } from './slide-script.ts';
+import { ProblemList } from './talk-problems.ts';
 
 interface Slide {
   readonly place: HTMLElement;

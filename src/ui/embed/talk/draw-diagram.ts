@@ -1,6 +1,6 @@
 /** A slide's diagram, drawn as boxes and arrows that grow with the slide's text. */
 import './diagram.css';
-import type { Diagram } from './read-diagram';
+import type { Diagram } from './read-diagram.ts';
 
 function element(tag: string, ...children: (Node | string)[]): HTMLElement {
   const made = document.createElement(tag);

@@ -2,7 +2,7 @@
  * Keyboard shortcuts for talks. A presenter's remote sends PageDown and PageUp, wherever the focus is.
  * Untranslated: key names.
  */
-import type { Deck } from './deck';
+import type { Deck } from './deck.ts';
 
 const SIZES = ['0.8', '1', '1.25', '1.5'];
 

@@ -1,7 +1,7 @@
 /** The language menu of a talk, whose page has no React. */
-import { language, onLanguageChange, t } from '../../../i18n';
-import { chooseLanguage, languageTrouble, offeredLanguages } from '../../kit/translation/choice';
-import { nameOf, translatorNote, troubleText } from '../../kit/translation/language-words';
+import { language, onLanguageChange, t } from '../../../i18n/index.ts';
+import { chooseLanguage, languageTrouble, offeredLanguages } from '../../kit/translation/choice.ts';
+import { nameOf, translatorNote, troubleText } from '../../kit/translation/language-words.ts';
 
 export function languageBar(): HTMLElement {
   const place = document.createElement('aside');

@@ -1,17 +1,17 @@
 /** The page of a talk, `stage.html?talk=my-talk.md`: slides in Markdown with live clusters in them. */
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import '../../kit/theme/tokens.css';
 import './stage.css';
-import { readTextFile } from '../../../labs/files';
-import { ownKey } from '../../kit/own-storage';
-import { Deck } from './deck';
-import { listenToKeys } from './keys';
-import { languageBar } from './language-bar';
-import { readTalk } from './read-talk';
-import { welcome } from './welcome';
-import { startLanguage } from '../../kit/translation/choice';
+import { readTextFile } from '../../../labs/files/index.ts';
+import { ownKey } from '../../kit/own-storage.ts';
+import { Deck } from './deck.ts';
+import { listenToKeys } from './keys.ts';
+import { languageBar } from './language-bar.ts';
+import { readTalk } from './read-talk.ts';
+import { welcome } from './welcome.ts';
+import { startLanguage } from '../../kit/translation/choice.ts';
 
 const showPage = (page: HTMLElement) => document.querySelector('main')!.replaceWith(page);
 const askForFile = (trouble?: () => string) => showPage(welcome(showFile, trouble));

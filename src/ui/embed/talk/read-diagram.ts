@@ -2,8 +2,8 @@
  * A talk's `picture` block: a diagram in the labs' syntax, or a reference to a lab's diagram.
  * Untranslated: syntax errors are for authors.
  */
-import { Problems, readPicture, type Fence } from '../../../labs/markdown';
-import { wordsOf } from './cluster-attributes';
+import { Problems, readPicture, type Fence } from '../../../labs/markdown.ts';
+import { wordsOf } from './cluster-attributes.ts';
 
 export interface Diagram {
   readonly rows: ReturnType<typeof readPicture>;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../../lib/base';
-import { isCluster, readTalk } from './read-talk';
+import { RandomStream } from '../../../lib/base/index.ts';
+import { isCluster, readTalk } from './read-talk.ts';
 
 const TALK = `# Why three
 

@@ -4,7 +4,7 @@
  * A `picture` block is a diagram. A cluster with controls is a figure, and an article is a talk with only figures.
  * Untranslated: syntax errors are for authors.
  */
-import { IMPLIED } from '../../../api/versions';
+import { IMPLIED } from '../../../api/versions/index.ts';
 import {
   checkFences,
   firstContent,
@@ -21,12 +21,12 @@ import {
   type Fence,
   type LabProblem,
   type Name,
-} from '../../../labs/markdown';
-import { mistakesIn, type Surroundings } from '../../../labs/format/talk-script';
-import { figureWordOf, readFigure, type FigureBlock } from '../figure/read-figure';
-import { readAttributes } from './cluster-attributes';
-import { readDiagram, type Diagram } from './read-diagram';
-import { adviseOnUnrendered } from './unrendered';
+} from '../../../labs/markdown.ts';
+import { mistakesIn, type Surroundings } from '../../../labs/format/talk-script.ts';
+import { figureWordOf, readFigure, type FigureBlock } from '../figure/read-figure.ts';
+import { readAttributes } from './cluster-attributes.ts';
+import { readDiagram, type Diagram } from './read-diagram.ts';
+import { adviseOnUnrendered } from './unrendered.ts';
 
 export interface Moment {
   readonly caption: string;

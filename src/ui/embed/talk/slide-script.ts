@@ -1,9 +1,9 @@
 /** The moments of one slide. Its position, the number of moments played, decides its clusters and its caption. */
-import { linesBeforeCaption } from '../../../labs/format/talk-script';
-import { Playhead, type Cue } from '../../kit/playhead';
-import type { ClusterEvents, DrydockCluster } from '../embed-api';
-import type { ClusterElement } from '../protocol';
-import type { Moment } from './read-talk';
+import { linesBeforeCaption } from '../../../labs/format/talk-script.ts';
+import { Playhead, type Cue } from '../../kit/playhead.ts';
+import type { ClusterEvents, DrydockCluster } from '../embed-api.ts';
+import type { ClusterElement } from '../protocol.ts';
+import type { Moment } from './read-talk.ts';
 
 /** A moment with the cluster that it belongs to. */
 export interface Step extends Moment {

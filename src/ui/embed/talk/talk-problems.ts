@@ -3,7 +3,7 @@
  * from the slide. Advice alone stays folded, and only on the first slide.
  * Untranslated: syntax errors are for authors.
  */
-import type { LabProblem } from '../../../labs/markdown';
+import type { LabProblem } from '../../../labs/markdown.ts';
 
 type Problem = Pick<LabProblem, 'line' | 'text' | 'isError'>;
 

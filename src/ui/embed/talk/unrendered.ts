@@ -2,7 +2,12 @@
  * Warnings about what other slide tools or labs would render, but a slide shows as it is written.
  * Untranslated: its messages are for authors.
  */
-import { htmlWithTables, namesOf, type markdownNodes, type Problems } from '../../../labs/markdown';
+import {
+  htmlWithTables,
+  namesOf,
+  type markdownNodes,
+  type Problems,
+} from '../../../labs/markdown.ts';
 
 type Node = ReturnType<typeof markdownNodes>[number];
 

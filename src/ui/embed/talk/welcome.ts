@@ -1,6 +1,6 @@
 /** The talk page's start screen, where the user chooses a file. */
-import { onLanguageChange, t } from '../../../i18n';
-import { readTextFile } from '../../../labs/files';
+import { onLanguageChange, t } from '../../../i18n/index.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
 
 // untranslated: a talk's source
 const SAMPLE = `# Why a swarm has three managers

@@ -1,34 +1,36 @@
 /** The adviser: one message and one main action at a time. Notices wait behind a count. */
 import { X } from 'lucide-react';
 import { useEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
-import { noticeKind } from '../../../api';
-import { t } from '../../../i18n';
-import { blameOf, troubleOf } from '../../../labs/guide';
-import { lazyPart } from '../../errors/lazy-part';
-import { useIsPhone } from '../../kit/use-is-phone';
-import { observeSize } from '../../kit/use-size';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { useWhy } from '../../lab-state/why-store';
-import { currentMode } from '../../state/cluster';
-import { followLines, linesTyped } from '../../state/command-store';
-import { usePage } from '../../state/page-store';
-import { dismissOffer, usePreview } from '../../terminal/editor/preview-store';
-import { frontTerminal } from '../../terminal/terminal-session';
-import { useGuide } from '../checks/guide-store';
-import { scrollWithin } from '../steps/scroll-within';
-import { dismissVerdict, useExplainedVerdict } from '../verdicts/verdict-store';
-import { dismissAdvice, labSituation, useAdvice } from './advice-store';
+import { noticeKind } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { blameOf, troubleOf } from '../../../labs/guide/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
+import { observeSize } from '../../kit/use-size.ts';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { useWhy } from '../../lab-state/why-store.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { followLines, linesTyped } from '../../state/command-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { dismissOffer, usePreview } from '../../terminal/editor/preview-store.ts';
+import { frontTerminal } from '../../terminal/terminal-session.ts';
+import { useGuide } from '../checks/guide-store.ts';
+import { scrollWithin } from '../steps/scroll-within.ts';
+import { dismissVerdict, useExplainedVerdict } from '../verdicts/verdict-store.ts';
+import { dismissAdvice, labSituation, useAdvice } from './advice-store.ts';
 import './adviser.css';
-import { BuiltInNotice, Notice } from './Notice';
-import { dismissNotices, isFromLastCommand, noticeKey, useNotices } from './notice-store';
-import { useCallout } from './use-callout';
-import { useClearance } from './use-clearance';
+import { BuiltInNotice, Notice } from './Notice.tsx';
+import { dismissNotices, isFromLastCommand, noticeKey, useNotices } from './notice-store.ts';
+import { useCallout } from './use-callout.ts';
+import { useClearance } from './use-clearance.ts';
 
-const Diagnosis = lazyPart(() => import('./Diagnosis').then((m) => m.Diagnosis));
-const BuildOffer = lazyPart(() => import('./BuildOffer').then((m) => m.BuildOffer));
-const Difference = lazyPart(() => import('./Difference').then((m) => m.Difference));
-const Trouble = lazyPart(() => import('./Trouble').then((m) => m.Trouble));
-const VerdictCard = lazyPart(() => import('../verdicts/VerdictCard').then((m) => m.VerdictCard));
+const Diagnosis = lazyPart(() => import('./Diagnosis.tsx').then((m) => m.Diagnosis));
+const BuildOffer = lazyPart(() => import('./BuildOffer.tsx').then((m) => m.BuildOffer));
+const Difference = lazyPart(() => import('./Difference.tsx').then((m) => m.Difference));
+const Trouble = lazyPart(() => import('./Trouble.tsx').then((m) => m.Trouble));
+const VerdictCard = lazyPart(() =>
+  import('../verdicts/VerdictCard.tsx').then((m) => m.VerdictCard),
+);
 
 interface Message {
   readonly key: string;

@@ -1,12 +1,14 @@
 /** A place for the adviser. It speaks in the guide, and next to the terminal or the picture if there is none. */
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
-import { t } from '../../../i18n';
-import { Boundary } from '../../errors/Boundary';
-import { lazyPart } from '../../errors/lazy-part';
-import { afterFirstPrompt } from '../../state/first-prompt';
+import { t } from '../../../i18n/index.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { afterFirstPrompt } from '../../state/first-prompt.ts';
 
-const Adviser = lazyPart(() => afterFirstPrompt(() => import('./Adviser').then((m) => m.Adviser)));
+const Adviser = lazyPart(() =>
+  afterFirstPrompt(() => import('./Adviser.tsx').then((m) => m.Adviser)),
+);
 
 const useMainPlaces = create(() => 0);
 const count = (change: number) => useMainPlaces.setState((places) => places + change, true);

@@ -1,10 +1,10 @@
 /** The adviser's offer of a tried change to the Dockerfile in the editor. */
 import { CircleCheck } from 'lucide-react';
-import { t } from '../../../i18n';
-import { improvementWords } from '../../../model/build-preview';
-import { CodeText } from '../../kit/CodeText';
-import type { Offer } from '../../terminal/editor/preview-store';
-import { Diff } from '../why/Diff';
+import { t } from '../../../i18n/index.ts';
+import { improvementWords } from '../../../model/build-preview/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import type { Offer } from '../../terminal/editor/preview-store.ts';
+import { Diff } from '../why/Diff.tsx';
 
 export function BuildOffer({ offer: { improvement, apply } }: { readonly offer: Offer }) {
   const { title, gain, trial } = improvementWords(improvement);

@@ -1,19 +1,19 @@
 /** The adviser's message about a command, with its one action. */
 import { CircleCheck } from 'lucide-react';
 import { useState, type MouseEvent } from 'react';
-import { t } from '../../../i18n';
-import { adviceTexts, causeText, trialText } from '../../../labs/advice';
-import { isLoss, harmTexts, type Fix } from '../../../model/why';
-import { CodeText } from '../../kit/CodeText';
-import { useHelp } from '../../lab-state/allowed-help';
-import { interrupt } from '../../lab-state/run-command';
-import { askWhy } from '../../lab-state/why-store';
-import { CommandBlock } from '../text/CommandBlock';
-import { LossWarning } from '../why/LossWarning';
-import { OfferedFix } from '../why/OfferedFix';
-import { useCanUndo } from '../undo/use-undo';
-import type { Spoken } from './advice-store';
-import { UndoButton } from './UndoButton';
+import { t } from '../../../i18n/index.ts';
+import { adviceTexts, causeText, trialText } from '../../../labs/advice/index.ts';
+import { isLoss, harmTexts, type Fix } from '../../../model/why/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { interrupt } from '../../lab-state/run-command.ts';
+import { askWhy } from '../../lab-state/why-store.ts';
+import { CommandBlock } from '../text/CommandBlock.tsx';
+import { LossWarning } from '../why/LossWarning.tsx';
+import { OfferedFix } from '../why/OfferedFix.tsx';
+import { useCanUndo } from '../undo/use-undo.ts';
+import type { Spoken } from './advice-store.ts';
+import { UndoButton } from './UndoButton.tsx';
 
 interface Props {
   readonly spoken: Spoken;

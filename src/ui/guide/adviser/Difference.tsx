@@ -1,18 +1,23 @@
 /** The adviser's message about what followed from a setting that differs from the lab's. */
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n';
-import { blameOf, untoldSettings, type Difference as Found } from '../../../labs/guide';
-import { consequenceText, runsBehind, settingOf, settingText } from '../../../labs/guide/telling';
-import { rich } from '../../kit/language';
-import { useLab } from '../../lab-state/lab-store';
-import { host } from '../../state/cluster';
-import { canCompareRuns, compareRuns } from '../../views/what-if/compare-runs';
-import { useGuide } from '../checks/guide-store';
-import { observation } from '../checks/observation';
-import { currentRepairs, repair } from '../solutions/run-repair';
-import { useCanUndo } from '../undo/use-undo';
-import { planOf } from './Trouble';
-import { UndoButton } from './UndoButton';
+import { t } from '../../../i18n/index.ts';
+import { blameOf, untoldSettings, type Difference as Found } from '../../../labs/guide/index.ts';
+import {
+  consequenceText,
+  runsBehind,
+  settingOf,
+  settingText,
+} from '../../../labs/guide/telling.ts';
+import { rich } from '../../kit/language.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { host } from '../../state/cluster.ts';
+import { canCompareRuns, compareRuns } from '../../views/what-if/compare-runs.ts';
+import { useGuide } from '../checks/guide-store.ts';
+import { observation } from '../checks/observation.ts';
+import { currentRepairs, repair } from '../solutions/run-repair.ts';
+import { useCanUndo } from '../undo/use-undo.ts';
+import { planOf } from './Trouble.tsx';
+import { UndoButton } from './UndoButton.tsx';
 
 const MAX_ROWS = 3;
 

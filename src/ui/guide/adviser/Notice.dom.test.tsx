@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { RaisedNotice } from '../../../api';
-import { Notice } from './Notice';
+import type { RaisedNotice } from '../../../api/index.ts';
+import { Notice } from './Notice.tsx';
 
 test('only the first placeholder mentions real mode', () => {
   const notices = [

@@ -1,10 +1,15 @@
 /** The adviser's report of a setting whose effect isn't simulated or, on real nodes, of a built-in image. */
-import { notesInNotice, noticeKind, PLACEHOLDER_OFFER, type RaisedNotice } from '../../../api';
-import { t, translated } from '../../../i18n';
-import { rich } from '../../kit/language';
-import { ManualLink } from '../../kit/manual/ManualLink';
-import { AllowPlaceholders } from '../../terminal/AllowPlaceholders';
-import { useHelp } from '../../lab-state/allowed-help';
+import {
+  notesInNotice,
+  noticeKind,
+  PLACEHOLDER_OFFER,
+  type RaisedNotice,
+} from '../../../api/index.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { rich } from '../../kit/language.ts';
+import { ManualLink } from '../../kit/manual/ManualLink.tsx';
+import { AllowPlaceholders } from '../../terminal/AllowPlaceholders.tsx';
+import { useHelp } from '../../lab-state/allowed-help.ts';
 
 /** The subject of the first placeholder that the page has explained. Only that one mentions real mode. */
 let firstPlaceholder: string | undefined;

@@ -1,23 +1,23 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, expect, test, vi } from 'vitest';
-import { Trouble } from './Trouble';
+import { Trouble } from './Trouble.tsx';
 
 const page = vi.hoisted(() => ({ mode: '' }));
 
-vi.mock('../../state/cluster', () => ({
+vi.mock('../../state/cluster.ts', () => ({
   currentMode: () => page.mode,
   host: () => ({ can: { own: true } }),
 }));
-vi.mock('../../state/page-store', () => ({}));
-vi.mock('../../lab-state/lab-store', () => ({}));
-vi.mock('../undo/use-undo', () => ({ useCanUndo: () => false }));
-vi.mock('../solutions/perform', () => ({}));
-vi.mock('../checks/guide-store', () => ({
+vi.mock('../../state/page-store.ts', () => ({}));
+vi.mock('../../lab-state/lab-store.ts', () => ({}));
+vi.mock('../undo/use-undo.ts', () => ({ useCanUndo: () => false }));
+vi.mock('../solutions/perform.ts', () => ({}));
+vi.mock('../checks/guide-store.ts', () => ({
   useGuide: () => ({ differences: [], broken: [{ sentence: 'node2 is a manager', script: {} }] }),
 }));
-vi.mock('../checks/observation', () => ({ observation: () => ({}) }));
-vi.mock('../solutions/run-repair', () => ({ currentRepairs: () => [] }));
+vi.mock('../checks/observation.ts', () => ({ observation: () => ({}) }));
+vi.mock('../solutions/run-repair.ts', () => ({ currentRepairs: () => [] }));
 
 afterEach(() => void vi.unstubAllGlobals());
 

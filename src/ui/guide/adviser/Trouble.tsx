@@ -1,19 +1,19 @@
 /** The adviser's message that something the step needs is missing, stopped or in the way, with the way back. */
-import { localized, t } from '../../../i18n';
-import { fileOf, type SolutionLine } from '../../../labs';
-import { blameOf, troubleOf } from '../../../labs/guide';
-import { foldScript } from '../../../lib/base';
-import { blameText, troubleText, type Repair } from '../../../labs/guide/telling';
-import { CodeText } from '../../kit/CodeText';
-import { useLab } from '../../lab-state/lab-store';
-import { host } from '../../state/cluster';
-import { useGuide } from '../checks/guide-store';
-import { observation } from '../checks/observation';
-import { canResetNodes, offerReset } from '../real-mode/kept-nodes';
-import { describeLine } from '../solutions/perform';
-import { currentRepairs, repair } from '../solutions/run-repair';
-import { useCanUndo } from '../undo/use-undo';
-import { UndoButton } from './UndoButton';
+import { localized, t } from '../../../i18n/index.ts';
+import { fileOf, type SolutionLine } from '../../../labs/index.ts';
+import { blameOf, troubleOf } from '../../../labs/guide/index.ts';
+import { foldScript } from '../../../lib/base/index.ts';
+import { blameText, troubleText, type Repair } from '../../../labs/guide/telling.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { host } from '../../state/cluster.ts';
+import { useGuide } from '../checks/guide-store.ts';
+import { observation } from '../checks/observation.ts';
+import { canResetNodes, offerReset } from '../real-mode/kept-nodes.ts';
+import { describeLine } from '../solutions/perform.ts';
+import { currentRepairs, repair } from '../solutions/run-repair.ts';
+import { useCanUndo } from '../undo/use-undo.ts';
+import { UndoButton } from './UndoButton.tsx';
 
 const PLANS: Record<Repair['kind'], string> = localized(() => ({
   // translators: A verb. The commands that the Repair button runs follow it.

@@ -1,6 +1,6 @@
 /** The adviser's button that undoes the command which its message is about. */
-import { t } from '../../../i18n';
-import { askAndUndo } from '../undo/use-undo';
+import { t } from '../../../i18n/index.ts';
+import { askAndUndo } from '../undo/use-undo.ts';
 
 export function UndoButton({ id, isMain }: { readonly id: number; readonly isMain: boolean }) {
   return (

@@ -1,24 +1,24 @@
 /** The advice about the latest command. It is derived again whenever its cause may have come or gone. */
 import { create } from 'zustand';
-import type { Advice, AdvisedFix } from '../../../labs/advice';
-import { blameOf, troubleOf } from '../../../labs/guide';
-import type { ClusterModel } from '../../../model';
-import type { Fix } from '../../../model/why';
-import { allowsHelp } from '../../lab-state/allowed-help';
-import { noteAstray } from '../../lab-state/astray-store';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { currentMode, host, simulated } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import { usePage } from '../../state/page-store';
-import { useSeek } from '../../state/seek';
-import { allowHelp } from '../../terminal/editor/preview-store';
-import { useGuide } from '../checks/guide-store';
-import { settled } from '../checks/lab-checks';
-import { observation } from '../checks/observation';
-import { useRehearsal } from '../checks/rehearsal';
-import { pageSource } from '../why/page-source';
-import { whileResting } from './unasked-trial';
+import type { Advice, AdvisedFix } from '../../../labs/advice/index.ts';
+import { blameOf, troubleOf } from '../../../labs/guide/index.ts';
+import type { ClusterModel } from '../../../model/index.ts';
+import type { Fix } from '../../../model/why/index.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
+import { noteAstray } from '../../lab-state/astray-store.ts';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { currentMode, host, simulated } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { useSeek } from '../../state/seek.ts';
+import { allowHelp } from '../../terminal/editor/preview-store.ts';
+import { useGuide } from '../checks/guide-store.ts';
+import { settled } from '../checks/lab-checks.ts';
+import { observation } from '../checks/observation.ts';
+import { useRehearsal } from '../checks/rehearsal.ts';
+import { pageSource } from '../why/page-source.ts';
+import { whileResting } from './unasked-trial.ts';
 
 export interface Spoken {
   readonly advice: Advice;
@@ -66,7 +66,7 @@ async function advise(): Promise<void> {
     return useAdvice.setState({ spoken: undefined });
   }
   const { adviceOn, fixFor, isAstray, isUrgent, needsTrial, objectsOf, undoneBy } =
-    await import('../../../labs/advice');
+    await import('../../../labs/advice/index.ts');
   const source = pageSource();
   const { model } = source;
   const situation = labSituation();

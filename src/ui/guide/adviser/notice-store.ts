@@ -1,11 +1,11 @@
 /** The "not simulated" notices that are still open. `chaos limits` lists all of them. */
 import { create } from 'zustand';
-import { noticeKind, type RaisedNotice } from '../../../api';
-import { isPlanted } from '../../../labs';
-import { useLab } from '../../lab-state/lab-store';
-import { useCluster } from '../../state/cluster-store';
-import { lastChange, useCommands } from '../../state/command-store';
-import { useSeek } from '../../state/seek';
+import { noticeKind, type RaisedNotice } from '../../../api/index.ts';
+import { isPlanted } from '../../../labs/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { lastChange, useCommands } from '../../state/command-store.ts';
+import { useSeek } from '../../state/seek.ts';
 
 export const noticeKey = ({ subject, text }: RaisedNotice): string => `${subject}\n${text}`;
 

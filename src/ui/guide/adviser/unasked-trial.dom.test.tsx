@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Sandbox } from '../../../host';
-import { whileResting } from './unasked-trial';
+import type { Sandbox } from '../../../host/index.ts';
+import { whileResting } from './unasked-trial.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());

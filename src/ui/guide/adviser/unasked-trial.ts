@@ -1,7 +1,7 @@
 /** The test of a fix that nobody asked for. The cluster waits during a test, so this one gives way to the user. */
-import type { Sandbox } from '../../../host';
-import { sleep } from '../../state/cluster-waits';
-import { useSeek } from '../../state/seek';
+import type { Sandbox } from '../../../host/index.ts';
+import { sleep } from '../../state/cluster-waits.ts';
+import { useSeek } from '../../state/seek.ts';
 
 interface Copier {
   sandbox(): Sandbox | Promise<Sandbox>;

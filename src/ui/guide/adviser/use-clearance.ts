@@ -3,8 +3,8 @@
  * explains.
  */
 import { useEffect } from 'react';
-import { observeSize } from '../../kit/use-size';
-import { frontTerminal } from '../../terminal/terminal-session';
+import { observeSize } from '../../kit/use-size.ts';
+import { frontTerminal } from '../../terminal/terminal-session.ts';
 
 /** The rows above the cursor that count as the end of the output. */
 const LAST_ROWS = 4;

@@ -1,25 +1,25 @@
 /** Tests of Break it and its diagram, with a search whose results the test supplies. */
 // @vitest-environment happy-dom
-import { button, click, expectText } from '../../../testing/dom';
+import { button, click, expectText } from '../../../testing/dom.ts';
 import { act, render, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { parseLab } from '../../../labs/format/read-lab';
-import { breakStore, type SearchOptions, type SearchResult } from '../../../labs/search';
-import { TERMS_FILE } from '../../../labs/variants/terms';
-import { lostWrite } from '../../../testing/stores/failure';
-import { noteStarted, recordProgress, switchLab, useLab } from '../../lab-state/lab-store';
-import { whyHintsIn } from '../../lab-state/why-store';
-import { usePage } from '../../state/page-store';
-import { runFrom } from '../../state/run/run-link';
-import { StepGoals } from '../checks/StepGoals';
-import { BrokenRun } from './BrokenRun';
+import { parseLab } from '../../../labs/format/read-lab.ts';
+import { breakStore, type SearchOptions, type SearchResult } from '../../../labs/search/index.ts';
+import { TERMS_FILE } from '../../../labs/variants/terms.ts';
+import { lostWrite } from '../../../testing/stores/failure.ts';
+import { noteStarted, recordProgress, switchLab, useLab } from '../../lab-state/lab-store.ts';
+import { whyHintsIn } from '../../lab-state/why-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { runFrom } from '../../state/run/run-link.ts';
+import { StepGoals } from '../checks/StepGoals.tsx';
+import { BrokenRun } from './BrokenRun.tsx';
 
-vi.mock('../../../labs/search', async (original) => ({
+vi.mock('../../../labs/search/index.ts', async (original) => ({
   ...(await original<object>()),
   breakStore: vi.fn(),
 }));
-vi.mock('../../kit/use-size', () => ({ useSize: () => [null, { width: 960, height: 360 }] }));
-vi.mock('../checks/survival-checks', () => ({ noteBroken: () => undefined }));
+vi.mock('../../kit/use-size.ts', () => ({ useSize: () => [null, { width: 960, height: 360 }] }));
+vi.mock('../checks/survival-checks.ts', () => ({ noteBroken: () => undefined }));
 
 const SENTENCE = 'node3 said that “pear” was saved. Later, every replica returned “plum”.';
 let labs = 0;

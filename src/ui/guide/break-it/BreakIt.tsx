@@ -1,17 +1,17 @@
 /** **Break it** in a lab's step, for the step's checks about a store. */
 import { useEffect, useRef } from 'react';
-import { t } from '../../../i18n';
-import type { LabStep } from '../../../labs';
-import { violationText, type StoreGoal } from '../../../labs/search';
-import { useIsPhone } from '../../kit/use-is-phone';
-import { useHelp } from '../../lab-state/allowed-help';
-import { showCard, usePage } from '../../state/page-store';
-import { openFile, useEditor } from '../../terminal/editor/editor-store';
-import { scrollWithin } from '../steps/scroll-within';
-import { fileName, useDeploy, type Program } from './deploy';
-import { SearchCard } from './SearchCard';
-import { isRunning, showDiagram, startSearch, useIsOutdated, useSearch } from './search-store';
-import { useProgram } from './use-program';
+import { t } from '../../../i18n/index.ts';
+import type { LabStep } from '../../../labs/index.ts';
+import { violationText, type StoreGoal } from '../../../labs/search/index.ts';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { showCard, usePage } from '../../state/page-store.ts';
+import { openFile, useEditor } from '../../terminal/editor/editor-store.ts';
+import { scrollWithin } from '../steps/scroll-within.ts';
+import { fileName, useDeploy, type Program } from './deploy.ts';
+import { SearchCard } from './SearchCard.tsx';
+import { isRunning, showDiagram, startSearch, useIsOutdated, useSearch } from './search-store.ts';
+import { useProgram } from './use-program.ts';
 
 interface Props {
   readonly step: LabStep;

@@ -1,18 +1,18 @@
 /** The run that broke a store, in place of the picture. In free play, the search's status is here too. */
 import { X } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { formatNumber, t } from '../../../i18n';
-import { violationText, witnessesOf, type Failure } from '../../../labs/search';
-import { useReturnFocus } from '../../kit/controls/use-return-focus';
-import { useSize } from '../../kit/use-size';
-import { diagramOf, type Diagram } from './diagram';
-import type { DiagramEvent } from './events';
-import { FolderOptions } from './FolderOptions';
-import { MessageDiagram } from './MessageDiagram';
-import { majorityText, replicasAt } from './moment';
-import { shareRunAt } from './run-links';
-import { SearchCard, shrinkingText } from './SearchCard';
-import { closePanel, searchAgain, useIsOutdated, useSearch, type Search } from './search-store';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { violationText, witnessesOf, type Failure } from '../../../labs/search/index.ts';
+import { useReturnFocus } from '../../kit/controls/use-return-focus.ts';
+import { useSize } from '../../kit/use-size.ts';
+import { diagramOf, type Diagram } from './diagram.ts';
+import type { DiagramEvent } from './events.ts';
+import { FolderOptions } from './FolderOptions.tsx';
+import { MessageDiagram } from './MessageDiagram.tsx';
+import { majorityText, replicasAt } from './moment.ts';
+import { shareRunAt } from './run-links.ts';
+import { SearchCard, shrinkingText } from './SearchCard.tsx';
+import { closePanel, searchAgain, useIsOutdated, useSearch, type Search } from './search-store.ts';
 
 export function BrokenRun() {
   const search = useSearch((s) => s.search);

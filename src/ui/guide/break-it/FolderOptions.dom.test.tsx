@@ -1,9 +1,9 @@
 /** The options dialog of a dropped folder's store. */
 import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { click, dialog, expectAlert, user } from '../../../testing/dom';
-import type { StoreFolder } from './folder-search';
-import { FolderOptions } from './FolderOptions';
+import { click, dialog, expectAlert, user } from '../../../testing/dom.ts';
+import type { StoreFolder } from './folder-search.ts';
+import { FolderOptions } from './FolderOptions.tsx';
 
 test('a wrong option is named at its field, and the dialog stays open', async () => {
   render(<FolderOptions folder={{ name: 'store', typed: {} } as StoreFolder} />);

@@ -1,14 +1,19 @@
 /** The options for a dropped folder's store, which are those of `drydock break`. */
 import { useState, type FormEvent } from 'react';
-import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../../api';
-import { t } from '../../../i18n';
-import { BadSetting, PROMISE_NAMES, readSettings, SETTING_NAMES } from '../../../labs/break';
-import { templateText, type TypedSettings } from '../../../labs/break';
-import { SECOND_US } from '../../../lib/base';
-import { Dialog } from '../../kit/controls/Dialog';
-import { ManualLink } from '../../kit/manual/ManualLink';
-import type { StoreFolder } from './folder-search';
-import { startFolderSearch } from './search-store';
+import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import {
+  BadSetting,
+  PROMISE_NAMES,
+  readSettings,
+  SETTING_NAMES,
+} from '../../../labs/break/index.ts';
+import { templateText, type TypedSettings } from '../../../labs/break/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { ManualLink } from '../../kit/manual/ManualLink.tsx';
+import type { StoreFolder } from './folder-search.ts';
+import { startFolderSearch } from './search-store.ts';
 import './folder-options.css';
 
 type Field = readonly [name: keyof TypedSettings, label: string, placeholder: string];

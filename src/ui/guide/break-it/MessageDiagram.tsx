@@ -1,12 +1,12 @@
 /** A message diagram, and the same events as a list for screen readers and the keyboard. */
 import { useMemo } from 'react';
-import { t } from '../../../i18n';
-import { moveFocus } from '../../kit/controls/arrow-keys';
-import type { Size } from '../../kit/use-size';
-import type { Diagram } from './diagram';
-import { eventsOf, type DiagramEvent } from './events';
-import { CHIP_PX, FILE_PX, LABEL_PX, layOut, type Label, type Layout } from './layout';
-import { replicasAt } from './moment';
+import { t } from '../../../i18n/index.ts';
+import { moveFocus } from '../../kit/controls/arrow-keys.ts';
+import type { Size } from '../../kit/use-size.ts';
+import type { Diagram } from './diagram.ts';
+import { eventsOf, type DiagramEvent } from './events.ts';
+import { CHIP_PX, FILE_PX, LABEL_PX, layOut, type Label, type Layout } from './layout.ts';
+import { replicasAt } from './moment.ts';
 
 const BAND_PX = 18;
 const PILL_PX = 22;

@@ -1,10 +1,10 @@
 /** The status of a search, with the button that starts, stops or repeats it. */
 import type { ReactNode } from 'react';
-import type { Violation } from '../../../api';
-import { form, formatList, plural, t, translated } from '../../../i18n';
-import { noFailureText, problemText, type Failure } from '../../../labs/search';
-import { fileName, type DeployFailure } from './deploy';
-import { isRunning, stopSearch, type SearchStatus } from './search-store';
+import type { Violation } from '../../../api/index.ts';
+import { form, formatList, plural, t, translated } from '../../../i18n/index.ts';
+import { noFailureText, problemText, type Failure } from '../../../labs/search/index.ts';
+import { fileName, type DeployFailure } from './deploy.ts';
+import { isRunning, stopSearch, type SearchStatus } from './search-store.ts';
 import './break-it.css';
 
 function failureTitle(kind: Violation['kind'], number: number): string {

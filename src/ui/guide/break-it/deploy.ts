@@ -1,17 +1,22 @@
 /** The deployment of a step's program: saving its file, running the lab's command, and what went wrong. */
 import { create } from 'zustand';
-import { t } from '../../../i18n';
-import { toBase64 } from '../../../lib/base';
-import type { ClusterModel } from '../../../model';
-import { runCommand } from '../../lab-state/run-command';
-import { host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { sleep, syncState, waitInCluster } from '../../state/cluster-waits';
-import { useCommands } from '../../state/command-store';
-import { draftKey, keepDraft, useEditor, type OpenFile } from '../../terminal/editor/editor-store';
-import type { LineError } from '../../terminal/editor/line-errors';
-import { readFile, writeFile, type NodeFile } from '../../terminal/editor/machine-files';
-import { markError } from '../../terminal/editor/step-file';
+import { t } from '../../../i18n/index.ts';
+import { toBase64 } from '../../../lib/base/index.ts';
+import type { ClusterModel } from '../../../model/index.ts';
+import { runCommand } from '../../lab-state/run-command.ts';
+import { host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { sleep, syncState, waitInCluster } from '../../state/cluster-waits.ts';
+import { useCommands } from '../../state/command-store.ts';
+import {
+  draftKey,
+  keepDraft,
+  useEditor,
+  type OpenFile,
+} from '../../terminal/editor/editor-store.ts';
+import type { LineError } from '../../terminal/editor/line-errors.ts';
+import { readFile, writeFile, type NodeFile } from '../../terminal/editor/machine-files.ts';
+import { markError } from '../../terminal/editor/step-file.ts';
 
 /** A source file, and the command on its node that deploys it. */
 export interface Program extends OpenFile {

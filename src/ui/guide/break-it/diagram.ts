@@ -1,9 +1,14 @@
 /** The contents of a message diagram: the lanes, arrows and faults of a recorded trial, with their labels. */
-import type { PlayedFault, ReplicaMessage, StoreRequest, TrialRecording } from '../../../api';
-import { formatNumber, t } from '../../../i18n';
-import { witnessesOf, type Failure } from '../../../labs/search';
-import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
-import { shorten } from '../../kit/measure-text';
+import type {
+  PlayedFault,
+  ReplicaMessage,
+  StoreRequest,
+  TrialRecording,
+} from '../../../api/index.ts';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { witnessesOf, type Failure } from '../../../labs/search/index.ts';
+import { MILLISECOND_US, SECOND_US } from '../../../lib/base/index.ts';
+import { shorten } from '../../kit/measure-text.ts';
 
 export interface Lane {
   readonly name: string;

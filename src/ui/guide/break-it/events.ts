@@ -1,6 +1,6 @@
 /** The events of a message diagram that a user can choose, each with its moment and its place. */
-import { t } from '../../../i18n';
-import { CHIP_PX, type Label, type Layout, type Point } from './layout';
+import { t } from '../../../i18n/index.ts';
+import { CHIP_PX, type Label, type Layout, type Point } from './layout.ts';
 
 export interface DiagramEvent {
   /** The same in every layout of a run. */

@@ -1,5 +1,5 @@
 /** The search for a dropped folder's store, on a cluster of its own in a worker. */
-import type { FolderProgress, StoreFile, TypedSettings } from '../../../labs/break';
+import type { FolderProgress, StoreFile, TypedSettings } from '../../../labs/break/index.ts';
 
 export interface StoreFolder {
   readonly name: string;
@@ -17,8 +17,8 @@ export async function searchFolder(
   options: { seed: number; signal: AbortSignal; onProgress: (progress: FolderProgress) => void },
 ) {
   latest.set(name, typed);
-  const { breakFolder, readSettings } = await import('../../../labs/break');
-  const { workerPool } = await import('../../../model/try/pool');
+  const { breakFolder, readSettings } = await import('../../../labs/break/index.ts');
+  const { workerPool } = await import('../../../model/try/pool.ts');
   const isInline = new URLSearchParams(location.search).get('host') === 'inline';
   const pool = workerPool(1, isInline ? 'inline' : 'pool');
   return breakFolder(files, readSettings(typed), { ...options, pool });

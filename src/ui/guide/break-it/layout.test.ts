@@ -1,11 +1,11 @@
 /** Tests of what a message diagram shows, and where. */
 import { expect, test } from 'vitest';
-import type { PlayedFault } from '../../../api';
-import { lostWrite, message, request } from '../../../testing/stores/failure';
-import { diagramOf } from './diagram';
-import { eventsOf } from './events';
-import { layOut, type Label } from './layout';
-import { replicasAt } from './moment';
+import type { PlayedFault } from '../../../api/index.ts';
+import { lostWrite, message, request } from '../../../testing/stores/failure.ts';
+import { diagramOf } from './diagram.ts';
+import { eventsOf } from './events.ts';
+import { layOut, type Label } from './layout.ts';
+import { replicasAt } from './moment.ts';
 
 const LAPTOP = { width: 960, height: 360 };
 const PHONE = { width: 390, height: 600 };

@@ -2,10 +2,10 @@
  * The positions in a message diagram. Its times range from microseconds to seconds, so it's laid out by order, not
  * to scale. Time runs to the right, or down on a narrow screen.
  */
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { codeWidth, textWidth } from '../../kit/measure-text';
-import type { Size } from '../../kit/use-size';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { codeWidth, textWidth } from '../../kit/measure-text.ts';
+import type { Size } from '../../kit/use-size.ts';
 import {
   durationText,
   withShortLabels,
@@ -13,7 +13,7 @@ import {
   type Diagram,
   type Fault,
   type Save,
-} from './diagram';
+} from './diagram.ts';
 
 export interface Point {
   readonly x: number;

@@ -1,6 +1,6 @@
 /** A moment of a message diagram: the state of each replica then, from the trial's recording alone. */
-import { formatList, t } from '../../../i18n';
-import type { Diagram, Fault } from './diagram';
+import { formatList, t } from '../../../i18n/index.ts';
+import type { Diagram, Fault } from './diagram.ts';
 
 export interface ReplicaState {
   readonly lane: number;

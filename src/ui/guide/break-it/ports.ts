@@ -1,5 +1,5 @@
 /** The ports on which the command palette offers Break it. This file is small, because the palette loads it. */
-import { checkView } from '../../state/check-view';
+import { checkView } from '../../state/check-view.ts';
 
 const USUAL_PORT = 8000;
 const REGISTRY_PORT = 5000;

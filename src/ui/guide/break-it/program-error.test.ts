@@ -1,6 +1,6 @@
 /** Tests of finding a program's error in what its interpreter printed. */
 import { expect, test } from 'vitest';
-import { errorIn } from './program-error';
+import { errorIn } from './program-error.ts';
 
 test.each([
   [

@@ -1,6 +1,6 @@
 /** The error that an interpreter or compiler printed about a file, found as an IDE finds it. */
-import { shorten } from '../../kit/measure-text';
-import type { LineError } from '../../terminal/editor/line-errors';
+import { shorten } from '../../kit/measure-text.ts';
+import type { LineError } from '../../terminal/editor/line-errors.ts';
 
 const MAX_LENGTH = 160;
 const PLACE = /([^\s"'(/:]+)(?:", line |:)(\d+)(?::\d+: (.+))?/g;

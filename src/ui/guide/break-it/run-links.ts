@@ -1,14 +1,14 @@
 /** The link to the run of a trial. */
-import type { TrialRecording } from '../../../api';
-import { t } from '../../../i18n';
-import { LINK_MAX_LENGTH } from '../../../labs/files';
-import { SECOND_US } from '../../../lib/base';
-import { copyText } from '../../kit/clipboard';
-import { download } from '../../kit/download';
-import { typedLines } from '../../state/command-store';
-import { maskRun } from '../../state/run/mask-run';
-import { additionsText } from '../../state/run/private-additions';
-import { addressOf, type SharedRun } from '../../state/run/run-link';
+import type { TrialRecording } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { LINK_MAX_LENGTH } from '../../../labs/files/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { copyText } from '../../kit/clipboard.ts';
+import { download } from '../../kit/download.ts';
+import { typedLines } from '../../state/command-store.ts';
+import { maskRun } from '../../state/run/mask-run.ts';
+import { additionsText } from '../../state/run/private-additions.ts';
+import { addressOf, type SharedRun } from '../../state/run/run-link.ts';
 
 /** The link plays the second before `at`, so that the story says what led to it. */
 function linkAt(run: string, at: number, lines: SharedRun['lines']): string {

@@ -1,8 +1,8 @@
 /** The search that **Break it** starts: its progress and its result. One runs at a time. */
 import { create } from 'zustand';
-import type { Doubt } from '../../../api';
-import type { FolderProgress } from '../../../labs/break';
-import { storeKey } from '../../../labs/checks/survival-runs';
+import type { Doubt } from '../../../api/index.ts';
+import type { FolderProgress } from '../../../labs/break/index.ts';
+import { storeKey } from '../../../labs/checks/survival-runs.ts';
 import {
   SEARCH_TRIALS,
   breakStore,
@@ -10,17 +10,17 @@ import {
   type SearchProgress,
   type SearchResult,
   type StoreGoal,
-} from '../../../labs/search';
-import { allowsHelp } from '../../lab-state/allowed-help';
-import { useLab } from '../../lab-state/lab-store';
-import { countAsWhy } from '../../lab-state/why-store';
-import { checkView } from '../../state/check-view';
-import { currentMode, host, simulated } from '../../state/cluster';
-import { currentModel, useCluster } from '../../state/cluster-store';
-import { setBrokenRun, showCard, usePage } from '../../state/page-store';
-import { noteBroken } from '../checks/survival-checks';
-import { deploy, saveProgram, tasksWith, useDeploy, type Program } from './deploy';
-import { searchFolder, type StoreFolder } from './folder-search';
+} from '../../../labs/search/index.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { countAsWhy } from '../../lab-state/why-store.ts';
+import { checkView } from '../../state/check-view.ts';
+import { currentMode, host, simulated } from '../../state/cluster.ts';
+import { currentModel, useCluster } from '../../state/cluster-store.ts';
+import { setBrokenRun, showCard, usePage } from '../../state/page-store.ts';
+import { noteBroken } from '../checks/survival-checks.ts';
+import { deploy, saveProgram, tasksWith, useDeploy, type Program } from './deploy.ts';
+import { searchFolder, type StoreFolder } from './folder-search.ts';
 
 export type SearchStatus =
   | FolderProgress

@@ -1,15 +1,15 @@
 /** The state of a step's program: its text in the editor, and whether that is what the replicas run. */
 import { useCallback, useEffect, useMemo } from 'react';
-import { form, plural, t } from '../../../i18n';
-import type { LabShow } from '../../../labs';
-import { currentMode } from '../../state/cluster';
-import { useModel } from '../../state/cluster-store';
-import { useReading } from '../../state/use-reading';
-import { draftKey, useEditor } from '../../terminal/editor/editor-store';
-import { readFile } from '../../terminal/editor/machine-files';
-import { noteOnFile } from '../../terminal/editor/step-file';
-import { useRevision } from '../../terminal/editor/use-revision';
-import { tasksWith, type Program } from './deploy';
+import { form, plural, t } from '../../../i18n/index.ts';
+import type { LabShow } from '../../../labs/index.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { useReading } from '../../state/use-reading.ts';
+import { draftKey, useEditor } from '../../terminal/editor/editor-store.ts';
+import { readFile } from '../../terminal/editor/machine-files.ts';
+import { noteOnFile } from '../../terminal/editor/step-file.ts';
+import { useRevision } from '../../terminal/editor/use-revision.ts';
+import { tasksWith, type Program } from './deploy.ts';
 
 function noteOf(isSaved: boolean, tasks: number | undefined): string | undefined {
   if (!isSaved) return t`Not saved`;

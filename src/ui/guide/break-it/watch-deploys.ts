@@ -1,9 +1,9 @@
 /** The outcome of each deployment of a step's program, whether the button or the learner types the command. */
-import { useCommands } from '../../state/command-store';
-import { onPrinted } from '../../terminal/terminal-session';
-import { dismissAdvice, useAdvice } from '../adviser/advice-store';
-import { fileName, lastDeploy, setFailure, useDeploy, type Program } from './deploy';
-import { errorIn } from './program-error';
+import { useCommands } from '../../state/command-store.ts';
+import { onPrinted } from '../../terminal/terminal-session.ts';
+import { dismissAdvice, useAdvice } from '../adviser/advice-store.ts';
+import { fileName, lastDeploy, setFailure, useDeploy, type Program } from './deploy.ts';
+import { errorIn } from './program-error.ts';
 
 const MAX_OUTPUT_LENGTH = 8000;
 

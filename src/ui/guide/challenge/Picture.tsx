@@ -1,9 +1,9 @@
 /** A diagram in a lab, drawn as boxes and arrows. A screen reader gets all of it as text. */
-import { labText } from '../../../labs';
+import { labText } from '../../../labs/index.ts';
 import { Crown, X } from 'lucide-react';
 import { Fragment } from 'react';
-import { t } from '../../../i18n';
-import type { PictureBox } from '../../../labs';
+import { t } from '../../../i18n/index.ts';
+import type { PictureBox } from '../../../labs/index.ts';
 import './challenge.css';
 
 interface Props {

@@ -1,17 +1,17 @@
 /** A challenge's score: commands used so far, the best result in this browser, and the solution's count. */
 import { useEffect, useRef, useState } from 'react';
-import { t } from '../../../i18n';
-import { MAX_TRACES } from '../../../api';
-import type { Lab, LabProgress } from '../../../labs';
-import { countChanges } from '../../../model';
-import { isLabFault } from '../../lab-state/lab-faults';
-import { noteLab, readRecords } from '../../lab-state/lab-records';
-import { useLab } from '../../lab-state/lab-store';
-import { currentMode } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { linesTyped, pendingLines, typedFacts, useCommands } from '../../state/command-store';
+import { t } from '../../../i18n/index.ts';
+import { MAX_TRACES } from '../../../api/index.ts';
+import type { Lab, LabProgress } from '../../../labs/index.ts';
+import { countChanges } from '../../../model/index.ts';
+import { isLabFault } from '../../lab-state/lab-faults.ts';
+import { noteLab, readRecords } from '../../lab-state/lab-records.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { linesTyped, pendingLines, typedFacts, useCommands } from '../../state/command-store.ts';
 import './challenge.css';
-import { useSolutionCount } from './solution-count';
+import { useSolutionCount } from './solution-count.ts';
 
 interface Props {
   readonly lab: Lab;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { scenarioOf } from '../../../labs/class';
-import { allLabs } from '../../../labs/built-in/every-lab';
-import { inlineMachines } from '../../../bin/labs/inline-machines';
-import { InlineCluster } from '../../../host/inline';
-import { countSolution } from './count';
-import { BUILT_IN_COUNTS } from './solution-count';
+import { scenarioOf } from '../../../labs/class/index.ts';
+import { allLabs } from '../../../labs/built-in/every-lab.ts';
+import { inlineMachines } from '../../../bin/labs/inline-machines.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { countSolution } from './count.ts';
+import { BUILT_IN_COUNTS } from './solution-count.ts';
 
 const challenges = allLabs().filter(({ path }) => path === 'challenges');
 

@@ -1,10 +1,10 @@
 /** The number of commands in a challenge's solution, counted by playing it. */
-import type { CommandTrace } from '../../../api';
-import { solutionOf, type Lab } from '../../../labs';
-import { verifyLab, type LabCluster } from '../../../labs/writing';
-import { commandFacts, countChanges } from '../../../model';
-import { readRun } from '../../state/run/read-run';
-import { PageMachines } from '../lab-editor/page-machines';
+import type { CommandTrace } from '../../../api/index.ts';
+import { solutionOf, type Lab } from '../../../labs/index.ts';
+import { verifyLab, type LabCluster } from '../../../labs/writing.ts';
+import { commandFacts, countChanges } from '../../../model/index.ts';
+import { readRun } from '../../state/run/read-run.ts';
+import { PageMachines } from '../lab-editor/page-machines.ts';
 
 /** Undefined if the solution doesn't solve the challenge. */
 export async function countSolution(

@@ -1,6 +1,6 @@
 /** The command count of a challenge's solution. */
 import { useEffect, useState } from 'react';
-import type { Lab } from '../../../labs';
+import type { Lab } from '../../../labs/index.ts';
 
 /** Built-in challenges aren't played in the learner's browser. A test plays them, and compares these counts. */
 export const BUILT_IN_COUNTS: ReadonlyMap<string, number> = new Map([
@@ -34,7 +34,7 @@ export function useSolutionCount(lab: Lab, isForeign: boolean): number | undefin
     if (known !== undefined || lab.steps.every(({ solution }) => solution.length === 0))
       return undefined;
     const abort = new AbortController();
-    import('./count')
+    import('./count.ts')
       .then(async ({ countInWorker }) =>
         setPlayed({ lab, count: await countInWorker(lab, abort.signal) }),
       )

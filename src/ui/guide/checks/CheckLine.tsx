@@ -1,7 +1,7 @@
 /** One check: an empty, half or full disc, its goal, and what was observed instead. */
-import { inContext, t } from '../../../i18n';
-import type { CheckResult } from '../../../labs';
-import { reasonText } from '../../../labs/translation/check-words';
+import { inContext, t } from '../../../i18n/index.ts';
+import type { CheckResult } from '../../../labs/index.ts';
+import { reasonText } from '../../../labs/translation/check-words.ts';
 
 interface Props {
   readonly goal: string;

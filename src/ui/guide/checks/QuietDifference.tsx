@@ -1,12 +1,12 @@
 /** The lines about what differs from the lab's run, as long as nothing has followed from it. */
-import { blameOf, type Difference } from '../../../labs/guide';
-import { goneText, settingOf, settingText } from '../../../labs/guide/telling';
-import { CodeText } from '../../kit/CodeText';
-import { rich } from '../../kit/language';
-import { useLab } from '../../lab-state/lab-store';
-import { UndoButton } from '../adviser/UndoButton';
-import { useGuide } from './guide-store';
-import { useCanUndo } from '../undo/use-undo';
+import { blameOf, type Difference } from '../../../labs/guide/index.ts';
+import { goneText, settingOf, settingText } from '../../../labs/guide/telling.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { rich } from '../../kit/language.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { UndoButton } from '../adviser/UndoButton.tsx';
+import { useGuide } from './guide-store.ts';
+import { useCanUndo } from '../undo/use-undo.ts';
 
 export function GoneNote({ ids }: { readonly ids: Parameters<typeof goneText>[0] }) {
   return (

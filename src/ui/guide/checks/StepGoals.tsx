@@ -1,16 +1,16 @@
 /** The goals under a card's task. What a check observed appears after an attempt, and only while it is current. */
-import { t } from '../../../i18n';
-import { NOT_YET, type LabProgress, type LabStep } from '../../../labs';
-import { plainReason } from '../../../labs/guide';
-import { goalOf } from '../../../labs/translation/check-words';
-import { isEqual } from '../../../model';
-import { lazyPart } from '../../errors/lazy-part';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useCommands } from '../../state/command-store';
-import { CheckLine } from './CheckLine';
-import { useScriptStamp, useShownGoals, workStamp } from './goal-store';
+import { t } from '../../../i18n/index.ts';
+import { NOT_YET, type LabProgress, type LabStep } from '../../../labs/index.ts';
+import { plainReason } from '../../../labs/guide/index.ts';
+import { goalOf } from '../../../labs/translation/check-words.ts';
+import { isEqual } from '../../../model/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { CheckLine } from './CheckLine.tsx';
+import { useScriptStamp, useShownGoals, workStamp } from './goal-store.ts';
 
-const BreakIt = lazyPart(() => import('../break-it/BreakIt').then((m) => m.BreakIt));
+const BreakIt = lazyPart(() => import('../break-it/BreakIt.tsx').then((m) => m.BreakIt));
 
 interface Props {
   readonly step: LabStep;

@@ -1,13 +1,13 @@
 /** What the guide needs to show a step's goals: whose turn has come, and whether the learner has tried them. */
 import { useState } from 'react';
 import { create } from 'zustand';
-import { isByLearner } from '../../../labs';
-import { partsOfGoals, shownGoals } from '../../../labs/guide';
-import { commandFacts } from '../../../model';
-import { DRAFT, useLab } from '../../lab-state/lab-store';
-import { useCommands } from '../../state/command-store';
-import { useRehearsal } from './rehearsal';
-import { stepCommands } from '../steps/step-commands';
+import { isByLearner } from '../../../labs/index.ts';
+import { partsOfGoals, shownGoals } from '../../../labs/guide/index.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { DRAFT, useLab } from '../../lab-state/lab-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { useRehearsal } from './rehearsal.ts';
+import { stepCommands } from '../steps/step-commands.ts';
 
 /** Changes when the learner's latest command starts, and when it ends. */
 export function workStamp({ commands, traces } = useCommands.getState()): string {

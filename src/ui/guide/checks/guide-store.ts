@@ -1,15 +1,15 @@
 /** The guide's state in the furthest step (labs/guide/guide.ts), which lab-checks.ts keeps up to date. */
 import { create } from 'zustand';
-import { followTrades } from '../../../labs';
+import { followTrades } from '../../../labs/index.ts';
 import {
   newAttempt,
   NEW_GUIDE,
   withChoices,
   writtenLab,
   type GuideState,
-} from '../../../labs/guide';
-import { isEqual } from '../../../model';
-import { followChoices, useLab } from '../../lab-state/lab-store';
+} from '../../../labs/guide/index.ts';
+import { isEqual } from '../../../model/index.ts';
+import { followChoices, useLab } from '../../lab-state/lab-store.ts';
 
 export const useGuide = create<GuideState>(() => NEW_GUIDE);
 

@@ -2,13 +2,13 @@
  * Commands that the guide runs itself. The simulator runs them on a throwaway copy of the cluster. Real nodes run
  * them in a hidden shell.
  */
-import { t } from '../../../i18n';
-import { CHECK_LABEL, MAX_COPIED_NODES } from '../../../api';
-import type { HostTerminal, TerminalPurpose } from '../../../host';
-import { scriptCommand, type LabScript, type ScriptAnswer } from '../../../labs';
-import { currentMode, host, simulated } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { showError } from '../../state/page-store';
+import { t } from '../../../i18n/index.ts';
+import { CHECK_LABEL, MAX_COPIED_NODES } from '../../../api/index.ts';
+import type { HostTerminal, TerminalPurpose } from '../../../host/index.ts';
+import { scriptCommand, type LabScript, type ScriptAnswer } from '../../../labs/index.ts';
+import { currentMode, host, simulated } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { showError } from '../../state/page-store.ts';
 
 /** The timeout for a script on a real node. */
 const PATIENCE_MS = 20_000;

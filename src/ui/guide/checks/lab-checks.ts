@@ -12,14 +12,20 @@ import {
   stepDone,
   type Check,
   type LabView,
-} from '../../../labs';
-import { guide, NEW_GUIDE, survey, type Guidance, type Observation } from '../../../labs/guide';
-import type { ClusterModel } from '../../../model';
-import { host, simulated } from '../../state/cluster';
-import { onFileWritten } from '../../terminal/editor/machine-files';
-import { useCluster } from '../../state/cluster-store';
-import { onEntered, onPrinted } from '../../terminal/terminal-session';
-import { noteLab } from '../../lab-state/lab-records';
+} from '../../../labs/index.ts';
+import {
+  guide,
+  NEW_GUIDE,
+  survey,
+  type Guidance,
+  type Observation,
+} from '../../../labs/guide/index.ts';
+import type { ClusterModel } from '../../../model/index.ts';
+import { host, simulated } from '../../state/cluster.ts';
+import { onFileWritten } from '../../terminal/editor/machine-files.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { onEntered, onPrinted } from '../../terminal/terminal-session.ts';
+import { noteLab } from '../../lab-state/lab-records.ts';
 import {
   isAssigned,
   isBusy,
@@ -27,18 +33,18 @@ import {
   noteWork,
   recordProgress,
   useLab,
-} from '../../lab-state/lab-store';
-import { noteScriptsRun, workStamp } from './goal-store';
-import { beginAttempt, recordGuide, useGuide } from './guide-store';
-import { connectJudging } from './judging';
-import { observation } from './observation';
-import { useRehearsal } from './rehearsal';
-import { onSurvivalTest, survivalResults } from './survival-checks';
-import { injectFaults } from '../steps/step-clock';
-import { forgetStepCommands } from '../steps/step-commands';
-import { useWritten } from '../steps/step-files';
-import { forgetPoints, notePoint, noteTraces } from '../undo/undo-points';
-import { useCommands } from '../../state/command-store';
+} from '../../lab-state/lab-store.ts';
+import { noteScriptsRun, workStamp } from './goal-store.ts';
+import { beginAttempt, recordGuide, useGuide } from './guide-store.ts';
+import { connectJudging } from './judging.ts';
+import { observation } from './observation.ts';
+import { useRehearsal } from './rehearsal.ts';
+import { onSurvivalTest, survivalResults } from './survival-checks.ts';
+import { injectFaults } from '../steps/step-clock.ts';
+import { forgetStepCommands } from '../steps/step-commands.ts';
+import { useWritten } from '../steps/step-files.ts';
+import { forgetPoints, notePoint, noteTraces } from '../undo/undo-points.ts';
+import { useCommands } from '../../state/command-store.ts';
 
 /** Terminal output since the last evaluation, batched so that a flood is read once. */
 const printed = new Map<string, string>();
@@ -215,7 +221,7 @@ export async function inspect(): Promise<void> {
 async function recheck({ rechecks, stamp }: Guidance): Promise<void> {
   const own = attempt;
   own.rechecked = 'running';
-  const { exitCodesOf } = await import('./script-checks');
+  const { exitCodesOf } = await import('./script-checks.ts');
   const results = await exitCodesOf(rechecks, useLab.getState().isForeign).catch(() => ({}));
   own.rechecked = stamp;
   if (own !== attempt) return;
@@ -248,7 +254,7 @@ export function forgetReadings(): void {
 async function askScripts(checks: readonly Check[], isNews: boolean): Promise<void> {
   const asked = attempt;
   const stamp = workStamp();
-  const { runScripts } = await import('./script-checks');
+  const { runScripts } = await import('./script-checks.ts');
   const answers = await runScripts(checks, isNews, useLab.getState().isForeign);
   // Too early to run them again. Retry later, in case something has changed.
   if (answers === undefined) return lookSoon(LATER_MS);

@@ -1,10 +1,10 @@
 /** The goals of a step that isn't on the screen, evaluated in today's cluster. */
-import { evaluateGoals, isByLearner, type LabProgress, type LabView } from '../../../labs';
-import { commandFacts } from '../../../model';
-import { currentLab } from '../../lab-state/lab-store';
-import { checkView } from '../../state/check-view';
-import { useCommands } from '../../state/command-store';
-import { survivalResults } from './survival-checks';
+import { evaluateGoals, isByLearner, type LabProgress, type LabView } from '../../../labs/index.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { currentLab } from '../../lab-state/lab-store.ts';
+import { checkView } from '../../state/check-view.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { survivalResults } from './survival-checks.ts';
 
 /** `since` is the time at which the step started, and `printed` the terminals' output from then on. */
 export function evaluateLeftStep(

@@ -1,14 +1,14 @@
 /** What the page knows of the learner's run, as the guide's input. */
-import type { LabView } from '../../../labs';
-import type { Observation } from '../../../labs/guide';
-import { commandFacts } from '../../../model';
-import { isAssigned, useLab } from '../../lab-state/lab-store';
-import { checkView } from '../../state/check-view';
-import { currentMode, host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import { currentRehearsal } from './rehearsal';
-import { stepCommands } from '../steps/step-commands';
+import type { LabView } from '../../../labs/index.ts';
+import type { Observation } from '../../../labs/guide/index.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { isAssigned, useLab } from '../../lab-state/lab-store.ts';
+import { checkView } from '../../state/check-view.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { currentRehearsal } from './rehearsal.ts';
+import { stepCommands } from '../steps/step-commands.ts';
 
 /** The lab's own flag misses work that was done with the mouse. */
 function hasActed(): boolean {

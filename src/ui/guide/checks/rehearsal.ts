@@ -1,11 +1,16 @@
 /** The open lab's rehearsal. A built-in lab comes with one, and any other is played in a worker of its own. */
 import { create } from 'zustand';
-import { isLarge } from '../../../api';
-import type { Lab } from '../../../labs';
-import { needsRehearsal, rehearsalFor, writtenLab, type Rehearsal } from '../../../labs/guide';
-import { storedRehearsal } from '../../../labs/effects/stored';
-import { currentLab, DRAFT, useLab } from '../../lab-state/lab-store';
-import { readRun } from '../../state/run/read-run';
+import { isLarge } from '../../../api/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import {
+  needsRehearsal,
+  rehearsalFor,
+  writtenLab,
+  type Rehearsal,
+} from '../../../labs/guide/index.ts';
+import { storedRehearsal } from '../../../labs/effects/stored.ts';
+import { currentLab, DRAFT, useLab } from '../../lab-state/lab-store.ts';
+import { readRun } from '../../state/run/read-run.ts';
 
 export const useRehearsal = create<{ readonly lab?: Lab; readonly steps: Rehearsal }>(() => ({
   steps: [],
@@ -46,8 +51,8 @@ async function* playInWorker(lab: Lab): AsyncGenerator<Rehearsal> {
   const run = lab.run === undefined ? undefined : readRun(lab.run);
   if (typeof run === 'string' || isLarge(lab.nodes)) return;
   const [{ PageMachines }, { rehearseSteps }] = await Promise.all([
-    import('../lab-editor/page-machines'),
-    import('../../../labs/writing'),
+    import('../lab-editor/page-machines.ts'),
+    import('../../../labs/writing.ts'),
   ]);
   const cluster = new PageMachines(lab);
   try {

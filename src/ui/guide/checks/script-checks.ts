@@ -7,11 +7,11 @@ import {
   type Check,
   type LabView,
   type ScriptAnswer,
-} from '../../../labs';
-import { lacksToken, leaderName, showTokens } from '../../state/session';
-import { mayRun } from '../real-mode/allowed-scripts';
-import { tryScript } from './hidden-shell';
-import { testSurvival } from './survival-checks';
+} from '../../../labs/index.ts';
+import { lacksToken, leaderName, showTokens } from '../../state/session.ts';
+import { mayRun } from '../real-mode/allowed-scripts.ts';
+import { tryScript } from './hidden-shell.ts';
+import { testSurvival } from './survival-checks.ts';
 
 /**
  * The pause between rounds. It is at least REST times the last round's duration, and doubles

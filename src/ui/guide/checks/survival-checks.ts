@@ -2,12 +2,12 @@
  * Checks that are played on a copy of the learner's cluster. The cluster waits for a "survives" check, but takes
  * turns with the trials of a store.
  */
-import type { Check } from '../../../labs';
-import type { StoreGoal } from '../../../labs/search/goal';
-import { allowsHelp } from '../../lab-state/allowed-help';
-import { useLab } from '../../lab-state/lab-store';
-import { checkView } from '../../state/check-view';
-import { currentMode, simulated } from '../../state/cluster';
+import type { Check } from '../../../labs/index.ts';
+import type { StoreGoal } from '../../../labs/search/goal.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { checkView } from '../../state/check-view.ts';
+import { currentMode, simulated } from '../../state/cluster.ts';
 
 /** The results so far, for `LabView.scripts`. */
 export const survivalResults = {};
@@ -39,7 +39,7 @@ export async function noteBroken(goal: StoreGoal): Promise<void> {
 export async function testSurvival(all: readonly Check[]): Promise<void> {
   const checks = all.filter(isDue);
   if (!checks.some(({ survival, store }) => survival ?? store)) return;
-  const { playSurvivals } = await import('../../../labs/checks/survival-runs');
+  const { playSurvivals } = await import('../../../labs/checks/survival-runs.ts');
   const host = () => {
     announce();
     return currentMode() === 'real' ? undefined : simulated();

@@ -1,8 +1,8 @@
 /** A lesson's contents: its chapters and pages, and the headings of the open page. */
 import { ChevronDown } from 'lucide-react';
-import { inContext, t } from '../../../i18n';
-import { headingsOf, labText, type Lab, type PageOfSteps } from '../../../labs';
-import { MenuButton, type MenuItem } from '../../kit/controls/Menu';
+import { inContext, t } from '../../../i18n/index.ts';
+import { headingsOf, labText, type Lab, type PageOfSteps } from '../../../labs/index.ts';
+import { MenuButton, type MenuItem } from '../../kit/controls/Menu.tsx';
 
 interface Props {
   readonly lab: Lab;

@@ -1,6 +1,6 @@
 /** An imported lesson in the guide, one page at a time. The current step is the section that was last used. */
 import { createElement, useEffect, useMemo, useRef, type ReactNode, type RefObject } from 'react';
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import {
   headingsOf,
   labText,
@@ -9,26 +9,26 @@ import {
   type LabCommand,
   type LabStep,
   type PageOfSteps,
-} from '../../../labs';
-import { lazyPart } from '../../errors/lazy-part';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { currentMode } from '../../state/cluster';
-import { Announcer } from '../steps/Announcer';
-import { CommandBlock } from '../text/CommandBlock';
-import { useDirectedScreen } from '../screen/direct-screen';
-import { FileBlock } from '../text/FileBlock';
-import { ForeignNote } from '../setup/ForeignNote';
-import { SavedRun, useHasOtherRun } from '../solutions/Earlier';
-import { showStep } from '../steps/lab-steps';
-import { moveStep } from '../steps/move-step';
-import { StepActions } from '../steps/StepActions';
-import { useExplainedVerdict } from '../verdicts/verdict-store';
-import { Contents } from './Contents';
-import { FileText, LessonIntro, LessonParts } from './LessonParts';
+} from '../../../labs/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { Announcer } from '../steps/Announcer.tsx';
+import { CommandBlock } from '../text/CommandBlock.tsx';
+import { useDirectedScreen } from '../screen/direct-screen.ts';
+import { FileBlock } from '../text/FileBlock.tsx';
+import { ForeignNote } from '../setup/ForeignNote.tsx';
+import { SavedRun, useHasOtherRun } from '../solutions/Earlier.tsx';
+import { showStep } from '../steps/lab-steps.ts';
+import { moveStep } from '../steps/move-step.ts';
+import { StepActions } from '../steps/StepActions.tsx';
+import { useExplainedVerdict } from '../verdicts/verdict-store.ts';
+import { Contents } from './Contents.tsx';
+import { FileText, LessonIntro, LessonParts } from './LessonParts.tsx';
 import './document.css';
 
-const Preparation = lazyPart(() => import('../setup/Preparation').then((m) => m.Preparation));
-const CleanStart = lazyPart(() => import('../real-mode/CleanStart').then((m) => m.CleanStart));
+const Preparation = lazyPart(() => import('../setup/Preparation.tsx').then((m) => m.Preparation));
+const CleanStart = lazyPart(() => import('../real-mode/CleanStart.tsx').then((m) => m.CleanStart));
 
 export function LessonDocument({ adviser }: { readonly adviser: ReactNode }) {
   const lab = useLab((s) => s.lab);

@@ -1,15 +1,15 @@
 /** The parts of a lesson's step, with the notes, tabs and folded boxes around them. */
 import { Fragment, useMemo, useState, type MouseEvent, type ReactNode } from 'react';
-import { t } from '../../../i18n';
-import type { BoxKind, LabFile, LabPart } from '../../../labs';
-import { Tabs } from '../../kit/controls/Tabs';
-import { useLanguage } from '../../kit/language';
-import { useLab } from '../../lab-state/lab-store';
-import { explainWords } from '../text/explain';
-import { moveStep } from '../steps/move-step';
-import { ProseHtml, withViewButtons } from '../text/Prose';
-import { codeHtml, prosePieces, type Surroundings } from './lesson-html';
-import { useSurroundings } from './use-surroundings';
+import { t } from '../../../i18n/index.ts';
+import type { BoxKind, LabFile, LabPart } from '../../../labs/index.ts';
+import { Tabs } from '../../kit/controls/Tabs.tsx';
+import { useLanguage } from '../../kit/language.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { explainWords } from '../text/explain.ts';
+import { moveStep } from '../steps/move-step.ts';
+import { ProseHtml, withViewButtons } from '../text/Prose.tsx';
+import { codeHtml, prosePieces, type Surroundings } from './lesson-html.ts';
+import { useSurroundings } from './use-surroundings.ts';
 import './lesson-text.css';
 
 interface Box {

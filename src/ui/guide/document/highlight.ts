@@ -7,7 +7,7 @@ import { python } from '@codemirror/legacy-modes/mode/python';
 import { shell } from '@codemirror/legacy-modes/mode/shell';
 import { yaml } from '@codemirror/legacy-modes/mode/yaml';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
-import { escapeHtml } from '../../../labs/markdown';
+import { escapeHtml } from '../../../labs/markdown.ts';
 
 const CODE_MAX = 20_000;
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { KEPT_TAGS } from '../../../labs';
-import { importLab } from '../../../labs/import';
-import { readLab } from '../../../labs/texts';
-import { RandomStream } from '../../../lib/base';
-import { IS_GATE } from '../../../testing/sample';
-import { highlight } from './highlight';
-import { prosePieces } from './lesson-html';
-import { pictureFinder, stepFinder } from './surroundings';
+import { KEPT_TAGS } from '../../../labs/index.ts';
+import { importLab } from '../../../labs/import/index.ts';
+import { readLab } from '../../../labs/texts.ts';
+import { RandomStream } from '../../../lib/base/index.ts';
+import { IS_GATE } from '../../../testing/sample.ts';
+import { highlight } from './highlight.ts';
+import { prosePieces } from './lesson-html.ts';
+import { pictureFinder, stepFinder } from './surroundings.ts';
 
 const HOME = new URL('https://course.example/docs/a.md');
 const LS = '```bash\nls\n```\n\n';

@@ -5,9 +5,9 @@
  */
 import MarkdownIt, { type Token } from 'markdown-it';
 import { full as emoji } from 'markdown-it-emoji';
-import { BOX_KINDS, KEPT_TAGS, highlightsOf, type BoxKind } from '../../../labs';
-import { withLocalLinks } from '../text/local-links';
-import { outsideLink } from '../text/outside-link';
+import { BOX_KINDS, KEPT_TAGS, highlightsOf, type BoxKind } from '../../../labs/index.ts';
+import { withLocalLinks } from '../text/local-links.ts';
+import { outsideLink } from '../text/outside-link.ts';
 
 export interface Surroundings {
   /** The URL to load for a picture's address, if it may be loaded. */

@@ -1,8 +1,8 @@
 /** The pictures that a lesson may show, and the steps that its links lead to. */
-import type { ContentPolicy } from '../../../host';
-import { pagesOfLesson, stepIdOf, type Lab } from '../../../labs';
-import { decodedPath } from '../lab-editor/lesson-home';
-import type { Surroundings } from './lesson-html';
+import type { ContentPolicy } from '../../../host/index.ts';
+import { pagesOfLesson, stepIdOf, type Lab } from '../../../labs/index.ts';
+import { decodedPath } from '../lab-editor/lesson-home.ts';
+import type { Surroundings } from './lesson-html.ts';
 
 /** `home` is the URL that the lesson was read from, and `here` the page's origin. */
 export function pictureFinder(

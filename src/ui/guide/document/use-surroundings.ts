@@ -1,12 +1,12 @@
 /** The open lesson's surroundings. Pictures wait for the site's policy, and colors for their languages. */
 import { useEffect, useMemo } from 'react';
 import { create } from 'zustand';
-import { readContentPolicy, type ContentPolicy } from '../../../host';
-import { labText, type Lab } from '../../../labs';
-import { urlOption, useLab } from '../../lab-state/lab-store';
-import { addressOfLab } from '../lab-editor/fetch-file';
-import type { Surroundings } from './lesson-html';
-import { pictureFinder, stepFinder } from './surroundings';
+import { readContentPolicy, type ContentPolicy } from '../../../host/index.ts';
+import { labText, type Lab } from '../../../labs/index.ts';
+import { urlOption, useLab } from '../../lab-state/lab-store.ts';
+import { addressOfLab } from '../lab-editor/fetch-file.ts';
+import type { Surroundings } from './lesson-html.ts';
+import { pictureFinder, stepFinder } from './surroundings.ts';
 
 interface Loaded {
   readonly allows: ContentPolicy;
@@ -20,7 +20,7 @@ function load(): void {
   if (isAsked) return;
   isAsked = true;
   void readContentPolicy().then((allows) => useLoaded.setState({ allows }));
-  import('./highlight').then(({ highlight }) => useLoaded.setState({ highlight }), console.warn);
+  import('./highlight.ts').then(({ highlight }) => useLoaded.setState({ highlight }), console.warn);
 }
 
 export function useSurroundings(): Surroundings {

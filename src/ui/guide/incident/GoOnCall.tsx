@@ -1,11 +1,11 @@
 /** The button that starts a random incident. */
 import { ArrowRight } from 'lucide-react';
-import { drawIncident } from '../../../labs';
-import { realLimit } from '../../../labs/built-in/real-limits';
-import { currentLab, urlOption } from '../../lab-state/lab-store';
-import { currentMode } from '../../state/cluster';
+import { drawIncident } from '../../../labs/index.ts';
+import { realLimit } from '../../../labs/built-in/real-limits.ts';
+import { currentLab, urlOption } from '../../lab-state/lab-store.ts';
+import { currentMode } from '../../state/cluster.ts';
 import './incident.css';
-import { newSeed } from './resolve-on-call';
+import { newSeed } from './resolve-on-call.ts';
 
 function goOnCall(): void {
   const isSuitable = ({ id, variation }: ReturnType<typeof drawIncident>) =>

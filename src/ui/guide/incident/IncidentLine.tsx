@@ -1,9 +1,9 @@
 /** The line above an incident's report: whether it is resolved, and a link to the same variation. */
 import { CircleCheck, Siren } from 'lucide-react';
 import { useState } from 'react';
-import { inContext, t } from '../../../i18n';
-import { isResolved, urlOption, useLab } from '../../lab-state/lab-store';
-import { copyText } from '../../kit/clipboard';
+import { inContext, t } from '../../../i18n/index.ts';
+import { isResolved, urlOption, useLab } from '../../lab-state/lab-store.ts';
+import { copyText } from '../../kit/clipboard.ts';
 import './incident.css';
 
 export function IncidentLine() {

@@ -1,10 +1,10 @@
 /** The debrief's button that shows the incident again, with its explanation. */
 import { useState } from 'react';
-import { t, translated } from '../../../i18n';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useLab } from '../../lab-state/lab-store';
-import { host } from '../../state/cluster';
-import { showError } from '../../state/page-store';
+import { t, translated } from '../../../i18n/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { host } from '../../state/cluster.ts';
+import { showError } from '../../state/page-store.ts';
 
 export function ReplayCause() {
   const [isBusy, setBusy] = useState(false);
@@ -16,7 +16,7 @@ export function ReplayCause() {
   const replay = () => {
     if (isBusy) return;
     setBusy(true);
-    import('./replay')
+    import('./replay.ts')
       .then((m) => m.replayCause(start.at, script))
       .catch((error: Error) => showError(t`The replay failed. ${translated(error.message)}`))
       .finally(() => setBusy(false));

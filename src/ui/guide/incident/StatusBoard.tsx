@@ -2,10 +2,10 @@
  * The picture while a lab hides its cause. It shows only what a monitoring dashboard would: the status of nodes,
  * services and containers. It replaces the views instead of filtering them, so no view can give away the cause.
  */
-import { inContext, t } from '../../../i18n';
-import type { ClusterModel, NodeFacts } from '../../../model';
-import { isSettingUp, useLab } from '../../lab-state/lab-store';
-import { useModel } from '../../state/cluster-store';
+import { inContext, t } from '../../../i18n/index.ts';
+import type { ClusterModel, NodeFacts } from '../../../model/index.ts';
+import { isSettingUp, useLab } from '../../lab-state/lab-store.ts';
+import { useModel } from '../../state/cluster-store.ts';
 import './incident.css';
 
 const SERVICE_LABEL = 'com.docker.swarm.service.name';

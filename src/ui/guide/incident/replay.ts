@@ -1,13 +1,13 @@
 /** The replay of an incident's cause. */
-import { createHost } from '../../../host/create';
-import { scriptCommand, type LabScript } from '../../../labs';
-import { explain, sourceOn } from '../../../model/why';
-import { closeWhy, showChain, useWhy } from '../../lab-state/why-store';
-import { onBranch } from '../../state/branches';
-import { host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { seekTo } from '../../state/seek';
-import { showTokens } from '../../state/session';
+import { createHost } from '../../../host/create.ts';
+import { scriptCommand, type LabScript } from '../../../labs/index.ts';
+import { explain, sourceOn } from '../../../model/why/index.ts';
+import { closeWhy, showChain, useWhy } from '../../lab-state/why-store.ts';
+import { onBranch } from '../../state/branches.ts';
+import { host } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { seekTo } from '../../state/seek.ts';
+import { showTokens } from '../../state/session.ts';
 
 // The way back from a branch ends the replay, as "Back to now" does.
 onBranch({ entered: () => useWhy.getState().question?.chain && closeWhy() });

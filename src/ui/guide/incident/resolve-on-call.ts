@@ -1,5 +1,5 @@
 /** The `?oncall=SEED` URL option. */
-import { drawIncident, SEED_PREFIX } from '../../../labs';
+import { drawIncident, SEED_PREFIX } from '../../../labs/index.ts';
 
 export const newSeed = (): string => `${SEED_PREFIX}${Math.floor(Math.random() * 1_000_000)}`;
 

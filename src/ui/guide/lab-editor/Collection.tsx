@@ -1,6 +1,6 @@
 /** A list of external labs, as links under their headings. */
 import './collection.css';
-import type { FetchedCollection } from './fetch-lab';
+import type { FetchedCollection } from './fetch-lab.ts';
 
 export function Collection({ collection, base }: FetchedCollection) {
   return collection.groups.map(({ title, labs }) => (

@@ -1,9 +1,9 @@
 /** Tests that the lab editor keeps a draft that another text replaces. */
 import { render, waitFor } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { click, upload } from '../../../testing/dom';
-import { DraftButtons } from './DraftButtons';
-import { readDraft, storeDraft, useEarlierDrafts } from './stored-drafts';
+import { click, upload } from '../../../testing/dom.ts';
+import { DraftButtons } from './DraftButtons.tsx';
+import { readDraft, storeDraft, useEarlierDrafts } from './stored-drafts.ts';
 
 const MINE = '# Mine\n\n## Step\n\nText.\n';
 

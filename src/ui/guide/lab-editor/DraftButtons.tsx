@@ -1,14 +1,14 @@
 /** The lab editor's buttons that save the draft as a file, and replace it with a file or an earlier draft. */
 import { Download, FolderOpen, History } from 'lucide-react';
 import { useRef } from 'react';
-import { form, plural, t } from '../../../i18n';
-import { readTextFile } from '../../../labs/files';
-import { LAB_FILE, readLab } from '../../../labs/texts';
-import { MenuButton } from '../../kit/controls/Menu';
-import { download } from '../../kit/download';
-import { DRAFT } from '../../lab-state/lab-store';
-import type { CodeEditor } from '../../terminal/editor/code-mirror';
-import { setAside, storeDraft, useEarlierDrafts } from './stored-drafts';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
+import { LAB_FILE, readLab } from '../../../labs/texts.ts';
+import { MenuButton } from '../../kit/controls/Menu.tsx';
+import { download } from '../../kit/download.ts';
+import { DRAFT } from '../../lab-state/lab-store.ts';
+import type { CodeEditor } from '../../terminal/editor/code-mirror.ts';
+import { setAside, storeDraft, useEarlierDrafts } from './stored-drafts.ts';
 
 interface Props {
   readonly editor: { readonly current: Pick<CodeEditor, 'text' | 'setText'> | undefined };

@@ -1,9 +1,9 @@
 /** Shown instead of a step while an external lab loads, if it fails to load, or if the URL is a list of labs. */
-import { t, translated } from '../../../i18n';
-import { loadText } from '../setup/lab-loading';
-import { useLab } from '../../lab-state/lab-store';
-import { Collection } from './Collection';
-import { useCollection } from './foreign';
+import { t, translated } from '../../../i18n/index.ts';
+import { loadText } from '../setup/lab-loading.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { Collection } from './Collection.tsx';
+import { useCollection } from './foreign.ts';
 
 export function Elsewhere() {
   const { trouble, lab } = useLab();

@@ -1,9 +1,9 @@
 /** Problems in the lab's text, each linked to its line, and the results of verification. */
-import { form, plural, t } from '../../../i18n';
-import { failedCommands } from '../../../labs/writing';
-import { useCommands } from '../../state/command-store';
-import { useDraft } from './draft';
-import { useRecorder } from './recorder';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { failedCommands } from '../../../labs/writing.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { useDraft } from './draft.ts';
+import { useRecorder } from './recorder.ts';
 
 /** The text's own problems, and the commands that failed during verification, or else while they were recorded. */
 function useProblems() {

@@ -1,11 +1,11 @@
 /** A warning before an external lab starts: the commands, images and packages that the simulator lacks. */
 import { useEffect, useState } from 'react';
-import { t, translated } from '../../../i18n';
-import type { Lab } from '../../../labs';
-import { NEEDS_US, needsScript } from '../../../labs/authoring/needs';
-import { tryScript } from '../checks/hidden-shell';
-import { currentMode } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
+import { t, translated } from '../../../i18n/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { NEEDS_US, needsScript } from '../../../labs/authoring/needs.ts';
+import { tryScript } from '../checks/hidden-shell.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 export function Lacks({ lab }: { readonly lab: Lab }) {
   const [lacks, setLacks] = useState<readonly string[]>([]);

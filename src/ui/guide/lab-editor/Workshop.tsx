@@ -4,29 +4,36 @@
  */
 import { Circle, GraduationCap, Link, Play, ShieldCheck, Square, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { t, translated } from '../../../i18n';
+import { t, translated } from '../../../i18n/index.ts';
 import {
   makeEditor,
   type CodeEditor,
   type EditorHandlers,
-} from '../../terminal/editor/code-mirror';
-import { chooseLab } from '../setup/lab-loading';
-import { hasSavedRun, openLab } from '../setup/open-lab';
-import { currentLab, FIRST, useLab } from '../../lab-state/lab-store';
-import { ManualLink } from '../../kit/manual/ManualLink';
-import { copyText } from '../../kit/clipboard';
-import { currentMode } from '../../state/cluster';
-import { setGuide, setWorkshop } from '../../state/page-store';
-import { openTabRun } from '../../state/run/tab-run';
-import { LAB_FILE } from '../../../labs/texts';
-import { openDraft, verifyDraft, setDraft, showStepAt, stopVerification, useDraft } from './draft';
-import { labCompletion } from './lab-completion';
-import { labLanguage } from './lab-language';
-import { linkOf } from './lab-files';
-import { DraftButtons } from './DraftButtons';
-import { Findings } from './Findings';
-import { endStep, record, stopRecording, useRecorder } from './recorder';
-import { readObjects } from './snapshot';
+} from '../../terminal/editor/code-mirror.ts';
+import { chooseLab } from '../setup/lab-loading.ts';
+import { hasSavedRun, openLab } from '../setup/open-lab.ts';
+import { currentLab, FIRST, useLab } from '../../lab-state/lab-store.ts';
+import { ManualLink } from '../../kit/manual/ManualLink.tsx';
+import { copyText } from '../../kit/clipboard.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { setGuide, setWorkshop } from '../../state/page-store.ts';
+import { openTabRun } from '../../state/run/tab-run.ts';
+import { LAB_FILE } from '../../../labs/texts.ts';
+import {
+  openDraft,
+  verifyDraft,
+  setDraft,
+  showStepAt,
+  stopVerification,
+  useDraft,
+} from './draft.ts';
+import { labCompletion } from './lab-completion.ts';
+import { labLanguage } from './lab-language.ts';
+import { linkOf } from './lab-files.ts';
+import { DraftButtons } from './DraftButtons.tsx';
+import { Findings } from './Findings.tsx';
+import { endStep, record, stopRecording, useRecorder } from './recorder.ts';
+import { readObjects } from './snapshot.ts';
 import './workshop.css';
 
 const PARSE_MS = 250;

@@ -1,14 +1,14 @@
 /** The lab being written: its text, its problems and its verification state. */
 import { create } from 'zustand';
-import type { Lab } from '../../../labs';
-import { LAB_FILE, readLab, type LabProblem } from '../../../labs/texts';
-import { failedCommands, verifyLab, type StepResult } from '../../../labs/writing';
-import { commandFacts } from '../../../model';
-import { showDraft } from '../setup/lab-loading';
-import { DRAFT, useLab } from '../../lab-state/lab-store';
-import { readRun } from '../../state/run/read-run';
-import { PageMachines } from './page-machines';
-import { readDraft, storeDraft } from './stored-drafts';
+import type { Lab } from '../../../labs/index.ts';
+import { LAB_FILE, readLab, type LabProblem } from '../../../labs/texts.ts';
+import { failedCommands, verifyLab, type StepResult } from '../../../labs/writing.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { showDraft } from '../setup/lab-loading.ts';
+import { DRAFT, useLab } from '../../lab-state/lab-store.ts';
+import { readRun } from '../../state/run/read-run.ts';
+import { PageMachines } from './page-machines.ts';
+import { readDraft, storeDraft } from './stored-drafts.ts';
 
 interface Draft {
   readonly text: string;

@@ -2,21 +2,21 @@
  * Opens a lab dropped onto the page as a file or folder. The lab goes into the URL, so it survives a reload and
  * can be shared.
  */
-import { importLab, isMarkdown } from '../../../labs/import';
-import { refuseWrongTranslations } from '../../../labs/translation/review';
-import { t } from '../../../i18n';
+import { importLab, isMarkdown } from '../../../labs/import/index.ts';
+import { refuseWrongTranslations } from '../../../labs/translation/review.ts';
+import { t } from '../../../i18n/index.ts';
 import {
   CATALOG_FILE,
   INDEX_FILE,
   LAB_FILE,
   sortOutFiles,
   type LabFiles,
-} from '../../../labs/texts';
-import { packedLabs } from './packed-labs';
-import { isPacked } from './unpack';
-import { linkOf } from './lab-files';
-import { noteLeftOut } from './left-out';
-import { readLabOrDemo } from './read-text';
+} from '../../../labs/texts.ts';
+import { packedLabs } from './packed-labs.ts';
+import { isPacked } from './unpack.ts';
+import { linkOf } from './lab-files.ts';
+import { noteLeftOut } from './left-out.ts';
+import { readLabOrDemo } from './read-text.ts';
 
 const NAMES = [LAB_FILE, CATALOG_FILE];
 const LISTED_MAX = 5;

@@ -1,7 +1,7 @@
 /** Fetches a file that a user names by its URL. */
-import { english } from '../../../i18n';
-import { readTextFile } from '../../../labs/files';
-import { SITE_LABS } from '../../../labs/texts';
+import { english } from '../../../i18n/index.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
+import { SITE_LABS } from '../../../labs/texts.ts';
 
 const IS_A_PAGE = {
   lab: (url: string) => english`${url} is a web page, not a lab`,

@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { parseLab } from '../../../labs/format/read-lab';
-import { importLab } from '../../../labs/import';
-import { openingStep, pagesOfLesson } from '../../../labs/lab/document';
-import { linkedStep } from '../../../labs/progress/released-steps';
-import { rawAddress } from './fetch-file';
-import { fetchLab } from './fetch-lab';
-import type { FetchedLesson } from './fetch-lesson';
+import { parseLab } from '../../../labs/format/read-lab.ts';
+import { importLab } from '../../../labs/import/index.ts';
+import { openingStep, pagesOfLesson } from '../../../labs/lab/document.ts';
+import { linkedStep } from '../../../labs/progress/released-steps.ts';
+import { rawAddress } from './fetch-file.ts';
+import { fetchLab } from './fetch-lab.ts';
+import type { FetchedLesson } from './fetch-lesson.ts';
 
 const RAW = 'https://raw.githubusercontent.com/ann/labs';
 const GIST = 'https://gist.githubusercontent.com/ann/abc/raw/';

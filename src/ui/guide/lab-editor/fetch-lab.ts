@@ -1,5 +1,5 @@
 /** Fetches an external lab, or a list of labs, from a URL. */
-import { english, LANGUAGES } from '../../../i18n';
+import { english, LANGUAGES } from '../../../i18n/index.ts';
 import {
   CATALOG_FILE,
   INDEX_FILE,
@@ -12,8 +12,8 @@ import {
   type LabFiles,
   languageOfFile,
   poFile,
-} from '../../../labs/texts';
-import { addressOfLab, fetchFile, fetchText, RAW_GISTS } from './fetch-file';
+} from '../../../labs/texts.ts';
+import { addressOfLab, fetchFile, fetchText, RAW_GISTS } from './fetch-file.ts';
 
 export interface FetchedCollection {
   readonly collection: LabCollection;
@@ -48,11 +48,11 @@ export async function fetchLab(
     text = first ?? (await fetchText(place, false))!;
   } catch (error) {
     if (!isFolder) throw error;
-    const page = await (await import('./fetch-lesson')).fetchFolderLesson(address);
+    const page = await (await import('./fetch-lesson.ts')).fetchFolderLesson(address);
     if (page) return page;
     throw new Error(noLessonAt(url), { cause: error });
   }
-  const lesson = await (await import('./fetch-lesson')).fetchPageLesson(place, text);
+  const lesson = await (await import('./fetch-lesson.ts')).fetchPageLesson(place, text);
   if (lesson) return lesson;
   const collection = readCollection(text);
   if (collection) return { collection, base: place.href };
@@ -92,7 +92,7 @@ async function fetchPo(name: string, place: URL): Promise<string | undefined> {
 
 async function fetchZip(address: URL): Promise<LabFiles> {
   const bytes = new Uint8Array(await (await fetchFile(address, false))!.arrayBuffer());
-  const { labFolders, unpackTexts } = await import('./unpack');
+  const { labFolders, unpackTexts } = await import('./unpack.ts');
   const labs = [...labFolders(unpackTexts(address.pathname, bytes)).values()];
   if (labs.length !== 1)
     throw new Error(english`${address.href} contains ${labs.length} labs, not one`);
@@ -103,7 +103,7 @@ async function fetchZip(address: URL): Promise<LabFiles> {
 async function fetchScenario(index: URL, text: string): Promise<LabFiles> {
   const files = new Map([[INDEX_FILE, text]]);
   const beside = new Wanted(files);
-  const { importLab } = await import('../../../labs/import');
+  const { importLab } = await import('../../../labs/import/index.ts');
   importLab(beside);
   for (const name of beside.wanted) {
     const own = await fetchText(new URL(name, index), true);

@@ -19,10 +19,10 @@ import {
   urlOf,
   type LessonHome,
   type Served,
-} from '../../../labs/import';
-import { LAB_FILE, readCollection, Wanted, type LabFiles } from '../../../labs/texts';
-import { fetchText, RAW_GISTS } from './fetch-file';
-import { decodedPath, homeOnGitHub } from './lesson-home';
+} from '../../../labs/import/index.ts';
+import { LAB_FILE, readCollection, Wanted, type LabFiles } from '../../../labs/texts.ts';
+import { fetchText, RAW_GISTS } from './fetch-file.ts';
+import { decodedPath, homeOnGitHub } from './lesson-home.ts';
 
 const INCLUDES_MAX = 40;
 /** `mkdocs.yml` is two folders above `docs/lab-1/README.md`. */

@@ -2,20 +2,20 @@
  * External labs, read from a link or fetched from a URL. They are untrusted text: fetched without cookies, shown
  * without images or outside links, and stored only as part of a run.
  */
-import { language } from '../../../i18n';
+import { language } from '../../../i18n/index.ts';
 import { create } from 'zustand';
-import { IMPLIED_RELEASES, OLDEST, releaseOf } from '../../../api/versions';
-import type { Demo } from '../../../host';
-import type { Lab } from '../../../labs';
-import { TERMS_FILE, termsIn, withTerms } from '../../../labs/variants/terms';
-import { type LabCollection, type LabFiles, translationIn } from '../../../labs/texts';
-import { currentMode, REAL_START_TIME } from '../../state/cluster';
-import { applyNotice } from '../../state/cluster-store';
-import { setDesk, usePage } from '../../state/page-store';
-import { tabRun } from '../../state/run/tab-run';
-import { fetchLab } from './fetch-lab';
-import { leftOutText, takeLeftOut } from './left-out';
-import { addressFor, readForeignLab } from './read-foreign';
+import { IMPLIED_RELEASES, OLDEST, releaseOf } from '../../../api/versions/index.ts';
+import type { Demo } from '../../../host/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { TERMS_FILE, termsIn, withTerms } from '../../../labs/variants/terms.ts';
+import { type LabCollection, type LabFiles, translationIn } from '../../../labs/texts.ts';
+import { currentMode, REAL_START_TIME } from '../../state/cluster.ts';
+import { applyNotice } from '../../state/cluster-store.ts';
+import { setDesk, usePage } from '../../state/page-store.ts';
+import { tabRun } from '../../state/run/tab-run.ts';
+import { fetchLab } from './fetch-lab.ts';
+import { leftOutText, takeLeftOut } from './left-out.ts';
+import { addressFor, readForeignLab } from './read-foreign.ts';
 
 /** Set when the URL turns out to be a list of labs. */
 export const useCollection = create<{

@@ -1,5 +1,5 @@
 /** The files of a git bundle (`git bundle create FILE HEAD`). */
-import { decodeUtf8, readGitBundle, toHex, type GitObject } from '../../../lib/base';
+import { decodeUtf8, readGitBundle, toHex, type GitObject } from '../../../lib/base/index.ts';
 
 const NAME_BYTES = 20;
 

@@ -11,10 +11,10 @@ import {
 } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import { localized, t } from '../../../i18n';
-import { CONTROL_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../../../labs';
-import { fenceLike } from '../../../labs/format/fences';
-import { parseCheck, plainSentence } from '../../../labs/texts';
+import { localized, t } from '../../../i18n/index.ts';
+import { CONTROL_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../../../labs/index.ts';
+import { fenceLike } from '../../../labs/format/fences.ts';
+import { parseCheck, plainSentence } from '../../../labs/texts.ts';
 import {
   BLOCKS,
   LATEST_FORMAT,
@@ -22,11 +22,11 @@ import {
   SENTENCE_EXAMPLES,
   SPLITS,
   valueRanges,
-} from '../../../labs/writing';
-import { TOPICS } from '../../../model/host/topics';
-import { RELEASES } from '../../../api/versions';
-import { LAB_INDEX, LAB_PATHS } from '../../../labs/built-in/catalog-index';
-import { BEFORE_SENTENCE, sectionAfter, START } from './lab-language';
+} from '../../../labs/writing.ts';
+import { TOPICS } from '../../../model/host/topics.ts';
+import { RELEASES } from '../../../api/versions/index.ts';
+import { LAB_INDEX, LAB_PATHS } from '../../../labs/built-in/catalog-index.ts';
+import { BEFORE_SENTENCE, sectionAfter, START } from './lab-language.ts';
 
 /** Returns the cluster's objects as `KIND:NAME`. */
 type ReadObjects = () => Promise<readonly string[]>;

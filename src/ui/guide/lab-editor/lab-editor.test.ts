@@ -1,9 +1,9 @@
 import { CompletionContext } from '@codemirror/autocomplete';
 import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
-import { parseCheck, readLab, SENTENCES } from '../../../labs/texts';
-import { completeSentence, completeWord } from './lab-completion';
-import { sectionAfter, spansOf, START } from './lab-language';
+import { parseCheck, readLab, SENTENCES } from '../../../labs/texts.ts';
+import { completeSentence, completeWord } from './lab-completion.ts';
+import { sectionAfter, spansOf, START } from './lab-language.ts';
 import STARTER from './starter.md?raw';
 
 const OBJECTS = ['node:node1', 'node:node2', 'container:db', 'volume:data'];

@@ -1,7 +1,12 @@
 /** Lab links: a lab's files, by path, compressed into a URL fragment. */
-import { english } from '../../../i18n';
-import type { LabFiles } from '../../../labs/texts';
-import { packText, unpackText, JSON_MAX_BYTES, LINK_MAX_LENGTH } from '../../../labs/files';
+import { english } from '../../../i18n/index.ts';
+import type { LabFiles } from '../../../labs/texts.ts';
+import {
+  packText,
+  unpackText,
+  JSON_MAX_BYTES,
+  LINK_MAX_LENGTH,
+} from '../../../labs/files/index.ts';
 
 const KEY = '#lab=';
 

@@ -3,9 +3,9 @@
  * lab parser, whose errors the editor lists.
  */
 import { StreamLanguage } from '@codemirror/language';
-import { fenceAfter, type OpeningFence } from '../../../labs/format/fences';
-import { parseCheck, plainSentence } from '../../../labs/texts';
-import { isBlock, valueRanges } from '../../../labs/writing';
+import { fenceAfter, type OpeningFence } from '../../../labs/format/fences.ts';
+import { parseCheck, plainSentence } from '../../../labs/texts.ts';
+import { isBlock, valueRanges } from '../../../labs/writing.ts';
 
 /** The part of a lab that a line is in. */
 export interface Section {

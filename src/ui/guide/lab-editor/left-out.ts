@@ -2,7 +2,7 @@
  * The message about the files that a lab doesn't use. Opening a dropped lab reloads the page, so the tab
  * keeps them.
  */
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 
 const KEY = 'drydock.left-out';
 const LISTED_MAX = 10;

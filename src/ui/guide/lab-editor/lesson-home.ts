@@ -1,6 +1,6 @@
 /** The repository, branch and folder of a lesson that is read from GitHub. */
-import type { LessonHome } from '../../../labs/import';
-import { RAW_FILES } from './fetch-file';
+import type { LessonHome } from '../../../labs/import/index.ts';
+import { RAW_FILES } from './fetch-file.ts';
 
 /** `git clone -b` takes no commit, and the usual names need no flag. */
 const USUAL_REF = /^(HEAD|main|master|[\da-f]{40})$/;

@@ -1,7 +1,7 @@
 /** Detection of labs in a zip file or a git bundle, which may as well hold a library with a CHANGELOG.md. */
-import { importLab } from '../../../labs/import';
-import { readLab, type LabFiles } from '../../../labs/texts';
-import { labFolders, unpackTexts } from './unpack';
+import { importLab } from '../../../labs/import/index.ts';
+import { readLab, type LabFiles } from '../../../labs/texts.ts';
+import { labFolders, unpackTexts } from './unpack.ts';
 
 const MARKDOWN = /\.(md|markdown)$/i;
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { ClusterUpdate, SimulatedHost } from '../../../host';
-import type { Lab } from '../../../labs';
-import { PageMachines } from './page-machines';
+import type { ClusterUpdate, SimulatedHost } from '../../../host/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { PageMachines } from './page-machines.ts';
 
 afterEach(() => void vi.useRealTimers());
 

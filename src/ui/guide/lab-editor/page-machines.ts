@@ -1,13 +1,13 @@
 /** A separate cluster for verifying a lab. It runs at full speed in its own worker. */
-import { encodeUtf8 } from '../../../lib/base';
-import type { SimulatedHost } from '../../../host';
-import { createHost, type HostOptions } from '../../../host/create';
-import type { Lab, LabView } from '../../../labs';
-import type { LabCluster, LabTerminal } from '../../../labs/writing';
-import { versionNamed } from '../../../api/versions';
-import type { CommandTrace, RaisedNotice } from '../../../api';
-import type { LessonCluster } from '../../../labs/verdicts';
-import { snapshotsOnly } from '../../state/registry/site-snapshots';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import type { SimulatedHost } from '../../../host/index.ts';
+import { createHost, type HostOptions } from '../../../host/create.ts';
+import type { Lab, LabView } from '../../../labs/index.ts';
+import type { LabCluster, LabTerminal } from '../../../labs/writing.ts';
+import { versionNamed } from '../../../api/versions/index.ts';
+import type { CommandTrace, RaisedNotice } from '../../../api/index.ts';
+import type { LessonCluster } from '../../../labs/verdicts/index.ts';
+import { snapshotsOnly } from '../../state/registry/site-snapshots.ts';
 
 interface Line extends LabTerminal {
   text: string;

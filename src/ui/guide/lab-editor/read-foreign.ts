@@ -1,13 +1,13 @@
 /** The text and cluster settings of an external lab. This code can run before the page has a cluster. */
-import { language } from '../../../i18n';
-import type { Lab } from '../../../labs';
-import { importLab, isLesson } from '../../../labs/import';
-import { LAB_FILE, sortOutFiles, type LabFiles } from '../../../labs/texts';
-import { TERMS_FILE } from '../../../labs/variants/terms';
-import { fetchLab } from './fetch-lab';
-import { FetchedLesson } from './fetch-lesson';
-import { filesOfLink } from './lab-files';
-import { readLabOrDemo } from './read-text';
+import { language } from '../../../i18n/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { importLab, isLesson } from '../../../labs/import/index.ts';
+import { LAB_FILE, sortOutFiles, type LabFiles } from '../../../labs/texts.ts';
+import { TERMS_FILE } from '../../../labs/variants/terms.ts';
+import { fetchLab } from './fetch-lab.ts';
+import { FetchedLesson } from './fetch-lesson.ts';
+import { filesOfLink } from './lab-files.ts';
+import { readLabOrDemo } from './read-text.ts';
 
 /** The longest time that the page stays blank for a lab's server. After that, it starts and may have to reload. */
 const WAIT_MS = 1500;

@@ -1,7 +1,7 @@
 /** Reads a text that someone dropped or linked to, which may be a lab or a failure demo. */
-import type { Demo } from '../../../host';
-import type { Lab } from '../../../labs';
-import { readDemo, readLab, type LabFiles } from '../../../labs/texts';
+import type { Demo } from '../../../host/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { readDemo, readLab, type LabFiles } from '../../../labs/texts.ts';
 
 /** Throws the first error, for the user. */
 export function readLabOrDemo(

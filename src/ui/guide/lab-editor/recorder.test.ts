@@ -1,14 +1,14 @@
 import { afterAll, expect, test, vi } from 'vitest';
-import { host, simulated, startSession } from '../../state/cluster';
-import { syncState } from '../../state/cluster-waits';
-import { noteLine } from '../../state/command-store';
-import { endStep, record, stopRecording } from './recorder';
+import { host, simulated, startSession } from '../../state/cluster.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { noteLine } from '../../state/command-store.ts';
+import { endStep, record, stopRecording } from './recorder.ts';
 
 const page = vi.hoisted(() => ({ drawn: Promise.resolve() }));
 
-vi.mock(import('../../state/pace'), () => ({ afterDrawing: () => page.drawn }));
-vi.mock('../../state/page-store', () => ({ usePage: { getState: () => ({}) } }));
-vi.mock('../../state/shells', () => ({ frontShell: () => ({ node: 'node1', slot: 0 }) }));
+vi.mock(import('../../state/pace.ts'), () => ({ afterDrawing: () => page.drawn }));
+vi.mock('../../state/page-store.ts', () => ({ usePage: { getState: () => ({}) } }));
+vi.mock('../../state/shells.ts', () => ({ frontShell: () => ({ node: 'node1', slot: 0 }) }));
 
 afterAll(() => host().stop());
 

@@ -1,21 +1,21 @@
 /**
  * Records the user's commands and saved files as lab steps, and proposes checks from the resulting cluster state.
  */
-import { commandsOfScript } from '../../../linux/shell/syntax/script-commands';
+import { commandsOfScript } from '../../../linux/shell/syntax/script-commands.ts';
 import { create } from 'zustand';
-import { shellName } from '../../../labs';
-import { proposeChecks, type ClusterSnapshot } from '../../../labs/writing';
-import { onFileWritten } from '../../terminal/editor/machine-files';
-import { fillTokens } from '../../state/session';
-import { usePage } from '../../state/page-store';
-import { frontShell } from '../../state/shells';
+import { shellName } from '../../../labs/index.ts';
+import { proposeChecks, type ClusterSnapshot } from '../../../labs/writing.ts';
+import { onFileWritten } from '../../terminal/editor/machine-files.ts';
+import { fillTokens } from '../../state/session.ts';
+import { usePage } from '../../state/page-store.ts';
+import { frontShell } from '../../state/shells.ts';
 import {
   followLines,
   newestInput,
   useCommands,
   type CommandRecord,
-} from '../../state/command-store';
-import { takeSnapshot } from './snapshot';
+} from '../../state/command-store.ts';
+import { takeSnapshot } from './snapshot.ts';
 
 interface Recorder {
   readonly isOn: boolean;

@@ -1,8 +1,8 @@
 /**
  * The list of the labs that the site's owner has added (scripts/build/site-labs.ts). They open as external labs.
  */
-import { translated } from '../../../i18n';
-import { folded } from '../../../i18n/words';
+import { translated } from '../../../i18n/index.ts';
+import { folded } from '../../../i18n/words.ts';
 import { useEffect, useState } from 'react';
 import {
   CATALOG_FILE,
@@ -10,9 +10,9 @@ import {
   SITE_LABS,
   type LabLink,
   type ListTranslations,
-} from '../../../labs/texts';
-import { useLanguage } from '../../kit/language';
-import { fetchLab, type FetchedCollection } from './fetch-lab';
+} from '../../../labs/texts.ts';
+import { useLanguage } from '../../kit/language.ts';
+import { fetchLab, type FetchedCollection } from './fetch-lab.ts';
 
 let listing: Promise<FetchedCollection | undefined> | undefined;
 

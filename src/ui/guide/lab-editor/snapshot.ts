@@ -1,9 +1,9 @@
 /** The running cluster as the lab editor sees it, for suggested checks and for completion. */
-import type { ClusterSnapshot } from '../../../labs/writing';
-import { currentModel } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
-import { readJson } from '../../state/look';
-import { checkView } from '../../state/check-view';
+import type { ClusterSnapshot } from '../../../labs/writing.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { readJson } from '../../state/look.ts';
+import { checkView } from '../../state/check-view.ts';
 
 /** Each node costs a request, so the volumes of a large cluster's other nodes are left out. */
 const NODES_READ = 10;

@@ -1,6 +1,6 @@
 /** The lab editor's stored draft, and the earlier drafts that another text has replaced. */
 import { create } from 'zustand';
-import { ownKey } from '../../kit/own-storage';
+import { ownKey } from '../../kit/own-storage.ts';
 import STARTER from './starter.md?raw';
 
 const CURRENT = ownKey('drydock.draft');

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { labFolders, unpackTexts } from './unpack';
+import { labFolders, unpackTexts } from './unpack.ts';
 
 /** Long enough for git to store the second version as a delta. */
 const LONG = Array.from({ length: 400 }, (_, i) => `line ${i} of a text that stays\n`).join('');

@@ -1,10 +1,10 @@
 /** Extracts the text files of labs from a zip file or a git bundle. */
 import { unzipSync } from 'fflate';
 // Not labs/texts, which only Vite can load: `npm run labs` imports this file too.
-import { INDEX_FILE, isScenarioIndex, LAB_FILE, plainPath } from '../../../labs/markdown';
-import { decodeTextFile, isText } from '../../../labs/files';
-import { publishedPages } from '../../../labs/import';
-import { readBundle } from './git-bundle';
+import { INDEX_FILE, isScenarioIndex, LAB_FILE, plainPath } from '../../../labs/markdown.ts';
+import { decodeTextFile, isText } from '../../../labs/files/index.ts';
+import { publishedPages } from '../../../labs/import/index.ts';
+import { readBundle } from './git-bundle.ts';
 
 const FILE_MAX = 4 << 20;
 const FILES_MAX = 5000;

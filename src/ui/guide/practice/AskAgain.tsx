@@ -1,12 +1,12 @@
 /** A second try at the predictions that the learner got wrong. It changes no grade. */
 import { useState, type FormEvent } from 'react';
-import { t } from '../../../i18n';
-import { isRightGiven, labText, type GivenAnswer, type Lab } from '../../../labs';
-import { useLab } from '../../lab-state/lab-store';
-import { Choices } from '../questions/Choices';
-import { Prose } from '../text/Prose';
-import { Feedback, TypedAnswer } from '../questions/Question';
-import { missedPredictions, type Missed } from './missed';
+import { t } from '../../../i18n/index.ts';
+import { isRightGiven, labText, type GivenAnswer, type Lab } from '../../../labs/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { Choices } from '../questions/Choices.tsx';
+import { Prose } from '../text/Prose.tsx';
+import { Feedback, TypedAnswer } from '../questions/Question.tsx';
+import { missedPredictions, type Missed } from './missed.ts';
 import './practice.css';
 
 export function AskAgain({ lab }: { readonly lab: Lab }) {

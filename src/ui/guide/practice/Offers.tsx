@@ -1,10 +1,10 @@
 /** Offers to practice: today's tasks, and the task that ends a lab. */
-import { form, inContext, plural, t } from '../../../i18n';
-import { labText } from '../../../labs';
-import { readRecords, type LabRecords } from '../../lab-state/lab-records';
-import { currentMode } from '../../state/cluster';
-import { dueTasks, taskAfter } from './choose';
-import { taskUrl } from './links';
+import { form, inContext, plural, t } from '../../../i18n/index.ts';
+import { labText } from '../../../labs/index.ts';
+import { readRecords, type LabRecords } from '../../lab-state/lab-records.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { dueTasks, taskAfter } from './choose.ts';
+import { taskUrl } from './links.ts';
 import './practice.css';
 
 interface OfferProps {

@@ -1,6 +1,6 @@
 /** The introduction to a task of the placement round. */
-import { t } from '../../../i18n';
-import { PLACEMENT } from './links';
+import { t } from '../../../i18n/index.ts';
+import { PLACEMENT } from './links.ts';
 
 export function PlacementNote({ id }: { readonly id: string }) {
   const place = PLACEMENT.indexOf(id) + 1;

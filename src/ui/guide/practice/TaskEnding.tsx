@@ -1,21 +1,21 @@
 /** The end of a practice task: when it comes back, and what to do next. */
 import type { ReactNode } from 'react';
-import { form, plural, t } from '../../../i18n';
-import { isIncident, labText, type Lab } from '../../../labs';
-import { LAB_INDEX, labCard, type LabCard } from '../../../labs/built-in/catalog-index';
-import { EvictionWarning } from '../../kit/EvictionWarning';
-import { readRecords, type LabRecords } from '../../lab-state/lab-records';
-import { urlOption } from '../../lab-state/lab-store';
-import { setCatalog } from '../../state/page-store';
-import { openLab } from '../setup/open-lab';
-import { nextLab } from '../progress/next-lab';
-import { downloadProgress } from '../progress/progress-file';
-import { Prose } from '../text/Prose';
-import { UpNext } from '../progress/UpNext';
-import { dueTasks } from './choose';
-import { PLACEMENT, placementUrl, taskUrl } from './links';
-import { DueTasks, Offer } from './Offers';
-import { daysUntilDue, practiceIn } from './schedule';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { isIncident, labText, type Lab } from '../../../labs/index.ts';
+import { LAB_INDEX, labCard, type LabCard } from '../../../labs/built-in/catalog-index.ts';
+import { EvictionWarning } from '../../kit/EvictionWarning.tsx';
+import { readRecords, type LabRecords } from '../../lab-state/lab-records.ts';
+import { urlOption } from '../../lab-state/lab-store.ts';
+import { setCatalog } from '../../state/page-store.ts';
+import { openLab } from '../setup/open-lab.ts';
+import { nextLab } from '../progress/next-lab.ts';
+import { downloadProgress } from '../progress/progress-file.ts';
+import { Prose } from '../text/Prose.tsx';
+import { UpNext } from '../progress/UpNext.tsx';
+import { dueTasks } from './choose.ts';
+import { PLACEMENT, placementUrl, taskUrl } from './links.ts';
+import { DueTasks, Offer } from './Offers.tsx';
+import { daysUntilDue, practiceIn } from './schedule.ts';
 
 /** Safari deletes a site's data after this many days without a visit. */
 const EVICTION_DAYS = 7;

@@ -1,7 +1,7 @@
 /** The choice of practice tasks: those that are due, and the one that ends a lab. */
-import { labCard, PRACTICE_TASKS, type LabCard } from '../../../labs/built-in/catalog-index';
-import type { LabRecords } from '../../lab-state/lab-records';
-import { dayOf, dueDay, FIRST_GAP, practiceIn } from './schedule';
+import { labCard, PRACTICE_TASKS, type LabCard } from '../../../labs/built-in/catalog-index.ts';
+import type { LabRecords } from '../../lab-state/lab-records.ts';
+import { dayOf, dueDay, FIRST_GAP, practiceIn } from './schedule.ts';
 
 const TASKS_A_DAY = 5;
 

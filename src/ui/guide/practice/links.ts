@@ -1,8 +1,8 @@
 /** Links to practice tasks, and the tasks of the placement round. */
-import { LAB_CATALOG } from '../../../labs';
-import type { LabRecords } from '../../lab-state/lab-records';
-import { hasBackend } from '../../state/mode';
-import { practiceIn } from './schedule';
+import { LAB_CATALOG } from '../../../labs/index.ts';
+import type { LabRecords } from '../../lab-state/lab-records.ts';
+import { hasBackend } from '../../state/mode.ts';
+import { practiceIn } from './schedule.ts';
 
 /** From easy to hard. The round ends at the first task that needs help. */
 export const PLACEMENT = [

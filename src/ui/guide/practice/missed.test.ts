@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { goToStep, type LabProgress } from '../../../labs';
-import { parseLab } from '../../../labs/texts';
-import { missedPredictions } from './missed';
+import { goToStep, type LabProgress } from '../../../labs/index.ts';
+import { parseLab } from '../../../labs/texts.ts';
+import { missedPredictions } from './missed.ts';
 
 const stepOf = (title: string, lines: string) =>
   `## ${title}\n~~~predict\nWhich?\n${lines}\nexpect: leader\n~~~\n~~~run node1\ndocker ps\n~~~\n`;

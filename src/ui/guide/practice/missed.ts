@@ -6,7 +6,7 @@ import {
   type LabProgress,
   type LabQuestion,
   type LabStep,
-} from '../../../labs';
+} from '../../../labs/index.ts';
 
 export interface Missed {
   readonly step: LabStep;

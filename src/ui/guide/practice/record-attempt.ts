@@ -1,8 +1,8 @@
 /** Records how a practice task went: at the first help, or when it is solved without any. */
-import { isPractice } from '../../../labs';
-import { noteLab, readRecords } from '../../lab-state/lab-records';
-import { isResolved, urlOption, type LabState } from '../../lab-state/lab-store';
-import { afterAttempt, practiceIn } from './schedule';
+import { isPractice } from '../../../labs/index.ts';
+import { noteLab, readRecords } from '../../lab-state/lab-records.ts';
+import { isResolved, urlOption, type LabState } from '../../lab-state/lab-store.ts';
+import { afterAttempt, practiceIn } from './schedule.ts';
 
 const isAided = ({ isHinted, assisted }: LabState) => isHinted || assisted.length > 0;
 const isDecided = (state: LabState) => isAided(state) || isResolved(state);

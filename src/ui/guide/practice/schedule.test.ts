@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { LAB_INDEX, labCard } from '../../../labs/built-in/catalog-index';
-import type { LabRecord, LabRecords, PracticeRecord } from '../../lab-state/lab-records';
-import { dueTasks, taskAfter } from './choose';
-import { PLACEMENT } from './links';
-import { afterAttempt, dayOf, dueDay } from './schedule';
+import { LAB_INDEX, labCard } from '../../../labs/built-in/catalog-index.ts';
+import type { LabRecord, LabRecords, PracticeRecord } from '../../lab-state/lab-records.ts';
+import { dueTasks, taskAfter } from './choose.ts';
+import { PLACEMENT } from './links.ts';
+import { afterAttempt, dayOf, dueDay } from './schedule.ts';
 
 const day = (number: number, hour = 12) => new Date(2027, 0, 1 + number, hour).getTime();
 const DONE: LabRecord = { step: 1, title: '', steps: 1, isDone: true, touched: day(0) };

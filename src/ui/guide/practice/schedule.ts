@@ -1,5 +1,5 @@
 /** The practice schedule of one skill (docs/practice.md). It counts calendar days in the browser's time zone. */
-import type { PracticeRecord } from '../../lab-state/lab-records';
+import type { PracticeRecord } from '../../lab-state/lab-records.ts';
 
 /** The days until a task comes back, by level. */
 const GAPS = [1, 7, 30, 90];

@@ -1,7 +1,7 @@
 /** The end of a lab: what the learner built, the next lab, and the recap. */
 import { ArrowRight } from 'lucide-react';
 import { useEffect } from 'react';
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import {
   isExperimentOnly,
   isIncident,
@@ -9,27 +9,27 @@ import {
   isThrough,
   SEQUELS,
   type Lab,
-} from '../../../labs';
-import { labCard } from '../../../labs/built-in/catalog-index';
-import type { ClusterModel } from '../../../model';
-import { currentModel } from '../../state/cluster-store';
-import { builtRows } from './built';
-import { Picture } from '../challenge/Picture';
-import { challengeAfter, nextLab } from './next-lab';
-import { ExperimentCard } from '../text/ExperimentCard';
-import { GoOnCall } from '../incident/GoOnCall';
-import { ReplayCause } from '../incident/ReplayCause';
-import { setCatalog, setDesk, writeLab } from '../../state/page-store';
-import { readRecords } from '../../lab-state/lab-records';
-import { startOver } from '../setup/open-lab';
-import { isAssigned, urlOption, useLab } from '../../lab-state/lab-store';
-import { Onward } from './Onward';
-import { AskAgain } from '../practice/AskAgain';
-import { ClosingTask } from '../practice/Offers';
-import { TaskEnding } from '../practice/TaskEnding';
-import { rememberRealLab } from '../real-mode/last-lab';
-import { Prose } from '../text/Prose';
-import { UpNext } from './UpNext';
+} from '../../../labs/index.ts';
+import { labCard } from '../../../labs/built-in/catalog-index.ts';
+import type { ClusterModel } from '../../../model/index.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { builtRows } from './built.ts';
+import { Picture } from '../challenge/Picture.tsx';
+import { challengeAfter, nextLab } from './next-lab.ts';
+import { ExperimentCard } from '../text/ExperimentCard.tsx';
+import { GoOnCall } from '../incident/GoOnCall.tsx';
+import { ReplayCause } from '../incident/ReplayCause.tsx';
+import { setCatalog, setDesk, writeLab } from '../../state/page-store.ts';
+import { readRecords } from '../../lab-state/lab-records.ts';
+import { startOver } from '../setup/open-lab.ts';
+import { isAssigned, urlOption, useLab } from '../../lab-state/lab-store.ts';
+import { Onward } from './Onward.tsx';
+import { AskAgain } from '../practice/AskAgain.tsx';
+import { ClosingTask } from '../practice/Offers.tsx';
+import { TaskEnding } from '../practice/TaskEnding.tsx';
+import { rememberRealLab } from '../real-mode/last-lab.ts';
+import { Prose } from '../text/Prose.tsx';
+import { UpNext } from './UpNext.tsx';
 
 interface Props {
   readonly lab: Lab;

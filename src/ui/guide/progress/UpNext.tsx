@@ -1,11 +1,11 @@
 /** The button that opens the next lab. */
 import { ArrowRight } from 'lucide-react';
-import { t } from '../../../i18n';
-import { labText } from '../../../labs';
-import type { LabCard } from '../../../labs/built-in/catalog-index';
-import { hasSavedRun, openLab } from '../setup/open-lab';
-import { formatMinutes } from './next-lab';
-import { Onward } from './Onward';
+import { t } from '../../../i18n/index.ts';
+import { labText } from '../../../labs/index.ts';
+import type { LabCard } from '../../../labs/built-in/catalog-index.ts';
+import { hasSavedRun, openLab } from '../setup/open-lab.ts';
+import { formatMinutes } from './next-lab.ts';
+import { Onward } from './Onward.tsx';
 
 interface Props {
   readonly heading: string;

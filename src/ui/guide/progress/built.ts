@@ -1,6 +1,11 @@
 /** What the learner has built, as the rows of a diagram. */
-import type { PictureBox } from '../../../labs';
-import { activeRole, type ClusterModel, type ContainerFacts, type NodeFacts } from '../../../model';
+import type { PictureBox } from '../../../labs/index.ts';
+import {
+  activeRole,
+  type ClusterModel,
+  type ContainerFacts,
+  type NodeFacts,
+} from '../../../model/index.ts';
 
 const MAX_ROWS = 3;
 const MAX_TASKS = 6;

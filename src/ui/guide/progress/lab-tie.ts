@@ -2,10 +2,10 @@
  * The tie between the open lab and the page's run. The learner's first input makes it: a key, a file, a fault, an
  * answer or a step forward. A lab's setup doesn't, so a mere look at a lab never displaces its saved run.
  */
-import type { RunPart } from '../../../host';
-import { isThrough, openingStep } from '../../../labs';
-import { noteLab, readRecords } from '../../lab-state/lab-records';
-import { labInAddress, runOfLab, tieLab, type LabKey } from '../../lab-state/lab-runs';
+import type { RunPart } from '../../../host/index.ts';
+import { isThrough, openingStep } from '../../../labs/index.ts';
+import { noteLab, readRecords } from '../../lab-state/lab-records.ts';
+import { labInAddress, runOfLab, tieLab, type LabKey } from '../../lab-state/lab-runs.ts';
 import {
   foreignId,
   hasNoLab,
@@ -16,11 +16,11 @@ import {
   urlOption,
   useLab,
   type LabState,
-} from '../../lab-state/lab-store';
-import { currentMode, host, hostStarted } from '../../state/cluster';
-import { saveUnusedRun } from '../../state/run/change-run';
-import { isWork } from '../../state/run/is-work';
-import { isFreshTab, tabRun, type TabRun } from '../../state/run/tab-run';
+} from '../../lab-state/lab-store.ts';
+import { currentMode, host, hostStarted } from '../../state/cluster.ts';
+import { saveUnusedRun } from '../../state/run/change-run.ts';
+import { isWork } from '../../state/run/is-work.ts';
+import { isFreshTab, tabRun, type TabRun } from '../../state/run/tab-run.ts';
 
 type Input = RunPart['run']['inputs'][number];
 
@@ -117,7 +117,7 @@ export function followSavedRun({ id, nodes }: TabRun): void {
 /** Stores the furthest step. Going back doesn't lower it, but starting over or repeating a finished lab does. */
 async function noteProgress({ lab, reached, done }: LabState): Promise<void> {
   // Already loaded, with the lab's text.
-  const { stepToResume } = await import('../../../labs/texts');
+  const { stepToResume } = await import('../../../labs/texts.ts');
   const { id, steps } = lab;
   const record = readRecords()[id];
   const furthest = id === startedOver ? 0 : stepToResume(lab, record);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { LAB_INDEX, LAB_PATHS } from '../../../labs/built-in/catalog-index';
-import type { LabRecord } from '../../lab-state/lab-records';
-import { challengeAfter, formatMinutes, leftLab, nextLab } from './next-lab';
+import { LAB_INDEX, LAB_PATHS } from '../../../labs/built-in/catalog-index.ts';
+import type { LabRecord } from '../../lab-state/lab-records.ts';
+import { challengeAfter, formatMinutes, leftLab, nextLab } from './next-lab.ts';
 
 const record = (touched: number, change: Partial<LabRecord> = {}): LabRecord => ({
   step: 1,

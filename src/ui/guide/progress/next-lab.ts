@@ -1,7 +1,7 @@
 /** Suggestions for the lab to continue and the lab to start next, based on progress. */
-import { t } from '../../../i18n';
-import { LAB_INDEX, type LabCard } from '../../../labs/built-in/catalog-index';
-import type { LabRecord, LabRecords } from '../../lab-state/lab-records';
+import { t } from '../../../i18n/index.ts';
+import { LAB_INDEX, type LabCard } from '../../../labs/built-in/catalog-index.ts';
+import type { LabRecord, LabRecords } from '../../lab-state/lab-records.ts';
 
 export type LabStatus = 'open' | 'begun' | 'done';
 

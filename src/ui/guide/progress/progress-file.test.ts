@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { EDITION, LAB_CATALOG } from '../../../labs';
-import { fc } from '../../../testing/properties';
-import { readRecords } from '../../lab-state/lab-records';
-import { statusOf } from './next-lab';
-import { exportProgress, importProgress } from './progress-file';
+import { EDITION, LAB_CATALOG } from '../../../labs/index.ts';
+import { fc } from '../../../testing/properties.ts';
+import { readRecords } from '../../lab-state/lab-records.ts';
+import { statusOf } from './next-lab.ts';
+import { exportProgress, importProgress } from './progress-file.ts';
 
 const fileOf = (name: string) => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8');
 const GOLDEN = fileOf('progress-v2.json');

@@ -1,18 +1,18 @@
 /** The file that carries lab progress to another browser (docs/file-formats.md). */
-import { form, plural, t } from '../../../i18n';
-import { EDITION } from '../../../labs';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { EDITION } from '../../../labs/index.ts';
 import {
   inCurrentEdition,
   readRecords,
   writeRecords,
   type LabRecord,
   type LabRecords,
-} from '../../lab-state/lab-records';
-import { download } from '../../kit/download';
-import { isPracticeRecord, practiceIn } from '../practice/schedule';
-import { readTextFile } from '../../../labs/files';
-import { labCard } from '../../../labs/built-in/catalog-index';
-import { storedStep } from '../../../labs/progress/released-steps';
+} from '../../lab-state/lab-records.ts';
+import { download } from '../../kit/download.ts';
+import { isPracticeRecord, practiceIn } from '../practice/schedule.ts';
+import { readTextFile } from '../../../labs/files/index.ts';
+import { labCard } from '../../../labs/built-in/catalog-index.ts';
+import { storedStep } from '../../../labs/progress/released-steps.ts';
 
 const FORMAT = 'drydock-lab-progress';
 /** Version 2 has no practice. Version 1 also counts the steps of the labs' first edition. */

@@ -1,17 +1,17 @@
 /** A lab step that is a puzzle. The winning moves are the answer to its question. */
 import { useEffect, type ReactNode } from 'react';
-import { puzzleIn } from '../../../labs';
-import { termsIn } from '../../../labs/variants/terms';
-import { formatMoves, puzzleNamed } from '../../../sim/experiments/puzzles';
-import { showHint } from '../steps/Hints';
-import { ForeignNote } from '../setup/ForeignNote';
-import { Steps } from '../steps/Steps';
-import { moveStep } from '../steps/move-step';
-import { Prose } from '../text/Prose';
-import { useHelp } from '../../lab-state/allowed-help';
-import { answerQuestion, useLab } from '../../lab-state/lab-store';
-import { Player } from './Player';
-import { usePlay } from './use-play';
+import { puzzleIn } from '../../../labs/index.ts';
+import { termsIn } from '../../../labs/variants/terms.ts';
+import { formatMoves, puzzleNamed } from '../../../sim/experiments/puzzles/index.ts';
+import { showHint } from '../steps/Hints.tsx';
+import { ForeignNote } from '../setup/ForeignNote.tsx';
+import { Steps } from '../steps/Steps.tsx';
+import { moveStep } from '../steps/move-step.ts';
+import { Prose } from '../text/Prose.tsx';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { answerQuestion, useLab } from '../../lab-state/lab-store.ts';
+import { Player } from './Player.tsx';
+import { usePlay } from './use-play.ts';
 
 interface Props {
   /** Shown above the lab's steps. */

@@ -1,9 +1,9 @@
 /** The end of a game: the score, and the debrief with the rule on. */
 import { useEffect, useRef } from 'react';
-import { form, plural, t } from '../../../i18n';
-import { debriefText, endingText, puzzleWords } from '../../../model/puzzles';
-import { useIsPhone } from '../../kit/use-is-phone';
-import type { Play } from './use-play';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { debriefText, endingText, puzzleWords } from '../../../model/puzzles/index.ts';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
+import type { Play } from './use-play.ts';
 
 export const solvedText = (count: number): string =>
   plural(count, form`Solved in ${count} move`, form`Solved in ${count} moves`);

@@ -1,13 +1,13 @@
 /** A puzzle's column and board. The puzzle page, labs, embeds and the stage all show this. */
 import { useEffect, useRef, type ReactNode } from 'react';
-import { t } from '../../../i18n';
-import { errorText, goalText, puzzleWords, stepText } from '../../../model/puzzles';
-import { fewestMoves } from '../../../sim/experiments/puzzles';
-import { CheckLine } from '../checks/CheckLine';
-import { scrollWithin } from '../steps/scroll-within';
-import { Outcome } from './Outcome';
-import { PuzzleBoard } from './PuzzleBoard';
-import type { Play } from './use-play';
+import { t } from '../../../i18n/index.ts';
+import { errorText, goalText, puzzleWords, stepText } from '../../../model/puzzles/index.ts';
+import { fewestMoves } from '../../../sim/experiments/puzzles/index.ts';
+import { CheckLine } from '../checks/CheckLine.tsx';
+import { scrollWithin } from '../steps/scroll-within.ts';
+import { Outcome } from './Outcome.tsx';
+import { PuzzleBoard } from './PuzzleBoard.tsx';
+import type { Play } from './use-play.ts';
 import '../guide.css';
 import '../steps/step-actions.css';
 import './puzzle.css';

@@ -1,6 +1,6 @@
 /** A puzzle's position on the Raft or gossip drawing, below a line about the last move or the hint. */
 import { useEffect, useRef } from 'react';
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import {
   endingText,
   hintText,
@@ -8,11 +8,11 @@ import {
   positionWords,
   seriesWords,
   stepText,
-} from '../../../model/puzzles';
-import type { Move } from '../../../sim/experiments/puzzles';
-import { GossipBoard } from '../../views/board/GossipBoard';
-import { RaftBoard } from '../../views/board/RaftBoard';
-import type { Play } from './use-play';
+} from '../../../model/puzzles/index.ts';
+import type { Move } from '../../../sim/experiments/puzzles/index.ts';
+import { GossipBoard } from '../../views/board/GossipBoard.tsx';
+import { RaftBoard } from '../../views/board/RaftBoard.tsx';
+import type { Play } from './use-play.ts';
 
 function statusOf({ puzzle, game, hint, review, replayed }: Play): [tone: string, text: string] {
   if (replayed !== undefined) {

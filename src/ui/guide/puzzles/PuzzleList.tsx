@@ -1,12 +1,12 @@
 /** The puzzles as links, series by series, with the solved ones marked. */
 import { CircleCheck } from 'lucide-react';
-import { form, plural, t } from '../../../i18n';
-import { SERIES } from '../../../labs/built-in/puzzle-labs';
-import { puzzleWords, seriesWords } from '../../../model/puzzles';
-import { fewestMoves, type Puzzle } from '../../../sim/experiments/puzzles/catalog';
-import type { LabRecords } from '../../lab-state/lab-records';
-import { bestOf, puzzleUrl } from './links';
-import { solvedText } from './Outcome';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { SERIES } from '../../../labs/built-in/puzzle-labs.ts';
+import { puzzleWords, seriesWords } from '../../../model/puzzles/index.ts';
+import { fewestMoves, type Puzzle } from '../../../sim/experiments/puzzles/catalog.ts';
+import type { LabRecords } from '../../lab-state/lab-records.ts';
+import { bestOf, puzzleUrl } from './links.ts';
+import { solvedText } from './Outcome.tsx';
 import './puzzle-list.css';
 
 interface Props {

@@ -1,6 +1,6 @@
 /** The search for a hint, in a worker that starts on first use. */
 import { wrap } from 'comlink';
-import type { hint, Hint, Puzzle } from '../../../sim/experiments/puzzles';
+import type { hint, Hint, Puzzle } from '../../../sim/experiments/puzzles/index.ts';
 
 function start() {
   const worker = new Worker(new URL('../../../../workers/hints.ts', import.meta.url), {

@@ -1,7 +1,7 @@
 /** The addresses of puzzles, and their entries in the stored lab progress. */
-import { t } from '../../../i18n';
-import type { Puzzle } from '../../../sim/experiments/puzzles/catalog';
-import { noteLab, readRecords, type LabRecords } from '../../lab-state/lab-records';
+import { t } from '../../../i18n/index.ts';
+import type { Puzzle } from '../../../sim/experiments/puzzles/catalog.ts';
+import { noteLab, readRecords, type LabRecords } from '../../lab-state/lab-records.ts';
 
 export const puzzleUrl = ({ name }: Puzzle, moves = ''): string =>
   `?${new URLSearchParams({ puzzle: name, ...(moves !== '' && { moves }) })}`;

@@ -8,8 +8,8 @@ import {
   type Hint,
   type Move,
   type Puzzle,
-} from '../../../sim/experiments/puzzles';
-import { findHint } from './find-hint';
+} from '../../../sim/experiments/puzzles/index.ts';
+import { findHint } from './find-hint.ts';
 
 const REPLAY_MOVE_MS = 1100;
 

@@ -1,9 +1,9 @@
 /** The choices of a question. Picking one doesn't submit it, so the arrow keys can move through them. */
 import { Check, X } from 'lucide-react';
 import { useId } from 'react';
-import { t } from '../../../i18n';
-import type { GivenAnswer, LabQuestion } from '../../../labs';
-import { Prose } from '../text/Prose';
+import { t } from '../../../i18n/index.ts';
+import type { GivenAnswer, LabQuestion } from '../../../labs/index.ts';
+import { Prose } from '../text/Prose.tsx';
 
 interface Props {
   readonly question: LabQuestion;

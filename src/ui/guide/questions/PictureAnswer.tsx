@@ -1,11 +1,11 @@
 /** The answer to a question on the picture. The same objects are radio buttons, for keyboards and other views. */
 import { Check, X } from 'lucide-react';
 import { useEffect, useId, useMemo } from 'react';
-import { t } from '../../../i18n';
-import type { ClickTarget } from '../../../labs';
-import type { ClusterModel } from '../../../model';
-import { useModel } from '../../state/cluster-store';
-import { markPicture, onPick, type PickMark } from '../../views/focus/pick';
+import { t } from '../../../i18n/index.ts';
+import type { ClickTarget } from '../../../labs/index.ts';
+import type { ClusterModel } from '../../../model/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { markPicture, onPick, type PickMark } from '../../views/focus/pick.ts';
 
 interface Props {
   readonly target: ClickTarget;

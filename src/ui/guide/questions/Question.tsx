@@ -3,8 +3,8 @@
  * can be tried again. A prediction is final, and gets its verdict once the cluster has shown the outcome.
  */
 import { useEffect, useRef, useState, type FormEvent } from 'react';
-import { rich } from '../../kit/language';
-import { localized, t, language } from '../../../i18n';
+import { rich } from '../../kit/language.ts';
+import { localized, t, language } from '../../../i18n/index.ts';
 import {
   ANSWER_MAX,
   isRightGiven,
@@ -15,20 +15,20 @@ import {
   type LabQuestion,
   type LabStep,
   type PredictionState,
-} from '../../../labs';
-import { lazyPart } from '../../errors/lazy-part';
-import { useCluster } from '../../state/cluster-store';
-import { mayRun } from '../real-mode/allowed-scripts';
-import { Choices } from './Choices';
-import { tryScript } from '../checks/hidden-shell';
-import { answerQuestion, useLab } from '../../lab-state/lab-store';
-import { Prose } from '../text/Prose';
+} from '../../../labs/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import { mayRun } from '../real-mode/allowed-scripts.ts';
+import { Choices } from './Choices.tsx';
+import { tryScript } from '../checks/hidden-shell.ts';
+import { answerQuestion, useLab } from '../../lab-state/lab-store.ts';
+import { Prose } from '../text/Prose.tsx';
 import './question.css';
-import { scrollWithin } from '../steps/scroll-within';
+import { scrollWithin } from '../steps/scroll-within.ts';
 
 // It needs the catalog's index, which is too large to load with every lab.
-const ReviewLink = lazyPart(() => import('./ReviewLink').then((m) => m.ReviewLink));
-const PictureAnswer = lazyPart(() => import('./PictureAnswer').then((m) => m.PictureAnswer));
+const ReviewLink = lazyPart(() => import('./ReviewLink.tsx').then((m) => m.ReviewLink));
+const PictureAnswer = lazyPart(() => import('./PictureAnswer.tsx').then((m) => m.PictureAnswer));
 
 interface Props {
   readonly step: LabStep;

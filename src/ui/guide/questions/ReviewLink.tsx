@@ -1,9 +1,9 @@
 /** The link from a wrong answer to the step that teaches the point. */
-import { labText } from '../../../labs';
-import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
-import type { LabQuestion } from '../../../labs';
-import { labCard } from '../../../labs/built-in/catalog-index';
+import { labText } from '../../../labs/index.ts';
+import { rich } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
+import type { LabQuestion } from '../../../labs/index.ts';
+import { labCard } from '../../../labs/built-in/catalog-index.ts';
 
 /** Opens a new tab, so that the quiz and its answers stay as they are. */
 export function ReviewLink({ lab, step }: NonNullable<LabQuestion['see']>) {

@@ -1,11 +1,11 @@
 /** An open question: a field that saves as the learner types and, on request, the author's sample answer. */
 import { useEffect, useId, useRef } from 'react';
-import { formatNumber, localized, t } from '../../../i18n';
-import { ANSWER_MAX, type OpenQuestion } from '../../../labs';
-import { DRAFT, isAssigned, noteWritten, useLab } from '../../lab-state/lab-store';
-import { ownPlace, useWritten, type AnswerPlace } from '../../lab-state/written-store';
-import { scrollWithin } from '../steps/scroll-within';
-import { Prose } from '../text/Prose';
+import { formatNumber, localized, t } from '../../../i18n/index.ts';
+import { ANSWER_MAX, type OpenQuestion } from '../../../labs/index.ts';
+import { DRAFT, isAssigned, noteWritten, useLab } from '../../lab-state/lab-store.ts';
+import { ownPlace, useWritten, type AnswerPlace } from '../../lab-state/written-store.ts';
+import { scrollWithin } from '../steps/scroll-within.ts';
+import { Prose } from '../text/Prose.tsx';
 import './question.css';
 import './written-answer.css';
 

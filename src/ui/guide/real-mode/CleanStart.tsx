@@ -1,15 +1,15 @@
 /** Real mode's offer to start a lab on clean nodes. The lab's setup, in `children`, waits for the answer. */
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { t, translated } from '../../../i18n';
-import type { Lab } from '../../../labs';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { rich } from '../../kit/language';
-import { noteLab } from '../../lab-state/lab-records';
-import { announce, saveMyFiles } from '../../terminal/editor/downloads';
-import { DRAFT, useLab } from '../../lab-state/lab-store';
-import { useCluster, currentModel } from '../../state/cluster-store';
-import { canResetNodes, keepNodes, useNodeChoice } from './kept-nodes';
-import { reloadFresh } from '../setup/open-lab';
+import { t, translated } from '../../../i18n/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { rich } from '../../kit/language.ts';
+import { noteLab } from '../../lab-state/lab-records.ts';
+import { announce, saveMyFiles } from '../../terminal/editor/downloads.ts';
+import { DRAFT, useLab } from '../../lab-state/lab-store.ts';
+import { useCluster, currentModel } from '../../state/cluster-store.ts';
+import { canResetNodes, keepNodes, useNodeChoice } from './kept-nodes.ts';
+import { reloadFresh } from '../setup/open-lab.ts';
 
 /** Real mode plays a lab for a large swarm on this many nodes. */
 const FEW_NODES = 3;

@@ -1,9 +1,9 @@
 /** A notice in real mode that names the lab step that can't be done on real engines, and why. */
-import { labText } from '../../../labs';
-import { t, translated } from '../../../i18n';
-import { realLimit } from '../../../labs/built-in/real-limits';
-import { changeMode } from '../../state/mode';
-import { useLab } from '../../lab-state/lab-store';
+import { labText } from '../../../labs/index.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { realLimit } from '../../../labs/built-in/real-limits.ts';
+import { changeMode } from '../../state/mode.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
 
 export function RealLimit() {
   const { lab, progress, isForeign } = useLab();

@@ -1,10 +1,10 @@
 /** A notice in real mode that a step's check scripts run on the nodes themselves, not on a copy. */
-import { t } from '../../../i18n';
-import { isIncident, type LabStep } from '../../../labs';
-import { currentMode } from '../../state/cluster';
-import { allow, mayRun, useAllowed } from './allowed-scripts';
-import { refresh } from '../checks/lab-checks';
-import { useLab } from '../../lab-state/lab-store';
+import { t } from '../../../i18n/index.ts';
+import { isIncident, type LabStep } from '../../../labs/index.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { allow, mayRun, useAllowed } from './allowed-scripts.ts';
+import { refresh } from '../checks/lab-checks.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
 
 export function RealScripts({ step }: { readonly step: LabStep }) {
   useAllowed();

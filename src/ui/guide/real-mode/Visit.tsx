@@ -2,13 +2,13 @@
  * Replaces the guide when the page is attached to an existing swarm. It suggests commands and lists disabled
  * features.
  */
-import { rich } from '../../kit/language';
-import { localized, t } from '../../../i18n';
-import { host } from '../../state/cluster';
-import { useModel, useCluster } from '../../state/cluster-store';
-import { changeMode } from '../../state/mode';
-import { leaderName } from '../../state/session';
-import { CommandBlock } from '../text/CommandBlock';
+import { rich } from '../../kit/language.ts';
+import { localized, t } from '../../../i18n/index.ts';
+import { host } from '../../state/cluster.ts';
+import { useModel, useCluster } from '../../state/cluster-store.ts';
+import { changeMode } from '../../state/mode.ts';
+import { leaderName } from '../../state/session.ts';
+import { CommandBlock } from '../text/CommandBlock.tsx';
 
 const QUESTIONS = localized(
   () =>

@@ -1,7 +1,7 @@
 /** Approval of an external lab's scripts. They run on real nodes only after the user allows them. */
 import { create } from 'zustand';
-import { scriptKey, type LabScript } from '../../../labs';
-import { currentMode } from '../../state/cluster';
+import { scriptKey, type LabScript } from '../../../labs/index.ts';
+import { currentMode } from '../../state/cluster.ts';
 
 /** By `scriptKey`. */
 export const useAllowed = create<ReadonlySet<string>>(() => new Set());

@@ -1,7 +1,7 @@
 /** The student's choice between the present real nodes and clean ones, for the open lab. */
 import { create } from 'zustand';
-import { currentMode, host } from '../../state/cluster';
-import { setGuide } from '../../state/page-store';
+import { currentMode, host } from '../../state/cluster.ts';
+import { setGuide } from '../../state/page-store.ts';
 
 /** `wanted`: the student has asked for the question, wherever the lab is. */
 export const useNodeChoice = create<'open' | 'kept' | 'wanted'>(() => 'open');

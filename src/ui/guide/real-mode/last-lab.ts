@@ -1,7 +1,7 @@
 /** The lab that a class's link opens. Real nodes have no saved run to bring it back. */
-import { ownKey } from '../../kit/own-storage';
-import { LAST_LAB, store, stored } from '../../lab-state/lab-records';
-import { canResetNodes } from './kept-nodes';
+import { ownKey } from '../../kit/own-storage.ts';
+import { LAST_LAB, store, stored } from '../../lab-state/lab-records.ts';
+import { canResetNodes } from './kept-nodes.ts';
 
 const VARIATION = ownKey('drydock.variation');
 

@@ -1,16 +1,16 @@
 /** The screen of a step in which the learner writes a program: its editor, its speed and its chart. */
-import type { LabShow } from '../../../labs';
-import { SECOND_US } from '../../../lib/base';
-import { isNarrow } from '../../kit/use-is-phone';
-import { useLab } from '../../lab-state/lab-store';
-import { host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { useCommands, type CommandRecord } from '../../state/command-store';
-import { canType } from '../../state/page-keys';
-import { hideEditor, openFile } from '../../terminal/editor/editor-store';
-import { directEditor } from '../../terminal/editor/step-file';
-import { recordReplicas } from '../../views/traffic/replica-history';
-import { watchDeploys } from '../break-it/watch-deploys';
+import type { LabShow } from '../../../labs/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { isNarrow } from '../../kit/use-is-phone.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useCommands, type CommandRecord } from '../../state/command-store.ts';
+import { canType } from '../../state/page-keys.ts';
+import { hideEditor, openFile } from '../../terminal/editor/editor-store.ts';
+import { directEditor } from '../../terminal/editor/step-file.ts';
+import { recordReplicas } from '../../views/traffic/replica-history.ts';
+import { watchDeploys } from '../break-it/watch-deploys.ts';
 
 /** Returns a function that ends the step's direction. */
 export function directCoding({ edit, deploy, speed, chart }: LabShow): () => void {

@@ -1,7 +1,7 @@
 /** Applies a step's view, split and highlights to the page. */
 import { useEffect } from 'react';
-import type { Lab, LabStep } from '../../../labs';
-import { setOpenNode, uncoverPicture } from '../../state/page-store';
+import type { Lab, LabStep } from '../../../labs/index.ts';
+import { setOpenNode, uncoverPicture } from '../../state/page-store.ts';
 import {
   drawChart,
   drawTopics,
@@ -11,16 +11,16 @@ import {
   offerOnly,
   releaseScreen,
   useScreen,
-} from '../../state/screen-store';
-import { lookAtNode } from '../../views/layers/layers-store';
-import { openView, VIEW_LINKS } from '../../views/links';
-import { chooseContainer, showTab } from '../../views/processes/chosen';
-import { useDrawnGoals } from './drawn-goals';
-import { useDrawnPage } from './drawn-page';
-import { stepScreen, stepTopics } from './lab-screen';
-import { nodeToOpen, stepOffer } from './step-offer';
-import { useStepRoom } from './step-room';
-import { DRAFT, isBusy, useLab } from '../../lab-state/lab-store';
+} from '../../state/screen-store.ts';
+import { lookAtNode } from '../../views/layers/layers-store.ts';
+import { openView, VIEW_LINKS } from '../../views/links.ts';
+import { chooseContainer, showTab } from '../../views/processes/chosen.ts';
+import { useDrawnGoals } from './drawn-goals.ts';
+import { useDrawnPage } from './drawn-page.ts';
+import { stepScreen, stepTopics } from './lab-screen.ts';
+import { nodeToOpen, stepOffer } from './step-offer.ts';
+import { useStepRoom } from './step-room.ts';
+import { DRAFT, isBusy, useLab } from '../../lab-state/lab-store.ts';
 
 /** Directs the screen once per step, so that the learner's own changes last until the next one. */
 export function directScreen(lab: Lab, step: LabStep): void {
@@ -80,7 +80,7 @@ function useCodingScreen(lab: Lab, step: LabStep | undefined): void {
   const show = lab.id === DRAFT ? undefined : step?.show;
   useEffect(() => {
     if (!isReady || !(show?.edit ?? show?.speed ?? show?.chart)) return undefined;
-    const directing = import('./coding-screen').then((m) => m.directCoding(show));
+    const directing = import('./coding-screen.ts').then((m) => m.directCoding(show));
     return () => void directing.then((stop) => stop());
   }, [show, isReady]);
 }

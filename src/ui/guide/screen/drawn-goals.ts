@@ -1,9 +1,9 @@
 /** Hands the unmet goals that the guide shows to the picture. */
 import { useEffect } from 'react';
-import { goalObjects, type GoalObject } from '../../../labs';
-import { isSettingUp, useLab } from '../../lab-state/lab-store';
-import { drawGoals, useScreen } from '../../state/screen-store';
-import { useShownGoals } from '../checks/goal-store';
+import { goalObjects, type GoalObject } from '../../../labs/index.ts';
+import { isSettingUp, useLab } from '../../lab-state/lab-store.ts';
+import { drawGoals, useScreen } from '../../state/screen-store.ts';
+import { useShownGoals } from '../checks/goal-store.ts';
 
 export function useDrawnGoals(): void {
   const directedBy = useScreen((s) => s.directedBy);

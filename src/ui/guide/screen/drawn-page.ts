@@ -3,14 +3,14 @@
  * it meets no goal and leaves no line in a log.
  */
 import { useEffect } from 'react';
-import type { LabShow } from '../../../labs';
-import { nodeNamed } from '../../../model';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { useModel } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import { drawPage } from '../../state/screen-store';
-import { onFileWritten } from '../../terminal/editor/machine-files';
-import { workStamp } from '../checks/goal-store';
+import type { LabShow } from '../../../labs/index.ts';
+import { nodeNamed } from '../../../model/index.ts';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { drawPage } from '../../state/screen-store.ts';
+import { onFileWritten } from '../../terminal/editor/machine-files.ts';
+import { workStamp } from '../checks/goal-store.ts';
 
 /** A command's changes arrive in several updates. */
 const DELAY_MS = 150;
@@ -34,7 +34,7 @@ export function useDrawnPage(show: LabShow | undefined): void {
     if (!port || isWaiting || containers === undefined) return undefined;
     let isStale = false;
     const load = () =>
-      void import('./read-page')
+      void import('./read-page.ts')
         .then(({ readPage }) => readPage(node, port))
         .then((page) => isStale || drawPage(page), console.warn);
     const timer = setTimeout(load, DELAY_MS);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseLab } from '../../../labs/format/read-lab';
-import { stepScreen, stepTopics } from './lab-screen';
-import { nodeToOpen, stepOffer } from './step-offer';
+import { parseLab } from '../../../labs/format/read-lab.ts';
+import { stepScreen, stepTopics } from './lab-screen.ts';
+import { nodeToOpen, stepOffer } from './step-offer.ts';
 
 const block = (fence: string, ...lines: string[]) =>
   ['', `~~~${fence}`, ...lines, '~~~', ''].join('\n');

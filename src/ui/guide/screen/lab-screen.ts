@@ -1,5 +1,5 @@
 /** The screen that a lab asks for, with defaults for whatever the lab leaves out. */
-import { taggedImage } from '../../../api';
+import { taggedImage } from '../../../api/index.ts';
 import {
   FORMER_VIEW_NAMES,
   VIEW_NAMES,
@@ -7,9 +7,9 @@ import {
   type Lab,
   type LabShow,
   type LabStep,
-} from '../../../labs';
-import { dockerCallsIn } from '../../../labs/commands/lesson-words';
-import { topicsOf, type Topic, type TopicCall } from '../../../model/host/topics';
+} from '../../../labs/index.ts';
+import { dockerCallsIn } from '../../../labs/commands/lesson-words.ts';
+import { topicsOf, type Topic, type TopicCall } from '../../../model/host/topics.ts';
 
 export interface StepScreen {
   /** Undefined keeps the current view. */

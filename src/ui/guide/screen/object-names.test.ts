@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { aliasesOf, spellingsOf } from './object-names';
+import { aliasesOf, spellingsOf } from './object-names.ts';
 
 test.each([
   ['web', 'container:web', true],

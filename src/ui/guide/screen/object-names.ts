@@ -1,5 +1,5 @@
 /** The drawn objects that a step's highlights and inline code refer to. Objects are written as `KIND:NAME`. */
-import { plainImage, type ImageSummary } from '../../../api';
+import { plainImage, type ImageSummary } from '../../../api/index.ts';
 
 /** These kinds are named by a number or a list, which code would only match by accident. */
 const UNNAMED = /^(layer|step|process|entry|wall|partition|link):/;

@@ -1,10 +1,10 @@
 /** A web page for the picture's small browser, requested on a copy of the cluster. */
-import { t } from '../../../i18n';
-import { readContentPolicy } from '../../../host';
-import { decodeUtf8, singleQuote } from '../../../lib/base';
-import type { DrawnPage } from '../../state/screen-store';
-import { hideInlineCode } from '../../terminal/web/visit';
-import { tryScript } from '../checks/hidden-shell';
+import { t } from '../../../i18n/index.ts';
+import { readContentPolicy } from '../../../host/index.ts';
+import { decodeUtf8, singleQuote } from '../../../lib/base/index.ts';
+import type { DrawnPage } from '../../state/screen-store.ts';
+import { hideInlineCode } from '../../terminal/web/visit.ts';
+import { tryScript } from '../checks/hidden-shell.ts';
 
 const MAX_LENGTH = 200;
 const COULD_NOT_CONNECT = 7;

@@ -4,10 +4,10 @@
  * works on the DOM, so that a view only has to put `data-object` on what it draws.
  */
 import { useEffect, type RefObject } from 'react';
-import { currentModel } from '../../state/cluster-store';
-import { useScreen } from '../../state/screen-store';
-import { aliasesOf, spellingsOf } from './object-names';
-import { scrollWithin } from '../steps/scroll-within';
+import { currentModel } from '../../state/cluster-store.ts';
+import { useScreen } from '../../state/screen-store.ts';
+import { aliasesOf, spellingsOf } from './object-names.ts';
+import { scrollWithin } from '../steps/scroll-within.ts';
 import './spotlight.css';
 
 const CODE = '.prose :not(pre) > code';

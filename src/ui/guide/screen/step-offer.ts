@@ -1,7 +1,7 @@
 /** The view tabs and controls that a lab offers. A guided lab offers only those that its current step uses. */
-import { isChallenge, type Lab, type LabStep } from '../../../labs';
-import { chaosCallsIn, dockerCallsIn, lessonWords } from '../../../labs/commands/lesson-words';
-import { proseOf, stepScreen, typedIn, viewsNamedIn } from './lab-screen';
+import { isChallenge, type Lab, type LabStep } from '../../../labs/index.ts';
+import { chaosCallsIn, dockerCallsIn, lessonWords } from '../../../labs/commands/lesson-words.ts';
+import { proseOf, stepScreen, typedIn, viewsNamedIn } from './lab-screen.ts';
 
 export interface StepOffer {
   /** From `VIEW_NAMES`. */

@@ -1,13 +1,13 @@
 /** The room that a step's picture needs. It is estimated when the step starts, so that nothing jumps during it. */
 import { useEffect, useRef } from 'react';
-import type { Lab, LabStep } from '../../../labs';
-import { dockerCallsIn } from '../../../labs/commands/lesson-words';
-import { resourcesOf, type ClusterModel } from '../../../model';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { currentModel, useCluster, useModel } from '../../state/cluster-store';
-import { countFrom, keepRoom, type Room } from '../../state/screen-store';
-import { stepTopics, topicCall, typedIn } from './lab-screen';
-import { chaosOf } from './step-offer';
+import type { Lab, LabStep } from '../../../labs/index.ts';
+import { dockerCallsIn } from '../../../labs/commands/lesson-words.ts';
+import { resourcesOf, type ClusterModel } from '../../../model/index.ts';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { currentModel, useCluster, useModel } from '../../state/cluster-store.ts';
+import { countFrom, keepRoom, type Room } from '../../state/screen-store.ts';
+import { stepTopics, topicCall, typedIn } from './lab-screen.ts';
+import { chaosOf } from './step-offer.ts';
 
 /** With more nodes than this, the boxes are narrow, and need all the height that they can get. */
 const MAX_NODES = 6;

@@ -3,11 +3,17 @@
  * build that made it, but a lab's text is always the latest, and may use commands that the old build lacks.
  */
 import { useState } from 'react';
-import { t } from '../../../i18n';
-import { stepDone } from '../../../labs';
-import { useRuns } from '../../state/run/runs-state';
-import { rebuild } from '../solutions/catch-up';
-import { DRAFT, isAssigned, isSettingUp, useLab, type LabState } from '../../lab-state/lab-store';
+import { t } from '../../../i18n/index.ts';
+import { stepDone } from '../../../labs/index.ts';
+import { useRuns } from '../../state/run/runs-state.ts';
+import { rebuild } from '../solutions/catch-up.ts';
+import {
+  DRAFT,
+  isAssigned,
+  isSettingUp,
+  useLab,
+  type LabState,
+} from '../../lab-state/lab-store.ts';
 
 /** A lab that starts from a saved run is meant for that run's build. */
 function isAffected(state: LabState): boolean {

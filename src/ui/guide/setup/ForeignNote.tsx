@@ -1,8 +1,8 @@
 /** The note that a lab isn't one of Drydock's own. */
-import { t } from '../../../i18n';
-import { DRAFT, FIRST, isAssigned, LINKED, urlOption, useLab } from '../../lab-state/lab-store';
-import { usePage, writeLab } from '../../state/page-store';
-import { openLab } from './open-lab';
+import { t } from '../../../i18n/index.ts';
+import { DRAFT, FIRST, isAssigned, LINKED, urlOption, useLab } from '../../lab-state/lab-store.ts';
+import { usePage, writeLab } from '../../state/page-store.ts';
+import { openLab } from './open-lab.ts';
 
 export function ForeignNote() {
   const { id, source } = useLab((s) => s.lab);

@@ -1,10 +1,10 @@
 /** The status of a lab's setup. On real nodes, nothing runs until the user has reviewed it. */
-import { t, translated } from '../../../i18n';
-import { isIncident } from '../../../labs';
-import { host } from '../../state/cluster';
-import { RebuildButton, RebuildWarning } from '../solutions/CatchUpStatus';
-import { prepareStep } from '../steps/lab-steps';
-import { endSetup, useLab } from '../../lab-state/lab-store';
+import { t, translated } from '../../../i18n/index.ts';
+import { isIncident } from '../../../labs/index.ts';
+import { host } from '../../state/cluster.ts';
+import { RebuildButton, RebuildWarning } from '../solutions/CatchUpStatus.tsx';
+import { prepareStep } from '../steps/lab-steps.ts';
+import { endSetup, useLab } from '../../lab-state/lab-store.ts';
 
 export function Preparation() {
   const { preparation, progress } = useLab();

@@ -1,5 +1,5 @@
 /** The page's address for a built-in lab. */
-import { currentLab, entryOf, foreignId, urlOption } from '../../lab-state/lab-store';
+import { currentLab, entryOf, foreignId, urlOption } from '../../lab-state/lab-store.ts';
 
 /** This page's address with another lab, and without the options that belonged to the previous one. */
 export function addressOf(id: string): URL {

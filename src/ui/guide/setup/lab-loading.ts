@@ -1,5 +1,5 @@
 /** Loading a lab into the guide: by its ID, from a saved run, or as a draft. */
-import { english } from '../../../i18n';
+import { english } from '../../../i18n/index.ts';
 import {
   EDITION,
   goToStep,
@@ -9,19 +9,19 @@ import {
   forgetLabTranslation,
   loadTranslation,
   openingStep,
-} from '../../../labs';
-import { keepAndChangeRun } from '../../state/run/change-run';
-import { currentMode } from '../../state/cluster';
-import { afterFirstPrompt } from '../../state/first-prompt';
-import { offerAll } from '../../state/screen-store';
-import { judging } from '../checks/judging';
-import { LAST_LAB, readRecords, store } from '../../lab-state/lab-records';
-import { savedLabId } from '../../lab-state/lab-runs';
-import { isStartingOver, resumeTie, skipInputs } from '../progress/lab-tie';
-import { followInUrl } from './lab-address';
-import { keepNodes } from '../real-mode/kept-nodes';
-import { rememberRealLab, rememberedVariation } from '../real-mode/last-lab';
-import { prepareStep, showStep } from '../steps/lab-steps';
+} from '../../../labs/index.ts';
+import { keepAndChangeRun } from '../../state/run/change-run.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { afterFirstPrompt } from '../../state/first-prompt.ts';
+import { offerAll } from '../../state/screen-store.ts';
+import { judging } from '../checks/judging.ts';
+import { LAST_LAB, readRecords, store } from '../../lab-state/lab-records.ts';
+import { savedLabId } from '../../lab-state/lab-runs.ts';
+import { isStartingOver, resumeTie, skipInputs } from '../progress/lab-tie.ts';
+import { followInUrl } from './lab-address.ts';
+import { keepNodes } from '../real-mode/kept-nodes.ts';
+import { rememberRealLab, rememberedVariation } from '../real-mode/last-lab.ts';
+import { prepareStep, showStep } from '../steps/lab-steps.ts';
 import {
   DRAFT,
   FIRST,
@@ -43,9 +43,9 @@ import {
   useLab,
   withoutText,
   type LabState,
-} from '../../lab-state/lab-store';
-import type { LabFileList, SavedLab } from '../../lab-state/saved-lab';
-import type { OpenedLab } from '../lab-editor/foreign';
+} from '../../lab-state/lab-store.ts';
+import type { LabFileList, SavedLab } from '../../lab-state/saved-lab.ts';
+import type { OpenedLab } from '../lab-editor/foreign.ts';
 
 /** A saved run's lab state, until the lab's text has loaded and the state can be validated. */
 let restored: object | undefined;
@@ -56,28 +56,28 @@ export async function loadText(): Promise<void> {
   const saved = restored;
   startLoading();
   try {
-    const reader = saved && (await import('../../lab-state/saved-lab'));
+    const reader = saved && (await import('../../lab-state/saved-lab.ts'));
     const savedFiles = asked.id === LINKED ? reader?.filesIn(saved) : undefined;
     const { lab, files, demo, fetchTranslation }: OpenedLab = isForeign
-      ? await (await import('../lab-editor/foreign')).openForeignLab(asked.id, savedFiles)
+      ? await (await import('../lab-editor/foreign.ts')).openForeignLab(asked.id, savedFiles)
       : {
           lab: await afterFirstPrompt(async () => {
-            const { openLab, realVariation } = await import('../../../labs/texts');
+            const { openLab, realVariation } = await import('../../../labs/texts.ts');
             const last = urlOption('lab') === null ? rememberedVariation(asked.id) : undefined;
             const first = currentMode() === 'real' ? (last ?? realVariation(asked.id)) : 1;
             return openLab(asked.id, variationOf(asked.id, saved, first));
           }),
         };
     // Otherwise the first step could be used while the code for `?step=` is still loading.
-    if (urlOption('step') !== null) await import('../solutions/catch-up');
-    const { stepToResume } = await import('../../../labs/texts');
-    await import('../checks/lab-checks');
+    if (urlOption('step') !== null) await import('../solutions/catch-up.ts');
+    const { stepToResume } = await import('../../../labs/texts.ts');
+    await import('../checks/lab-checks.ts');
     if (currentLab() !== asked) return;
     const source = { files, fetchTranslation };
     await loadTranslation(lab ? { lab: { ...source, lab } } : { demo: source });
     if (currentLab() !== asked) return;
     if (demo) {
-      (await import('../../lab-state/stage-store')).presentDemo(demo);
+      (await import('../../lab-state/stage-store.ts')).presentDemo(demo);
       showLab(entryOf(FIRST)!);
     } else if (lab) {
       const earlier = stepToResume(lab, readRecords()[lab.id]);
@@ -127,7 +127,7 @@ function startGuide(): void {
   judging()?.lookSoon();
   prepareStep();
   const step = urlOption('step');
-  if (step !== null) void import('../solutions/catch-up').then(({ openStep }) => openStep(step));
+  if (step !== null) void import('../solutions/catch-up.ts').then(({ openStep }) => openStep(step));
 }
 
 /** Keeps the lab from touching the cluster while `load` loads a run, if the page has one to wait for. */

@@ -2,17 +2,17 @@
  * The ways into a lab. They all lead to the lab's address, where the page resumes the lab's saved run
  * (runs/first-run.ts).
  */
-import { noteLab } from '../../lab-state/lab-records';
-import { runOfLab } from '../../lab-state/lab-runs';
-import { foreignId, notePrepared, urlOption, useLab } from '../../lab-state/lab-store';
-import { currentMode } from '../../state/cluster';
-import { setCatalog, setGuide } from '../../state/page-store';
-import { keepAndChangeRun } from '../../state/run/change-run';
-import { LAB_OPTIONS, openTabRun } from '../../state/run/tab-run';
-import { noteGuideInput, otherRun } from '../progress/lab-tie';
-import { keepNodes } from '../real-mode/kept-nodes';
-import { addressOf, followInUrl } from './lab-address';
-import { chooseLab } from './lab-loading';
+import { noteLab } from '../../lab-state/lab-records.ts';
+import { runOfLab } from '../../lab-state/lab-runs.ts';
+import { foreignId, notePrepared, urlOption, useLab } from '../../lab-state/lab-store.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { setCatalog, setGuide } from '../../state/page-store.ts';
+import { keepAndChangeRun } from '../../state/run/change-run.ts';
+import { LAB_OPTIONS, openTabRun } from '../../state/run/tab-run.ts';
+import { noteGuideInput, otherRun } from '../progress/lab-tie.ts';
+import { keepNodes } from '../real-mode/kept-nodes.ts';
+import { addressOf, followInUrl } from './lab-address.ts';
+import { chooseLab } from './lab-loading.ts';
 
 /** The ID of the open built-in lab. Undefined if the guide only shows a lab by default, on any cluster. */
 export function chosenLab(): string | undefined {
@@ -51,7 +51,7 @@ export function startOver(): void {
   const isReal = currentMode() === 'real';
   // This lab has no address to reload, or a reload wouldn't clear its nodes.
   if (isForeign && (isReal || lab.id !== foreignId()))
-    return void import('../solutions/catch-up').then(({ restartInPlace }) => restartInPlace());
+    return void import('../solutions/catch-up.ts').then(({ restartInPlace }) => restartInPlace());
   if (isForeign) return openTabRun('fresh');
   if (!isReal) return reloadFresh();
   noteLab(lab.id, { step: 0 });

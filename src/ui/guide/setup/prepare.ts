@@ -1,26 +1,26 @@
 /**
  * Lab setup: writes files, runs commands at full speed and schedules faults. In real mode the guide asks first.
  */
-import { translated } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { failureText, playAction } from '../../../host/run/play-script';
-import type { LabAct } from '../../../labs';
-import { host, hostStarted, simulated } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { sleep, syncState } from '../../state/cluster-waits';
-import { readRun } from '../../state/run/read-run';
+import { translated } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { failureText, playAction } from '../../../host/run/play-script.ts';
+import type { LabAct } from '../../../labs/index.ts';
+import { host, hostStarted, simulated } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { sleep, syncState } from '../../state/cluster-waits.ts';
+import { readRun } from '../../state/run/read-run.ts';
 import {
   currentLab,
   endSetup,
   isCatchingUp,
   scheduleFault,
   useLab,
-} from '../../lab-state/lab-store';
-import { injectFaults, markStart } from '../steps/step-clock';
-import { awaitOwnWork } from '../solutions/own-work';
-import { fastForward, resumeClock } from '../solutions/pace';
-import { labDriver, type Pace } from '../solutions/perform';
-import { writeLabFile } from '../../lab-state/run-command';
+} from '../../lab-state/lab-store.ts';
+import { injectFaults, markStart } from '../steps/step-clock.ts';
+import { awaitOwnWork } from '../solutions/own-work.ts';
+import { fastForward, resumeClock } from '../solutions/pace.ts';
+import { labDriver, type Pace } from '../solutions/perform.ts';
+import { writeLabFile } from '../../lab-state/run-command.ts';
 
 /** Runs a setup, and reports its end or its first error in the lab's state. `run` is a saved run to start from. */
 export async function prepare(acts: readonly LabAct[], run: string | undefined): Promise<void> {

@@ -1,11 +1,11 @@
 /** The line above the guide's footer: what the guide is doing, a request for approval, or why it failed. */
-import { t, translated } from '../../../i18n';
-import { fileOf, shellName, type LabStep } from '../../../labs';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { host } from '../../state/cluster';
-import { useSeek } from '../../state/seek';
-import { catchUpTo, rebuild, solveStep, stopCatchingUp } from './catch-up';
-import { showStep } from '../steps/lab-steps';
+import { t, translated } from '../../../i18n/index.ts';
+import { fileOf, shellName, type LabStep } from '../../../labs/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { host } from '../../state/cluster.ts';
+import { useSeek } from '../../state/seek.ts';
+import { catchUpTo, rebuild, solveStep, stopCatchingUp } from './catch-up.ts';
+import { showStep } from '../steps/lab-steps.ts';
 import {
   isAssigned,
   reportCatchUp,
@@ -13,8 +13,8 @@ import {
   useLab,
   type CatchUp,
   type Goal,
-} from '../../lab-state/lab-store';
-import { describeLine } from './perform';
+} from '../../lab-state/lab-store.ts';
+import { describeLine } from './perform.ts';
 
 export function CatchUpStatus({ status }: { readonly status: CatchUp }) {
   const step = useLab((s) => s.lab.steps[s.progress.step]);

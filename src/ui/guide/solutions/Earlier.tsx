@@ -1,13 +1,13 @@
 /** Offers to return to an earlier visit: to the lab's saved run, or else to the step that was reached. */
 import { useMemo } from 'react';
-import { isPractice, labText } from '../../../labs';
-import { t } from '../../../i18n';
-import { currentMode } from '../../state/cluster';
-import { otherRun } from '../progress/lab-tie';
-import { openSavedRun } from '../setup/open-lab';
-import { catchUpTo } from './catch-up';
-import { forgetEarlier, showStep } from '../steps/lab-steps';
-import { creditStepsBefore, isBusy, useLab } from '../../lab-state/lab-store';
+import { isPractice, labText } from '../../../labs/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { otherRun } from '../progress/lab-tie.ts';
+import { openSavedRun } from '../setup/open-lab.ts';
+import { catchUpTo } from './catch-up.ts';
+import { forgetEarlier, showStep } from '../steps/lab-steps.ts';
+import { creditStepsBefore, isBusy, useLab } from '../../lab-state/lab-store.ts';
 
 export function Earlier() {
   return useHasOtherRun() ? <SavedRun /> : <FurthestStep />;

@@ -3,8 +3,8 @@
  * simulator first rewinds whatever the learner did there. Real nodes can't rewind, and get the
  * solution as they are.
  */
-import { english } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
+import { english } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
 import {
   goToStep,
   shellName,
@@ -12,17 +12,17 @@ import {
   type Lab,
   type LabProgress,
   type LabStep,
-} from '../../../labs';
-import { goalOf } from '../../../labs/translation/check-words';
-import { linkedStep } from '../../../labs/progress/released-steps';
-import { host } from '../../state/cluster';
-import { sleep, syncState } from '../../state/cluster-waits';
-import { mayRun } from '../real-mode/allowed-scripts';
-import { useGuide } from '../checks/guide-store';
-import { evaluateChecks } from '../checks/lab-checks';
-import { noteGuideInput, otherRun } from '../progress/lab-tie';
-import { awaitOwnWork } from './own-work';
-import { enterStep, showStep } from '../steps/lab-steps';
+} from '../../../labs/index.ts';
+import { goalOf } from '../../../labs/translation/check-words.ts';
+import { linkedStep } from '../../../labs/progress/released-steps.ts';
+import { host } from '../../state/cluster.ts';
+import { sleep, syncState } from '../../state/cluster-waits.ts';
+import { mayRun } from '../real-mode/allowed-scripts.ts';
+import { useGuide } from '../checks/guide-store.ts';
+import { evaluateChecks } from '../checks/lab-checks.ts';
+import { noteGuideInput, otherRun } from '../progress/lab-tie.ts';
+import { awaitOwnWork } from './own-work.ts';
+import { enterStep, showStep } from '../steps/lab-steps.ts';
 import {
   currentLab,
   forgetSteps,
@@ -36,13 +36,13 @@ import {
   useLab,
   type CatchUp,
   type Goal,
-} from '../../lab-state/lab-store';
-import { fastForward, resumeClock } from './pace';
-import { describeLine, isMet, perform, reclaimShell, type Pace } from './perform';
-import { hasChangedSince, rewindTo, rewindToBoot } from '../undo/rewind';
-import type { LabWork } from '../../lab-state/saved-lab';
-import { exitCodesOf } from '../checks/script-checks';
-import { forgetWritten } from '../steps/step-files';
+} from '../../lab-state/lab-store.ts';
+import { fastForward, resumeClock } from './pace.ts';
+import { describeLine, isMet, perform, reclaimShell, type Pace } from './perform.ts';
+import { hasChangedSince, rewindTo, rewindToBoot } from '../undo/rewind.ts';
+import type { LabWork } from '../../lab-state/saved-lab.ts';
+import { exitCodesOf } from '../checks/script-checks.ts';
+import { forgetWritten } from '../steps/step-files.ts';
 
 const POLL_MS = 20;
 /** The time that "Do it for me" leaves for reading each command's output. */
@@ -174,7 +174,7 @@ async function finishStep({ isLinked, solves, step: last }: Goal): Promise<void>
   }
   // The rewind also takes back a repair that was made in this step.
   if (hadTrouble && host().can.rewind)
-    await (await import('./repairer')).repairWith({ report, assertActive });
+    await (await import('./repairer.ts')).repairWith({ report, assertActive });
   assertActive();
   noteAssisted(reached);
   // The rewind may have taken back the learner's choice of a node, and with it that copy of the lab.

@@ -1,8 +1,8 @@
 /** Keeps typed commands from reaching the nodes while a lab's setup or solution is using them. */
-import { english } from '../../../i18n';
-import { holdInput } from '../../terminal/input-gate';
-import { FIRST, isCatchingUp, isSettingUp, useLab } from '../../lab-state/lab-store';
-import { pendingStart } from '../steps/step-clock';
+import { english } from '../../../i18n/index.ts';
+import { holdInput } from '../../terminal/input-gate.ts';
+import { FIRST, isCatchingUp, isSettingUp, useLab } from '../../lab-state/lab-store.ts';
+import { pendingStart } from '../steps/step-clock.ts';
 
 function update(): void {
   const state = useLab.getState();

@@ -2,13 +2,13 @@
  * Time while the guide plays a solution. The simulator stays paused and is advanced in short slices, so a solution
  * sees the same timing on a slow computer as in `drydock labs`. Real nodes are polled.
  */
-import { SECOND_US } from '../../../lib/base';
-import { host, simulated } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { sleep, syncState } from '../../state/cluster-waits';
-import { useLab } from '../../lab-state/lab-store';
-import { injectFaults } from '../steps/step-clock';
-import { PATIENCE_US, type Pace } from './perform';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { host, simulated } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { sleep, syncState } from '../../state/cluster-waits.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { injectFaults } from '../steps/step-clock.ts';
+import { PATIENCE_US, type Pace } from './perform.ts';
 
 /** Most commands finish at once, so slices start short. */
 const FIRST_SLICE_US = SECOND_US / 20;

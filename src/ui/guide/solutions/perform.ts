@@ -1,30 +1,36 @@
 /** The script driver for a lab's solutions and setups, which types in the page's terminals. */
-import { commandsOfScript } from '../../../linux/shell/syntax/script-commands';
-import { conditionOf } from '../../../labs/translation/check-words';
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
+import { commandsOfScript } from '../../../linux/shell/syntax/script-commands.ts';
+import { conditionOf } from '../../../labs/translation/check-words.ts';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
 import {
   keysOfLine,
   playAction,
   TIMING,
   typeAndWait,
   type ScriptDriver,
-} from '../../../host/run/play-script';
-import { commandCheck, fileOf, isEndless, scriptCommand, stripControls } from '../../../labs';
-import type { Check, LabCommand, LabShell, SolutionLine } from '../../../labs';
-import { chaos } from '../../state/session';
-import { shortLine } from '../../state/words';
-import type { TerminalSession } from '../../terminal/terminal-session';
-import { hasOpenQuote } from '../../terminal/typed-line';
-import { currentLab, useLab } from '../../lab-state/lab-store';
-import { bringShell } from '../../lab-state/run-command';
-import { scriptReads } from '../../lab-state/script-reads';
-import { host, simulated } from '../../state/cluster';
-import { checkView } from '../../state/check-view';
-import { stepCommands } from '../steps/step-commands';
-import { setUpRealNode } from '../checks/hidden-shell';
-import { exitCodesOf } from '../checks/script-checks';
-import { writeStepFile } from '../steps/step-files';
+} from '../../../host/run/play-script.ts';
+import {
+  commandCheck,
+  fileOf,
+  isEndless,
+  scriptCommand,
+  stripControls,
+} from '../../../labs/index.ts';
+import type { Check, LabCommand, LabShell, SolutionLine } from '../../../labs/index.ts';
+import { chaos } from '../../state/session.ts';
+import { shortLine } from '../../state/words.ts';
+import type { TerminalSession } from '../../terminal/terminal-session.ts';
+import { hasOpenQuote } from '../../terminal/typed-line.ts';
+import { currentLab, useLab } from '../../lab-state/lab-store.ts';
+import { bringShell } from '../../lab-state/run-command.ts';
+import { scriptReads } from '../../lab-state/script-reads.ts';
+import { host, simulated } from '../../state/cluster.ts';
+import { checkView } from '../../state/check-view.ts';
+import { stepCommands } from '../steps/step-commands.ts';
+import { setUpRealNode } from '../checks/hidden-shell.ts';
+import { exitCodesOf } from '../checks/script-checks.ts';
+import { writeStepFile } from '../steps/step-files.ts';
 
 /** The timeout for a command to finish, or for a condition to hold. */
 export const PATIENCE_US = TIMING.patienceUs;
@@ -67,7 +73,7 @@ export function isMet(check: Check): boolean {
 export async function perform(line: SolutionLine, pace: Pace): Promise<boolean> {
   if (line.kind === 'step') return true;
   if (line.kind === 'command' && line.command.source && line.command.place !== undefined) {
-    const { missingFor } = await import('../verdicts/terminal-place');
+    const { missingFor } = await import('../verdicts/terminal-place.ts');
     if (await missingFor(line.command)) return false;
   }
   if (line.kind !== 'write') return !(await playAction(line, labDriver(pace)));
@@ -102,7 +108,7 @@ export const labDriver = (pace: Pace): ScriptDriver => ({
   chaos: ({ line }) => chaos(line),
   sleep: ({ us }) => letPass(us, pace),
   async until({ sentence }) {
-    const check = (await import('../../../labs/format/check')).parseCheck(sentence)!;
+    const check = (await import('../../../labs/format/check.ts')).parseCheck(sentence)!;
     return pace.until(() => isMet(check), { readsState: true });
   },
 });

@@ -1,12 +1,12 @@
 /** The loop that repairs the furthest step in the page. By itself, it only types commands. */
-import { keyOf, troubleOf } from '../../../labs/guide';
-import { repairsFor, repairStep, type Repair } from '../../../labs/guide/telling';
-import { syncState } from '../../state/cluster-waits';
-import { useGuide } from '../checks/guide-store';
-import { inspect } from '../checks/lab-checks';
-import { observation } from '../checks/observation';
-import { fastForward } from './pace';
-import { describeLine, perform, reclaimShell } from './perform';
+import { keyOf, troubleOf } from '../../../labs/guide/index.ts';
+import { repairsFor, repairStep, type Repair } from '../../../labs/guide/telling.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { useGuide } from '../checks/guide-store.ts';
+import { inspect } from '../checks/lab-checks.ts';
+import { observation } from '../checks/observation.ts';
+import { fastForward } from './pace.ts';
+import { describeLine, perform, reclaimShell } from './perform.ts';
 
 interface Job {
   /** Shows what is being done, and throws after Stop. */

@@ -1,17 +1,17 @@
 /** The page's means of repair: typing in the terminals, and replaying solutions. */
-import { english, t } from '../../../i18n';
-import { troubleOf, type Difference } from '../../../labs/guide';
-import { repairsFor, type Repair } from '../../../labs/guide/telling';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { isAssigned, rewindWork, useLab } from '../../lab-state/lab-store';
-import { host } from '../../state/cluster';
-import { assertActive, pursue, replayTo, report, stopCatchingUp, withAnswers } from './catch-up';
-import { useGuide } from '../checks/guide-store';
-import { observation } from '../checks/observation';
-import { enterStep } from '../steps/lab-steps';
-import { repairWith } from './repairer';
-import { markStart } from '../steps/step-clock';
-import { whereRunStays } from '../undo/left-run';
+import { english, t } from '../../../i18n/index.ts';
+import { troubleOf, type Difference } from '../../../labs/guide/index.ts';
+import { repairsFor, type Repair } from '../../../labs/guide/telling.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { isAssigned, rewindWork, useLab } from '../../lab-state/lab-store.ts';
+import { host } from '../../state/cluster.ts';
+import { assertActive, pursue, replayTo, report, stopCatchingUp, withAnswers } from './catch-up.ts';
+import { useGuide } from '../checks/guide-store.ts';
+import { observation } from '../checks/observation.ts';
+import { enterStep } from '../steps/lab-steps.ts';
+import { repairWith } from './repairer.ts';
+import { markStart } from '../steps/step-clock.ts';
+import { whereRunStays } from '../undo/left-run.tsx';
 
 export function currentRepairs(about?: Difference): Repair[] {
   const canReplay = host().can.rewind && !isAssigned(useLab.getState());

@@ -1,6 +1,6 @@
 /** Screen reader announcements of a lab's progress, which is otherwise only visible. */
 import { useEffect, useState, type RefObject } from 'react';
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import {
   cardsOf,
   lastShownCard,
@@ -9,12 +9,12 @@ import {
   type LabProgress,
   type LabStep,
   labText,
-} from '../../../labs';
-import { writtenLab } from '../../../labs/guide';
-import { goalOf } from '../../../labs/translation/check-words';
-import { PAGE_ACTIONS } from '../../state/page-actions';
-import { usePage } from '../../state/page-store';
-import { useLab } from '../../lab-state/lab-store';
+} from '../../../labs/index.ts';
+import { writtenLab } from '../../../labs/guide/index.ts';
+import { goalOf } from '../../../labs/translation/check-words.ts';
+import { PAGE_ACTIONS } from '../../state/page-actions.ts';
+import { usePage } from '../../state/page-store.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
 
 function describeStep({ steps }: Lab, at: number): string {
   const step = steps[at];

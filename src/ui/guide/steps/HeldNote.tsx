@@ -1,16 +1,22 @@
 /** The note that says what a step's open card is waiting for. */
 import type { MouseEvent } from 'react';
-import { foldScript, word } from '../../../lib/base';
-import { t } from '../../../i18n';
-import { cardNote, heldCommand, nextCard, type CardNote, type LabPart } from '../../../labs';
-import { NOTE_WORDS } from '../../../labs/guide';
-import { commandFacts } from '../../../model';
-import { isBusy, recordProgress, useLab } from '../../lab-state/lab-store';
-import { host } from '../../state/cluster';
-import { useCommands } from '../../state/command-store';
-import { askAndReset } from '../undo/use-undo';
-import { lookSoon } from '../checks/lab-checks';
-import { stepCommands } from './step-commands';
+import { foldScript, word } from '../../../lib/base/index.ts';
+import { t } from '../../../i18n/index.ts';
+import {
+  cardNote,
+  heldCommand,
+  nextCard,
+  type CardNote,
+  type LabPart,
+} from '../../../labs/index.ts';
+import { NOTE_WORDS } from '../../../labs/guide/index.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { isBusy, recordProgress, useLab } from '../../lab-state/lab-store.ts';
+import { host } from '../../state/cluster.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { askAndReset } from '../undo/use-undo.ts';
+import { lookSoon } from '../checks/lab-checks.ts';
+import { stepCommands } from './step-commands.ts';
 import './step-card.css';
 
 const onOneLine = (text: string) => foldScript(text).replace(/\{\w+-token\}/g, '…');

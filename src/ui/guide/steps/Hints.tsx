@@ -1,14 +1,20 @@
 /** Hints, revealed one at a time, followed by the step's solution. */
-import { conditionOf } from '../../../labs/translation/check-words';
+import { conditionOf } from '../../../labs/translation/check-words.ts';
 import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
-import { t } from '../../../i18n';
-import { fileOf, isPractice, isSameCommand, type LabStep, type SolutionLine } from '../../../labs';
-import { noteHinted, useLab } from '../../lab-state/lab-store';
-import { nameOf } from '../../state/shells';
-import { CommandBlock } from '../text/CommandBlock';
-import { FileBlock } from '../text/FileBlock';
-import { Prose } from '../text/Prose';
+import { t } from '../../../i18n/index.ts';
+import {
+  fileOf,
+  isPractice,
+  isSameCommand,
+  type LabStep,
+  type SolutionLine,
+} from '../../../labs/index.ts';
+import { noteHinted, useLab } from '../../lab-state/lab-store.ts';
+import { nameOf } from '../../state/shells.ts';
+import { CommandBlock } from '../text/CommandBlock.tsx';
+import { FileBlock } from '../text/FileBlock.tsx';
+import { Prose } from '../text/Prose.tsx';
 
 /** How many hints of a step are shown. The solution counts as one more. */
 export const useShownHints = create<{ step?: LabStep; count: number }>(() => ({ count: 0 }));

@@ -1,11 +1,11 @@
 /** The buttons that move between steps. */
 import { render } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { button, click, user } from '../../../testing/dom';
-import { readLab } from '../../../labs/texts';
-import { noteRunLoaded, switchLab, useLab } from '../../lab-state/lab-store';
-import { startSession } from '../../state/cluster';
-import { StepActions } from './StepActions';
+import { button, click, user } from '../../../testing/dom.ts';
+import { readLab } from '../../../labs/texts.ts';
+import { noteRunLoaded, switchLab, useLab } from '../../lab-state/lab-store.ts';
+import { startSession } from '../../state/cluster.ts';
+import { StepActions } from './StepActions.tsx';
 
 test('a double click on Next moves one step', async () => {
   void startSession({ nodes: 1, seed: 1, kind: 'worker' });

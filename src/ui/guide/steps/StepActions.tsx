@@ -1,7 +1,7 @@
 /** The guide's footer: the buttons that move through a step and between steps. */
 import { Ellipsis } from 'lucide-react';
 import type { MouseEvent, ReactNode } from 'react';
-import { inContext, t } from '../../../i18n';
+import { inContext, t } from '../../../i18n/index.ts';
 import {
   cardsOf,
   isExperimentOnly,
@@ -10,22 +10,22 @@ import {
   stepDone,
   unansweredIn,
   type LabStep,
-} from '../../../labs';
-import { isOwnChange } from '../../../labs/guide';
-import { commandFacts } from '../../../model';
-import { lazyPart } from '../../errors/lazy-part';
-import { applicable } from '../../kit/controls/action';
-import { MenuButton } from '../../kit/controls/Menu';
-import { currentMode, host } from '../../state/cluster';
-import { useCommands } from '../../state/command-store';
-import { afterFirstPrompt } from '../../state/first-prompt';
-import { useIsPlain } from '../../state/screen-store';
-import { useSeek } from '../../state/seek';
-import { solveStep, stopCatchingUp } from '../solutions/catch-up';
-import { CatchUpStatus } from '../solutions/CatchUpStatus';
-import { showHint, useShownHints } from './Hints';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useAstray } from '../../lab-state/astray-store';
+} from '../../../labs/index.ts';
+import { isOwnChange } from '../../../labs/guide/index.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { applicable } from '../../kit/controls/action.ts';
+import { MenuButton } from '../../kit/controls/Menu.tsx';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { afterFirstPrompt } from '../../state/first-prompt.ts';
+import { useIsPlain } from '../../state/screen-store.ts';
+import { useSeek } from '../../state/seek.ts';
+import { solveStep, stopCatchingUp } from '../solutions/catch-up.ts';
+import { CatchUpStatus } from '../solutions/CatchUpStatus.tsx';
+import { showHint, useShownHints } from './Hints.tsx';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useAstray } from '../../lab-state/astray-store.ts';
 import {
   DRAFT,
   isAssigned,
@@ -33,17 +33,19 @@ import {
   isCatchingUp,
   needsSolution,
   useLab,
-} from '../../lab-state/lab-store';
-import { moveStep } from './move-step';
-import { readAhead } from './HeldNote';
-import { stepCommands } from './step-commands';
-import { LeftRun } from '../undo/left-run';
-import { askAndReset, askAndUndo, useCanUndo } from '../undo/use-undo';
+} from '../../lab-state/lab-store.ts';
+import { moveStep } from './move-step.ts';
+import { readAhead } from './HeldNote.tsx';
+import { stepCommands } from './step-commands.ts';
+import { LeftRun } from '../undo/left-run.tsx';
+import { askAndReset, askAndUndo, useCanUndo } from '../undo/use-undo.ts';
 import './step-actions.css';
 
-const EarlierBuild = lazyPart(() => import('../setup/EarlierBuild').then((m) => m.EarlierBuild));
+const EarlierBuild = lazyPart(() =>
+  import('../setup/EarlierBuild.tsx').then((m) => m.EarlierBuild),
+);
 const VerdictCount = lazyPart(() =>
-  afterFirstPrompt(() => import('../verdicts/VerdictCount').then((m) => m.VerdictCount)),
+  afterFirstPrompt(() => import('../verdicts/VerdictCount.tsx').then((m) => m.VerdictCount)),
 );
 
 interface Props {

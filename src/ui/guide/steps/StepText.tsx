@@ -1,7 +1,7 @@
 /** A lab step: its text, commands, files and questions, its goals, and its hints. */
-import { useLanguage } from '../../kit/language';
+import { useLanguage } from '../../kit/language.ts';
 import { Fragment, useMemo, type ReactNode } from 'react';
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import {
   cardsOf,
   experimentStep,
@@ -18,45 +18,51 @@ import {
   type LabStep,
   labText,
   langOf,
-} from '../../../labs';
-import { untoldSettings } from '../../../labs/guide';
-import { Picture } from '../challenge/Picture';
-import { lazyPart } from '../../errors/lazy-part';
-import { CommandBlock } from '../text/CommandBlock';
-import { currentAction } from './current-action';
-import { drawnOrder, goalsPlace } from './drawn-order';
-import { Earlier } from '../solutions/Earlier';
-import { explainWords } from '../text/explain';
-import { FileBlock } from '../text/FileBlock';
-import { useIsTried, useShownGoals } from '../checks/goal-store';
-import { useGuide } from '../checks/guide-store';
-import { HeldNote } from './HeldNote';
-import { Hints } from './Hints';
-import { htmlOf, ProseHtml } from '../text/Prose';
-import { Question } from '../questions/Question';
-import { RealScripts } from '../real-mode/RealScripts';
-import { StepGoals } from '../checks/StepGoals';
-import { DRAFT, urlOption, useLab } from '../../lab-state/lab-store';
-import { WhatIfButton } from '../text/WhatIfButton';
+} from '../../../labs/index.ts';
+import { untoldSettings } from '../../../labs/guide/index.ts';
+import { Picture } from '../challenge/Picture.tsx';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { CommandBlock } from '../text/CommandBlock.tsx';
+import { currentAction } from './current-action.ts';
+import { drawnOrder, goalsPlace } from './drawn-order.ts';
+import { Earlier } from '../solutions/Earlier.tsx';
+import { explainWords } from '../text/explain.ts';
+import { FileBlock } from '../text/FileBlock.tsx';
+import { useIsTried, useShownGoals } from '../checks/goal-store.ts';
+import { useGuide } from '../checks/guide-store.ts';
+import { HeldNote } from './HeldNote.tsx';
+import { Hints } from './Hints.tsx';
+import { htmlOf, ProseHtml } from '../text/Prose.tsx';
+import { Question } from '../questions/Question.tsx';
+import { RealScripts } from '../real-mode/RealScripts.tsx';
+import { StepGoals } from '../checks/StepGoals.tsx';
+import { DRAFT, urlOption, useLab } from '../../lab-state/lab-store.ts';
+import { WhatIfButton } from '../text/WhatIfButton.tsx';
 
 const ExperimentCard = lazyPart(() =>
-  import('../text/ExperimentCard').then((m) => m.ExperimentCard),
+  import('../text/ExperimentCard.tsx').then((m) => m.ExperimentCard),
 );
-const IncidentLine = lazyPart(() => import('../incident/IncidentLine').then((m) => m.IncidentLine));
+const IncidentLine = lazyPart(() =>
+  import('../incident/IncidentLine.tsx').then((m) => m.IncidentLine),
+);
 const PlacementNote = lazyPart(() =>
-  import('../practice/PlacementNote').then((m) => m.PlacementNote),
+  import('../practice/PlacementNote.tsx').then((m) => m.PlacementNote),
 );
 const QuietDifference = lazyPart(() =>
-  import('../checks/QuietDifference').then((m) => m.QuietDifference),
+  import('../checks/QuietDifference.tsx').then((m) => m.QuietDifference),
 );
-const GoneNote = lazyPart(() => import('../checks/QuietDifference').then((m) => m.GoneNote));
+const GoneNote = lazyPart(() => import('../checks/QuietDifference.tsx').then((m) => m.GoneNote));
 const WrittenAnswer = lazyPart(() =>
-  import('../questions/WrittenAnswer').then((m) => m.WrittenAnswer),
+  import('../questions/WrittenAnswer.tsx').then((m) => m.WrittenAnswer),
 );
-const Score = lazyPart(() => import('../challenge/Score').then((m) => m.Score));
+const Score = lazyPart(() => import('../challenge/Score.tsx').then((m) => m.Score));
 
-const LessonParts = lazyPart(() => import('../document/LessonParts').then((m) => m.LessonParts));
-const LessonIntro = lazyPart(() => import('../document/LessonParts').then((m) => m.LessonIntro));
+const LessonParts = lazyPart(() =>
+  import('../document/LessonParts.tsx').then((m) => m.LessonParts),
+);
+const LessonIntro = lazyPart(() =>
+  import('../document/LessonParts.tsx').then((m) => m.LessonIntro),
+);
 
 interface Props {
   readonly lab: Lab;

@@ -1,9 +1,9 @@
 /** The step indicator: a bar for each step. A click opens the list of steps. */
-import { t } from '../../../i18n';
-import { labText, type Lab } from '../../../labs';
-import { MenuButton } from '../../kit/controls/Menu';
-import { useLab } from '../../lab-state/lab-store';
-import { moveStep } from './move-step';
+import { t } from '../../../i18n/index.ts';
+import { labText, type Lab } from '../../../labs/index.ts';
+import { MenuButton } from '../../kit/controls/Menu.tsx';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { moveStep } from './move-step.ts';
 
 export function Steps({ lab, current }: { readonly lab: Lab; readonly current: number }) {
   const { done, assisted, visited, reached } = useLab();

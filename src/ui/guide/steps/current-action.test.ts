@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { startLab, type LabProgress } from '../../../labs';
-import { parseLab } from '../../../labs/texts';
-import { currentAction } from './current-action';
+import { startLab, type LabProgress } from '../../../labs/index.ts';
+import { parseLab } from '../../../labs/texts.ts';
+import { currentAction } from './current-action.ts';
 
 const block = (kind: string, text: string) => `~~~${kind}\n${text}\n~~~\n`;
 const RUN = block('run', 'ls');

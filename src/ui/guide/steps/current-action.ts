@@ -9,7 +9,7 @@ import {
   type LabPart,
   type LabProgress,
   type LabStep,
-} from '../../../labs';
+} from '../../../labs/index.ts';
 
 /** The part's index, or undefined if the footer has the next action. */
 export function currentAction(step: LabStep, progress: LabProgress): number | undefined {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { cardsOf } from '../../../labs';
-import { parseLab } from '../../../labs/texts';
-import { drawnOrder, goalsPlace } from './drawn-order';
+import { cardsOf } from '../../../labs/index.ts';
+import { parseLab } from '../../../labs/texts.ts';
+import { drawnOrder, goalsPlace } from './drawn-order.ts';
 
 const block = (kind: string, text: string) => `~~~${kind}\n${text}\n~~~\n`;
 const TASK = block('task', 'Clean up.');

@@ -1,5 +1,5 @@
 /** The order in which a card's parts and goals are drawn. Parts keep their indexes, which progress refers to. */
-import { commandsAfter, type Card, type LabStep } from '../../../labs';
+import { commandsAfter, type Card, type LabStep } from '../../../labs/index.ts';
 
 /**
  * A prediction about a task comes before that task, so that it is seen first. A challenge has `isTaskFirst`,

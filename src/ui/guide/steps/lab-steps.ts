@@ -1,8 +1,8 @@
 /** Entering a step: its setup, and the offer of a step from an earlier visit. */
-import { goToStep, stepDone } from '../../../labs';
-import { currentMode } from '../../state/cluster';
-import { judging } from '../checks/judging';
-import { readRecords } from '../../lab-state/lab-records';
+import { goToStep, stepDone } from '../../../labs/index.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { judging } from '../checks/judging.ts';
+import { readRecords } from '../../lab-state/lab-records.ts';
 import {
   askForSetup,
   endSetup,
@@ -12,9 +12,9 @@ import {
   startAttempt,
   startSetup,
   useLab,
-} from '../../lab-state/lab-store';
-import type { LabWork } from '../../lab-state/saved-lab';
-import { markStart } from './step-clock';
+} from '../../lab-state/lab-store.ts';
+import type { LabWork } from '../../lab-state/saved-lab.ts';
+import { markStart } from './step-clock.ts';
 
 /** Runs the step's setup (files, commands and faults) unless it has already run. */
 export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
@@ -29,7 +29,7 @@ export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
   // A cluster that fails to start is reported elsewhere.
   if (isEmpty) return void markStart().catch(() => undefined);
   startSetup();
-  void import('../setup/prepare').then(
+  void import('../setup/prepare.ts').then(
     ({ prepare }) => prepare(acts, run),
     (error: Error) => endSetup(error),
   );
@@ -37,7 +37,7 @@ export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
 
 /** After an import: offers the stored step of the open lab, if it is further on. */
 export async function offerStoredStep(): Promise<void> {
-  const { stepToResume } = await import('../../../labs/texts');
+  const { stepToResume } = await import('../../../labs/texts.ts');
   const { lab, isForeign, reached } = useLab.getState();
   const earlier = isForeign ? 0 : stepToResume(lab, readRecords()[lab.id]);
   if (earlier > reached) offerEarlier(earlier);

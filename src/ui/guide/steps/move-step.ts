@@ -1,6 +1,6 @@
 /** The learner's moves between steps. */
-import { showStep } from './lab-steps';
-import { isCatchingUp, isSettingUp, needsSolution, useLab } from '../../lab-state/lab-store';
+import { showStep } from './lab-steps.ts';
+import { isCatchingUp, isSettingUp, needsSolution, useLab } from '../../lab-state/lab-store.ts';
 
 /** Goes to a step, or to the lab's end. If the cluster is behind, the guide first plays the missing solutions. */
 export function moveStep(step: number): void {
@@ -9,5 +9,5 @@ export function moveStep(step: number): void {
   const isNext = state.progress.step === state.reached && step === state.reached + 1;
   const isReady = step <= state.reached || (isNext && !needsSolution(state));
   if (isReady && !isSettingUp(state)) showStep(step);
-  else void import('../solutions/catch-up').then(({ catchUpTo }) => catchUpTo(step));
+  else void import('../solutions/catch-up.ts').then(({ catchUpTo }) => catchUpTo(step));
 }

@@ -1,7 +1,7 @@
 /** A step's place in virtual time: where it started, and when its faults are due. */
-import { host, hostStarted, simulated } from '../../state/cluster';
-import { chaos } from '../../state/session';
-import { currentLab, noteStepStart, takeDueFaults, useLab } from '../../lab-state/lab-store';
+import { host, hostStarted, simulated } from '../../state/cluster.ts';
+import { chaos } from '../../state/session.ts';
+import { currentLab, noteStepStart, takeDueFaults, useLab } from '../../lab-state/lab-store.ts';
 
 let marking: Promise<void> | undefined;
 

@@ -1,9 +1,9 @@
 /** The commands that the learner has typed or clicked in the current attempt at a step. */
-import type { CommandTrace } from '../../../api';
-import { isByLearner } from '../../../labs';
-import { commandFacts } from '../../../model';
-import { useLab } from '../../lab-state/lab-store';
-import { useCommands } from '../../state/command-store';
+import type { CommandTrace } from '../../../api/index.ts';
+import { isByLearner } from '../../../labs/index.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { useCommands } from '../../state/command-store.ts';
 
 /** The start times of earlier commands, by ID. After a rewind, a new command may get the ID of an old one. */
 let earlier = new Map<number, number>();

@@ -1,9 +1,9 @@
 /** A step's `file` blocks: writing them, and finding those that a command needs but the node doesn't have. */
 import { create } from 'zustand';
-import type { Lab, LabCommand, LabFile } from '../../../labs';
-import { onFileWritten, readFile } from '../../terminal/editor/machine-files';
-import { noteWork } from '../../lab-state/lab-store';
-import { writeLabFile } from '../../lab-state/run-command';
+import type { Lab, LabCommand, LabFile } from '../../../labs/index.ts';
+import { onFileWritten, readFile } from '../../terminal/editor/machine-files.ts';
+import { noteWork } from '../../lab-state/lab-store.ts';
+import { writeLabFile } from '../../lab-state/run-command.ts';
 
 /** The blocks that are known to have been written, even if a command has since removed the file. */
 export const useWritten = create<ReadonlySet<LabFile>>(() => new Set());

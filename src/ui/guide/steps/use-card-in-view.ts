@@ -1,7 +1,7 @@
 /** Scrolling that follows the learner through a step's cards. */
 import { useEffect, type RefObject } from 'react';
-import { useLab } from '../../lab-state/lab-store';
-import { scrollWithin } from './scroll-within';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { scrollWithin } from './scroll-within.ts';
 
 export function useCardInView(body: RefObject<HTMLElement | null>): void {
   const open = useLab((s) => s.progress.cards?.open ?? 0);

@@ -1,28 +1,30 @@
 /** A lab command with its target node, and buttons to copy or run it. */
 import { Check, Copy, CornerDownLeft, Pencil } from 'lucide-react';
 import { Fragment, useEffect, useState } from 'react';
-import { rich } from '../../kit/language';
-import { form, language, plural, t } from '../../../i18n';
-import type { LabCommand, LabFile } from '../../../labs';
-import type { Missing } from '../../../labs/verdicts';
-import { managerNamed } from '../../../model';
-import { lazyPart } from '../../errors/lazy-part';
-import { copyText } from '../../kit/clipboard';
-import { useModel, useCluster } from '../../state/cluster-store';
-import { afterFirstPrompt } from '../../state/first-prompt';
-import { showError } from '../../state/page-store';
-import { fillTokens, lacksToken, leaderName, showTokens } from '../../state/session';
-import { nameOf } from '../../state/shells';
-import { partsOf, unitsOf } from './command-wrap';
+import { rich } from '../../kit/language.ts';
+import { form, language, plural, t } from '../../../i18n/index.ts';
+import type { LabCommand, LabFile } from '../../../labs/index.ts';
+import type { Missing } from '../../../labs/verdicts/index.ts';
+import { managerNamed } from '../../../model/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { copyText } from '../../kit/clipboard.ts';
+import { useModel, useCluster } from '../../state/cluster-store.ts';
+import { afterFirstPrompt } from '../../state/first-prompt.ts';
+import { showError } from '../../state/page-store.ts';
+import { fillTokens, lacksToken, leaderName, showTokens } from '../../state/session.ts';
+import { nameOf } from '../../state/shells.ts';
+import { partsOf, unitsOf } from './command-wrap.ts';
 import './command.css';
-import { currentLab, isBusy, noteStarted, useLab } from '../../lab-state/lab-store';
-import { reportNoToken, runLabCommand } from '../../lab-state/run-command';
-import { shortPath, unwrittenFiles, writeStepFile } from '../steps/step-files';
+import { currentLab, isBusy, noteStarted, useLab } from '../../lab-state/lab-store.ts';
+import { reportNoToken, runLabCommand } from '../../lab-state/run-command.ts';
+import { shortPath, unwrittenFiles, writeStepFile } from '../steps/step-files.ts';
 
 const VerdictMark = lazyPart(() =>
-  afterFirstPrompt(() => import('../verdicts/VerdictMark').then((m) => m.VerdictMark)),
+  afterFirstPrompt(() => import('../verdicts/VerdictMark.tsx').then((m) => m.VerdictMark)),
 );
-const MissingStep = lazyPart(() => import('../verdicts/MissingStep').then((m) => m.MissingStep));
+const MissingStep = lazyPart(() =>
+  import('../verdicts/MissingStep.tsx').then((m) => m.MissingStep),
+);
 
 /** Longer commands get a row of their own. The threshold is higher when no node name is shown. */
 const LONG = 20;
@@ -50,7 +52,7 @@ export function CommandBlock({ command, takesOver = false, isAction, onRun }: Pr
   const canType = !command.isTemplate || !/(?<!\\|\||&&)\n/.test(text);
   const run = async (placed = command) => {
     noteStarted();
-    const place = command.source && (await import('../verdicts/terminal-place'));
+    const place = command.source && (await import('../verdicts/terminal-place.ts'));
     const missing = await place
       ?.missingFor(placed, () => setPending(true))
       .finally(() => setPending(false));

@@ -1,9 +1,9 @@
 /** A lab's experiment. It runs on a simulated cluster of its own, also in real mode. */
-import { labText } from '../../../labs';
+import { labText } from '../../../labs/index.ts';
 import { SlidersHorizontal } from 'lucide-react';
-import { t } from '../../../i18n';
-import type { Lab } from '../../../labs';
-import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
+import { t } from '../../../i18n/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { usePreparedWhatIf } from '../../views/what-if/use-prepared.ts';
 
 interface Props {
   readonly lab: Lab;
@@ -14,7 +14,7 @@ interface Props {
 export function ExperimentCard({ lab, isStep }: Props) {
   usePreparedWhatIf(lab.experiment && lab);
   if (!lab.experiment) return null;
-  const open = () => import('../../views/what-if/open').then((m) => m.openExperiment(lab));
+  const open = () => import('../../views/what-if/open.tsx').then((m) => m.openExperiment(lab));
   return (
     <section aria-label={t`Experiment`}>
       {!isStep && <h2>{t`Experiment`}</h2>}

@@ -1,13 +1,13 @@
 /** A lab file, which the learner can type in the editor or have the guide write. */
 import { Check, FilePen } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n';
-import type { LabFile } from '../../../labs';
-import { openFile } from '../../terminal/editor/editor-store';
-import { showError, showCard, showTerminal } from '../../state/page-store';
+import { t } from '../../../i18n/index.ts';
+import type { LabFile } from '../../../labs/index.ts';
+import { openFile } from '../../terminal/editor/editor-store.ts';
+import { showError, showCard, showTerminal } from '../../state/page-store.ts';
 import './command.css';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { shortPath, useWritten, writeStepFile } from '../steps/step-files';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { shortPath, useWritten, writeStepFile } from '../steps/step-files.ts';
 
 interface Props {
   readonly file: LabFile;

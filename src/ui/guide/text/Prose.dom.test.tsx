@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { htmlOf } from './Prose';
+import { htmlOf } from './Prose.tsx';
 
 function shown(markdown: string, format: number): HTMLElement {
   const place = document.createElement('div');

@@ -1,18 +1,18 @@
 /**
  * Renders a lab's Markdown. Raw HTML is shown as text. A view's name in bold becomes a button that opens the view.
  */
-import { language } from '../../../i18n';
-import { useLanguage } from '../../kit/language';
-import { labText, langOf } from '../../../labs';
+import { language } from '../../../i18n/index.ts';
+import { useLanguage } from '../../kit/language.ts';
+import { labText, langOf } from '../../../labs/index.ts';
 import { useMemo, type KeyboardEvent, type MouseEvent } from 'react';
-import { escapeHtml, hasTables, htmlWithTables, markdownHtml } from '../../../labs/markdown';
-import { VIEW_LINKS } from '../../views/links';
-import { showCard } from '../../state/page-store';
-import { useLab } from '../../lab-state/lab-store';
-import { openLocalLink } from '../../terminal/web/open-link';
-import { withLocalLinks } from './local-links';
-import { plainHtml } from './plain-html';
-import { withStackedTables } from './stacked-tables';
+import { escapeHtml, hasTables, htmlWithTables, markdownHtml } from '../../../labs/markdown.ts';
+import { VIEW_LINKS } from '../../views/links.ts';
+import { showCard } from '../../state/page-store.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { openLocalLink } from '../../terminal/web/open-link.ts';
+import { withLocalLinks } from './local-links.ts';
+import { plainHtml } from './plain-html.ts';
+import { withStackedTables } from './stacked-tables.ts';
 
 const NAMES = new RegExp(`<strong>(${[...VIEW_LINKS.keys()].join('|')})</strong>`, 'g');
 

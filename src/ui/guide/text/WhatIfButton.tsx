@@ -1,9 +1,10 @@
 /** A lab's what-if, which forks the learner's cluster as it is now. */
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import { Split } from 'lucide-react';
 
 export function WhatIfButton({ text }: { readonly text: string }) {
-  const open = () => import('../../views/what-if/open').then(({ openWhatIf }) => openWhatIf(text));
+  const open = () =>
+    import('../../views/what-if/open.tsx').then(({ openWhatIf }) => openWhatIf(text));
   return (
     <button type="button" className="guide-on" onClick={() => void open()}>
       <strong>{t`Compare both side by side`}</strong>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { partsOf, unitsOf } from './command-wrap';
+import { partsOf, unitsOf } from './command-wrap.ts';
 
 const wrapped = (line: string) => unitsOf(line).map(({ pieces }) => pieces.join(''));
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { explainWords } from './explain';
-import { GLOSSARY } from './glossary';
+import { explainWords } from './explain.ts';
+import { GLOSSARY } from './glossary.ts';
 
 const marked = (...texts: string[]) =>
   explainWords(texts).map((html) => html.replace(/<dfn[^>]*>(.*?)<\/dfn>/g, '[$1]'));

@@ -1,9 +1,9 @@
 /** Marks the first use of each glossary term in a step's HTML. */
-import { memoized } from '../../../lib/base';
-import { splitList } from '../../../i18n/words';
-import { glossaryText } from '../../../labs';
-import { escapeHtml } from '../../../labs/markdown';
-import { GLOSSARY } from './glossary';
+import { memoized } from '../../../lib/base/index.ts';
+import { splitList } from '../../../i18n/words.ts';
+import { glossaryText } from '../../../labs/index.ts';
+import { escapeHtml } from '../../../labs/markdown.ts';
+import { GLOSSARY } from './glossary.ts';
 
 /** Chinese has no spaces, so its characters don't continue a word. */
 const LETTER = String.raw`(?!\p{sc=Han})[\p{L}\d_]`;

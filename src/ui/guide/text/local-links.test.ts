@@ -1,6 +1,6 @@
 /** Tests for the URLs in a lesson's text that open the built-in browser. */
 import { expect, test } from 'vitest';
-import { withLocalLinks } from './local-links';
+import { withLocalLinks } from './local-links.ts';
 
 test.each([
   ['Open http://localhost:8080.', 'http://localhost:8080'],

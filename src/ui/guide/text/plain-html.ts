@@ -2,8 +2,8 @@
  * Sanitizes the HTML of an external lab. Only text, structure and, if asked for, links to public sites remain: no
  * images or styles. Any other element is replaced by its text.
  */
-import { decodeComponent } from '../../../api';
-import { outsideLink } from './outside-link';
+import { decodeComponent } from '../../../api/index.ts';
+import { outsideLink } from './outside-link.ts';
 
 const KEPT = new Set([
   ...'P EM STRONG CODE PRE UL OL LI BLOCKQUOTE H1 H2 H3 H4 H5 H6 HR BR BODY'.split(' '),

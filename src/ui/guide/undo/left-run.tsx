@@ -1,10 +1,10 @@
 /** The note that says where the learner's work is, after the guide has rewound the cluster past it. */
 import { create } from 'zustand';
-import { t } from '../../../i18n';
-import { isCatchingUp, useLab } from '../../lab-state/lab-store';
-import { linesTyped, useCommands } from '../../state/command-store';
-import { setRuns } from '../../state/page-store';
-import { useRuns } from '../../state/run/runs-state';
+import { t } from '../../../i18n/index.ts';
+import { isCatchingUp, useLab } from '../../lab-state/lab-store.ts';
+import { linesTyped, useCommands } from '../../state/command-store.ts';
+import { setRuns } from '../../state/page-store.ts';
+import { useRuns } from '../../state/run/runs-state.ts';
 
 /** `place` is set once the guide has finished. The note lasts until the learner's next command or step. */
 const useLeftRun = create<{ readonly isLeft: boolean; readonly place?: string }>(() => ({

@@ -2,19 +2,19 @@
  * Rewinding to the start of a lab step, or to before a command. Unlike a seek, it discards the later inputs,
  * so they don't replay.
  */
-import { versionNamed } from '../../../api/versions';
-import { onCurrentBuild, serializeRun, startingWith, type RunPart } from '../../../host';
-import type { Lab } from '../../../labs';
-import type { CommandFacts } from '../../../model';
-import { keepAndChangeRun } from '../../state/run/change-run';
-import { isWork } from '../../state/run/is-work';
-import { host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { knowLines } from '../../state/command-store';
-import { replaceBranch } from '../../state/branches';
-import { isAdditionsRecord } from '../../state/run/private-additions';
-import type { StepStart } from '../../lab-state/saved-lab';
-import { noteLeftRun } from './left-run';
+import { versionNamed } from '../../../api/versions/index.ts';
+import { onCurrentBuild, serializeRun, startingWith, type RunPart } from '../../../host/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import type { CommandFacts } from '../../../model/index.ts';
+import { keepAndChangeRun } from '../../state/run/change-run.ts';
+import { isWork } from '../../state/run/is-work.ts';
+import { host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { knowLines } from '../../state/command-store.ts';
+import { replaceBranch } from '../../state/branches.ts';
+import { isAdditionsRecord } from '../../state/run/private-additions.ts';
+import type { StepStart } from '../../lab-state/saved-lab.ts';
+import { noteLeftRun } from './left-run.tsx';
 
 type Run = RunPart['run'];
 type Scenario = Run['scenario'];

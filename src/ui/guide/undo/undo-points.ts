@@ -1,9 +1,9 @@
 /** The step's progress as it was before each of the learner's commands, which Undo restores. */
-import type { LabProgress } from '../../../labs';
-import type { GuideState } from '../../../labs/guide';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { useGuide } from '../checks/guide-store';
-import { stepCommands } from '../steps/step-commands';
+import type { LabProgress } from '../../../labs/index.ts';
+import type { GuideState } from '../../../labs/guide/index.ts';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { useGuide } from '../checks/guide-store.ts';
+import { stepCommands } from '../steps/step-commands.ts';
 
 interface Point {
   readonly progress: LabProgress;

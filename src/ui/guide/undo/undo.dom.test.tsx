@@ -1,15 +1,15 @@
 /** The work that Undo and Reset name before they rewind past it, on a simulated node. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { answer } from '../../../testing/dom';
-import { readLab } from '../../../labs/texts';
-import { SECOND_US } from '../../../lib/base';
-import { switchLab } from '../../lab-state/lab-store';
-import { host, simulated, startSession } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
-import { noteLine, useCommands } from '../../state/command-store';
-import { laterWork } from './undo';
-import { askAndReset } from './use-undo';
+import { answer } from '../../../testing/dom.ts';
+import { readLab } from '../../../labs/texts.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { switchLab } from '../../lab-state/lab-store.ts';
+import { host, simulated, startSession } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { noteLine, useCommands } from '../../state/command-store.ts';
+import { laterWork } from './undo.ts';
+import { askAndReset } from './use-undo.ts';
 
 let terminal: ReturnType<ReturnType<typeof host>['openTerminal']>;
 

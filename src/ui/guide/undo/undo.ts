@@ -1,18 +1,18 @@
 /** Undo that command: a rewind to just before one of the step's commands, which keeps the learner's answers. */
-import { english } from '../../../i18n';
-import { hasFinished, type LabProgress } from '../../../labs';
-import { commandText, isOwnChange, mayWriteFiles } from '../../../labs/guide';
-import { commandFacts, type CommandFacts } from '../../../model';
-import { startAttempt, useLab } from '../../lab-state/lab-store';
-import { syncState } from '../../state/cluster-waits';
-import { useCommands } from '../../state/command-store';
-import { pursue, report, withAnswers } from '../solutions/catch-up';
-import { beginAttempt, recordGuide } from '../checks/guide-store';
-import { forgetReadings, lookSoon } from '../checks/lab-checks';
-import { observation } from '../checks/observation';
-import { filesSavedAfter, rewindBefore } from './rewind';
-import { forgetWritten, shortPath } from '../steps/step-files';
-import { pointBefore } from './undo-points';
+import { english } from '../../../i18n/index.ts';
+import { hasFinished, type LabProgress } from '../../../labs/index.ts';
+import { commandText, isOwnChange, mayWriteFiles } from '../../../labs/guide/index.ts';
+import { commandFacts, type CommandFacts } from '../../../model/index.ts';
+import { startAttempt, useLab } from '../../lab-state/lab-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { pursue, report, withAnswers } from '../solutions/catch-up.ts';
+import { beginAttempt, recordGuide } from '../checks/guide-store.ts';
+import { forgetReadings, lookSoon } from '../checks/lab-checks.ts';
+import { observation } from '../checks/observation.ts';
+import { filesSavedAfter, rewindBefore } from './rewind.ts';
+import { forgetWritten, shortPath } from '../steps/step-files.ts';
+import { pointBefore } from './undo-points.ts';
 
 /** The changes, unfinished lines and saved files that came after an input, and would be discarded with it. */
 export async function laterWork(id: number): Promise<string[]> {

@@ -2,15 +2,15 @@
  * The ways back from a slip. If one takes other work with it, it names that work, says where it stays, and asks
  * first.
  */
-import { t } from '../../../i18n';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { useHelp } from '../../lab-state/allowed-help';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { host } from '../../state/cluster';
-import { frontTerminal } from '../../terminal/terminal-session';
-import { hasTouch } from '../../terminal/bars';
-import { resetStep } from '../solutions/catch-up';
-import { whereRunStays } from './left-run';
+import { t } from '../../../i18n/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { host } from '../../state/cluster.ts';
+import { frontTerminal } from '../../terminal/terminal-session.ts';
+import { hasTouch } from '../../terminal/bars.ts';
+import { resetStep } from '../solutions/catch-up.ts';
+import { whereRunStays } from './left-run.tsx';
 
 export function useCanUndo(): boolean {
   const isAtWork = useLab((s) => s.isStarted && s.progress.step === s.reached && !isBusy(s));
@@ -18,7 +18,7 @@ export function useCanUndo(): boolean {
 }
 
 export async function askAndUndo(id: number): Promise<void> {
-  const { laterWork, undoCommand } = await import('./undo');
+  const { laterWork, undoCommand } = await import('./undo.ts');
   const items = await laterWork(id);
   const loss = {
     question: t`Undo your later work too?`,
@@ -35,7 +35,7 @@ export async function askAndUndo(id: number): Promise<void> {
 
 export async function askAndReset(): Promise<void> {
   const { progress, reached, starts } = useLab.getState();
-  const { laterWork } = await import('./undo');
+  const { laterWork } = await import('./undo.ts');
   const items = await laterWork(starts[progress.step]?.input ?? 0);
   const losses = [
     progress.step < reached && t`Resetting this step also undoes the steps after it.`,

@@ -1,10 +1,10 @@
 /** The offer under a lesson's command whose terminal isn't at the prompt that the command belongs at. */
 import type { ComponentType } from 'react';
-import { t } from '../../../i18n';
-import type { LabCommand } from '../../../labs';
-import { openersOf, type Missing } from '../../../labs/verdicts';
-import { currentLab } from '../../lab-state/lab-store';
-import { leavePrompts, stopCommand } from './terminal-place';
+import { t } from '../../../i18n/index.ts';
+import type { LabCommand } from '../../../labs/index.ts';
+import { openersOf, type Missing } from '../../../labs/verdicts/index.ts';
+import { currentLab } from '../../lab-state/lab-store.ts';
+import { leavePrompts, stopCommand } from './terminal-place.ts';
 
 interface Props {
   /** The command with the place that it was tried at. */

@@ -1,13 +1,13 @@
 /** The adviser's explanation of a verdict. */
-import { RELEASES, releaseOf, type Release } from '../../../api/versions';
-import { t } from '../../../i18n';
-import { OLD_LINK_MAX_LENGTH } from '../../../labs/files';
-import { verdictLabel, verdictText, type Verdict } from '../../../labs/verdicts';
-import { CodeText } from '../../kit/CodeText';
-import { foreignId, isAssigned, useLab } from '../../lab-state/lab-store';
-import { CommandBlock } from '../text/CommandBlock';
-import { linkOf } from '../lab-editor/lab-files';
-import { useVerdicts } from './verdict-store';
+import { RELEASES, releaseOf, type Release } from '../../../api/versions/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { OLD_LINK_MAX_LENGTH } from '../../../labs/files/index.ts';
+import { verdictLabel, verdictText, type Verdict } from '../../../labs/verdicts/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { foreignId, isAssigned, useLab } from '../../lab-state/lab-store.ts';
+import { CommandBlock } from '../text/CommandBlock.tsx';
+import { linkOf } from '../lab-editor/lab-files.ts';
+import { useVerdicts } from './verdict-store.ts';
 
 function openOn(release: Release): void {
   const { lab, files } = useLab.getState();

@@ -1,14 +1,14 @@
 /** The number of a lesson's commands that work, and the list of all verdicts. Showing it starts the player. */
 import { useEffect, useState } from 'react';
-import { form, plural, t } from '../../../i18n';
-import { labText, type Lab } from '../../../labs';
-import { commandsOf, verdictText } from '../../../labs/verdicts';
-import { CodeText } from '../../kit/CodeText';
-import { Dialog } from '../../kit/controls/Dialog';
-import { useModel } from '../../state/cluster-store';
-import { useDownloadCount } from '../../state/registry/download-store';
-import { judgeLesson, useVerdicts } from './verdict-store';
-import { VerdictLabel } from './VerdictMark';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { labText, type Lab } from '../../../labs/index.ts';
+import { commandsOf, verdictText } from '../../../labs/verdicts/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { useModel } from '../../state/cluster-store.ts';
+import { useDownloadCount } from '../../state/registry/download-store.ts';
+import { judgeLesson, useVerdicts } from './verdict-store.ts';
+import { VerdictLabel } from './VerdictMark.tsx';
 
 export function VerdictCount({ lab }: { readonly lab: Lab }) {
   const version = useModel((model) => model.detailed[0]?.engine?.info.ServerVersion);

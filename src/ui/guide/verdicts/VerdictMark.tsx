@@ -1,8 +1,8 @@
 /** The verdict under a lesson's command. A click has the adviser explain it. */
 import { CircleCheck, CircleHelp, CircleSlash, CornerLeftUp, X } from 'lucide-react';
-import type { LabCommand } from '../../../labs';
-import { verdictLabel, verdictText, type Verdict } from '../../../labs/verdicts';
-import { chooseVerdict, useVerdicts } from './verdict-store';
+import type { LabCommand } from '../../../labs/index.ts';
+import { verdictLabel, verdictText, type Verdict } from '../../../labs/verdicts/index.ts';
+import { chooseVerdict, useVerdicts } from './verdict-store.ts';
 import './verdicts.css';
 
 const ICONS = {

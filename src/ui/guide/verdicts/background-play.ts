@@ -1,10 +1,10 @@
 /** The background test of a lesson. It has what the learner has already allowed, and never asks for more. */
-import { ALLOW_PLACEHOLDERS } from '../../../api';
-import { createHost } from '../../../host/create';
-import type { Lab } from '../../../labs';
-import { playLesson } from '../../../labs/verdicts';
-import { answer } from '../../state/registry/ask';
-import { PageMachines, type CreateCluster } from '../lab-editor/page-machines';
+import { ALLOW_PLACEHOLDERS } from '../../../api/index.ts';
+import { createHost } from '../../../host/create.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { playLesson } from '../../../labs/verdicts/index.ts';
+import { answer } from '../../state/registry/ask.ts';
+import { PageMachines, type CreateCluster } from '../lab-editor/page-machines.ts';
 
 const createCluster: CreateCluster = (scenario) => {
   const savings = { skipsSnapshots: true, skipsTraceHash: true };

@@ -1,5 +1,5 @@
 /** Compares the prompt in a terminal with the place of a lesson's command. */
-import { isEndless, type LabCommand } from '../../../labs';
+import { isEndless, type LabCommand } from '../../../labs/index.ts';
 import {
   isNested,
   isOnNode,
@@ -7,13 +7,13 @@ import {
   openersOf,
   promptIn,
   type Missing,
-} from '../../../labs/verdicts';
-import { commandFacts } from '../../../model';
-import { currentLab } from '../../lab-state/lab-store';
-import { bringShell } from '../../lab-state/run-command';
-import { waitInCluster } from '../../state/cluster-waits';
-import { useCommands } from '../../state/command-store';
-import type { TerminalSession } from '../../terminal/terminal-session';
+} from '../../../labs/verdicts/index.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { currentLab } from '../../lab-state/lab-store.ts';
+import { bringShell } from '../../lab-state/run-command.ts';
+import { waitInCluster } from '../../state/cluster-waits.ts';
+import { useCommands } from '../../state/command-store.ts';
+import type { TerminalSession } from '../../terminal/terminal-session.ts';
 
 const PATIENCE_MS = 3000;
 /** A container can take ten seconds to stop. */

@@ -1,10 +1,10 @@
 /** The verdicts on the open lesson's commands, from a cluster of its own in a worker. */
 import { create } from 'zustand';
-import type { Lab, LabCommand } from '../../../labs';
-import type { Played } from '../../../labs/verdicts';
-import { isEqual } from '../../../model';
-import { currentLab, useLab } from '../../lab-state/lab-store';
-import { currentAction } from '../steps/current-action';
+import type { Lab, LabCommand } from '../../../labs/index.ts';
+import type { Played } from '../../../labs/verdicts/index.ts';
+import { isEqual } from '../../../model/index.ts';
+import { currentLab, useLab } from '../../lab-state/lab-store.ts';
+import { currentAction } from '../steps/current-action.ts';
 
 /** The learner's own cluster gets a head start, to show its prompt or finish its clone. */
 const DELAY_MS = 500;
@@ -61,7 +61,7 @@ export async function judgeLesson(lab: Lab, version: string, allowed: Allowed): 
   const isCurrent = () => currentLab() === lab && useVerdicts.getState().allowed === allowed;
   try {
     await new Promise((resolve) => setTimeout(resolve, DELAY_MS));
-    const { playInBackground } = await import('./background-play');
+    const { playInBackground } = await import('./background-play.ts');
     if (!isCurrent()) return;
     for await (const results of playInBackground(lab, version, allowed.placeholders)) {
       if (!isCurrent()) return;

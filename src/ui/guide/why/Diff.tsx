@@ -1,7 +1,7 @@
 /** The lines that an edit removes and adds. */
-import type { Edit } from '../../../model/why';
-import { rich } from '../../kit/language';
-import { shortPath } from '../steps/step-files';
+import type { Edit } from '../../../model/why/index.ts';
+import { rich } from '../../kit/language.ts';
+import { shortPath } from '../steps/step-files.ts';
 import './diff.css';
 
 export function Diff({ edit }: { readonly edit: Edit }) {

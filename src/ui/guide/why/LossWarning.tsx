@@ -1,7 +1,7 @@
 /** A fix's prices, and the things that it erases. It goes before the fix's commands, so that it is read first. */
 import { TriangleAlert } from 'lucide-react';
-import { warningOf, type Fix, type TriedFix } from '../../../model/why';
-import { CodeText } from '../../kit/CodeText';
+import { warningOf, type Fix, type TriedFix } from '../../../model/why/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
 import './loss-warning.css';
 
 export function LossWarning({ fix }: { readonly fix: Fix | TriedFix }) {

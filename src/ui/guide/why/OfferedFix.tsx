@@ -1,17 +1,17 @@
 /** A fix, and the result of its trial. The learner makes the change. */
 import { CircleCheck } from 'lucide-react';
 import { useState } from 'react';
-import { CodeText } from '../../kit/CodeText';
-import { rich } from '../../kit/language';
-import { inContext, t } from '../../../i18n';
-import { trialText, type AdvisedFix } from '../../../labs/advice';
-import { isLoss, harmTexts, type Fix, type TriedFix } from '../../../model/why';
-import { copyText } from '../../kit/clipboard';
-import { useModel } from '../../state/cluster-store';
-import { showCard } from '../../state/page-store';
-import { openFile } from '../../terminal/editor/editor-store';
-import { Diff } from './Diff';
-import { LossWarning } from './LossWarning';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { rich } from '../../kit/language.ts';
+import { inContext, t } from '../../../i18n/index.ts';
+import { trialText, type AdvisedFix } from '../../../labs/advice/index.ts';
+import { isLoss, harmTexts, type Fix, type TriedFix } from '../../../model/why/index.ts';
+import { copyText } from '../../kit/clipboard.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { showCard } from '../../state/page-store.ts';
+import { openFile } from '../../terminal/editor/editor-store.ts';
+import { Diff } from './Diff.tsx';
+import { LossWarning } from './LossWarning.tsx';
 import './why.css';
 
 export function OfferedFix({ fix }: { readonly fix: Fix | TriedFix }) {

@@ -1,7 +1,7 @@
 /** An explanation: the chain from a symptom to its cause, and a fix that was tried. */
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { localized, t } from '../../../i18n';
+import { localized, t } from '../../../i18n/index.ts';
 import {
   VERDICT_TEXT,
   factText,
@@ -9,18 +9,18 @@ import {
   relationText,
   type Link,
   type Subject,
-} from '../../../model/why';
-import { CodeText } from '../../kit/CodeText';
-import { useReturnFocus } from '../../kit/controls/use-return-focus';
-import { runCommand } from '../../lab-state/run-command';
-import { askWhy, closeWhy, type Question } from '../../lab-state/why-store';
-import { currentMode, host } from '../../state/cluster';
-import { currentModel, useCluster, useModel } from '../../state/cluster-store';
-import { seekToPresent } from '../../state/seek';
-import { formatTime } from '../../state/virtual-time';
-import { useFocus } from '../../views/focus/use-focus';
-import { OfferedFix } from './OfferedFix';
-import { useAnswer, type Answer } from './use-answer';
+} from '../../../model/why/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { useReturnFocus } from '../../kit/controls/use-return-focus.ts';
+import { runCommand } from '../../lab-state/run-command.ts';
+import { askWhy, closeWhy, type Question } from '../../lab-state/why-store.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { currentModel, useCluster, useModel } from '../../state/cluster-store.ts';
+import { seekToPresent } from '../../state/seek.ts';
+import { formatTime } from '../../state/virtual-time.ts';
+import { useFocus } from '../../views/focus/use-focus.ts';
+import { OfferedFix } from './OfferedFix.tsx';
+import { useAnswer, type Answer } from './use-answer.ts';
 import './why.css';
 
 const TITLES: Readonly<Record<Subject['type'], string>> = localized(() => ({

@@ -1,11 +1,11 @@
 /** The page's cluster, as explanations read it. */
-import { commandFacts } from '../../../model';
-import type { Source } from '../../../model/why';
-import { currentMode, host } from '../../state/cluster';
-import { currentModel, useCluster } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import { backendKind, onlineLevel } from '../../state/mode';
-import { virtualNow } from '../../state/virtual-time';
+import { commandFacts } from '../../../model/index.ts';
+import type { Source } from '../../../model/why/index.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { currentModel, useCluster } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { backendKind, onlineLevel } from '../../state/mode.ts';
+import { virtualNow } from '../../state/virtual-time.ts';
 
 export function pageSource(): Source {
   const isOnServer = currentMode() === 'real' && backendKind() === 'rooms';

@@ -1,7 +1,7 @@
 /** The answer to a question: first the chain, and then the result of trying its fixes. */
 import { useEffect, useState } from 'react';
-import { incidentGoals } from '../../../labs';
-import { fixFor } from '../../../labs/advice';
+import { incidentGoals } from '../../../labs/index.ts';
+import { fixFor } from '../../../labs/advice/index.ts';
 import {
   canTryFixes,
   explain,
@@ -9,13 +9,13 @@ import {
   type Chain,
   type Fix,
   type TriedFix,
-} from '../../../model/why';
-import { useLab } from '../../lab-state/lab-store';
-import type { Question } from '../../lab-state/why-store';
-import { currentMode, simulated } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { labSituation, useAdvice } from '../adviser/advice-store';
-import { pageSource } from './page-source';
+} from '../../../model/why/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import type { Question } from '../../lab-state/why-store.ts';
+import { currentMode, simulated } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { labSituation, useAdvice } from '../adviser/advice-store.ts';
+import { pageSource } from './page-source.ts';
 
 export interface Answer {
   readonly question: Question;

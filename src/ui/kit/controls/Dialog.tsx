@@ -1,9 +1,9 @@
 /** The dialog used everywhere on the page, built on `<dialog>`. It is open for as long as it is mounted. */
 import { X } from 'lucide-react';
 import { useLayoutEffect, useRef, type KeyboardEvent, type ReactNode } from 'react';
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import './controls.css';
-import { useReturnFocus } from './use-return-focus';
+import { useReturnFocus } from './use-return-focus.ts';
 
 interface Props {
   /** The heading and accessible name. */

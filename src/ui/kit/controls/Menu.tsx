@@ -6,11 +6,11 @@ import { Check } from 'lucide-react';
 import { Fragment, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { ButtonHTMLAttributes, CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import { zoomOf } from '../zoom';
-import { applicable, type Action } from './action';
-import { indexAfterKey } from './arrow-keys';
+import { zoomOf } from '../zoom.ts';
+import { applicable, type Action } from './action.ts';
+import { indexAfterKey } from './arrow-keys.ts';
 import './controls.css';
-import { useReturnFocus } from './use-return-focus';
+import { useReturnFocus } from './use-return-focus.ts';
 
 export interface MenuItem extends Action {
   /** Shown at the right, in place of the command. */

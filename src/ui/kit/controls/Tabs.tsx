@@ -1,6 +1,6 @@
 /** The tab list used everywhere on the page. It has one tab stop; arrow keys, Home and End select a tab. */
 import type { ButtonHTMLAttributes, KeyboardEvent, ReactNode } from 'react';
-import { indexAfterKey } from './arrow-keys';
+import { indexAfterKey } from './arrow-keys.ts';
 import './controls.css';
 
 export interface Tab<Id extends string> {

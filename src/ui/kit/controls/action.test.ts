@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { chord, plainKeys, runShortcut } from './action';
+import { chord, plainKeys, runShortcut } from './action.ts';
 
 test.each([
   [{ key: 'k' }, ['crash']],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { indexAfterKey } from './arrow-keys';
+import { indexAfterKey } from './arrow-keys.ts';
 
 test('arrow keys wrap around, and Home and End jump to the ends', () => {
   const after = (key: string, from: number) => indexAfterKey({ key }, 'horizontal', from, 3);

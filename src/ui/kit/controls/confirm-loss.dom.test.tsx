@@ -1,7 +1,7 @@
-import { answer, button, click, user } from '../../../testing/dom';
+import { answer, button, click, user } from '../../../testing/dom.ts';
 import { fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { confirmLoss } from './confirm-loss';
+import { confirmLoss } from './confirm-loss.tsx';
 
 const answered = vi.fn<(isConfirmed: boolean) => void>();
 const LOSS = { question: 'Delete it?', loss: 'You lose:', items: ['a.txt'], action: 'Delete it' };

@@ -3,9 +3,9 @@
  * confirm, and its buttons ignore the rest of the double click or double tap that opened it.
  */
 import { useId, useLayoutEffect, useRef, useState, type MouseEvent } from 'react';
-import { t } from '../../../i18n';
-import { renderRoot } from '../render';
-import { Dialog } from './Dialog';
+import { t } from '../../../i18n/index.ts';
+import { renderRoot } from '../render.tsx';
+import { Dialog } from './Dialog.tsx';
 
 export interface Loss {
   /** The heading: "Delete “Monday”?" */

@@ -1,7 +1,7 @@
 /** A link to a section of the manual. It opens a new tab, so that the cluster in this one keeps running. */
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n';
-import { hasManual, manualUrl, type ManualSection } from './links';
+import { t } from '../../../i18n/index.ts';
+import { hasManual, manualUrl, type ManualSection } from './links.ts';
 import './manual-link.css';
 
 interface Props {

@@ -1,6 +1,6 @@
 /** Addresses of the manual's sections that the page links to. A unit test checks that each section exists. */
-import { LANGUAGES } from '../../../i18n';
-import { SEARCH_ID } from '../reader/search-id';
+import { LANGUAGES } from '../../../i18n/index.ts';
+import { SEARCH_ID } from '../reader/search-id.ts';
 
 export const SECTIONS = {
   start: 'index',

@@ -2,8 +2,8 @@
  * The manual's search field and its list of results.
  * Untranslated: the manual is in English.
  */
-import { searchIn, type Match, type SearchEntry } from './search';
-import { SEARCH_ID } from './search-id';
+import { searchIn, type Match, type SearchEntry } from './search.ts';
+import { SEARCH_ID } from './search-id.ts';
 
 const SHOWN_MAX = 20;
 

@@ -1,9 +1,9 @@
 /** The script of the single-file page's manual, which has all pages in one document and shows one at a time. */
 import '../theme/tokens.css';
 import './reader.css';
-import type { SearchEntry } from './search';
-import { connectSearch } from './search-form';
-import { followTheme } from './theme';
+import type { SearchEntry } from './search.ts';
+import { connectSearch } from './search-form.ts';
+import { followTheme } from './theme.ts';
 
 /** Shows the page and section that the fragment `#page/anchor` names. */
 function show(fragment: string): void {

@@ -3,9 +3,9 @@ import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../theme/tokens.css';
 import './reader.css';
-import type { SearchEntry } from './search';
-import { connectSearch } from './search-form';
-import { followTheme } from './theme';
+import type { SearchEntry } from './search.ts';
+import { connectSearch } from './search-form.ts';
+import { followTheme } from './theme.ts';
 
 followTheme();
 addEventListener('DOMContentLoaded', () => {

@@ -1,12 +1,12 @@
 /** The language menu, the note that says who translated, and the reason why a language isn't shown. */
 import { Languages } from 'lucide-react';
 import { useStore } from 'zustand';
-import { language, t } from '../../../i18n';
-import { MenuButton, type MenuItem } from '../controls/Menu';
-import { hasManual } from '../manual/links';
-import { ManualLink } from '../manual/ManualLink';
-import { chooseLanguage, dismissTrouble, languageTrouble, offeredLanguages } from './choice';
-import { nameOf, translatorNote, troubleText } from './language-words';
+import { language, t } from '../../../i18n/index.ts';
+import { MenuButton, type MenuItem } from '../controls/Menu.tsx';
+import { hasManual } from '../manual/links.ts';
+import { ManualLink } from '../manual/ManualLink.tsx';
+import { chooseLanguage, dismissTrouble, languageTrouble, offeredLanguages } from './choice.ts';
+import { nameOf, translatorNote, troubleText } from './language-words.ts';
 import './language.css';
 
 export const languageItems = (): MenuItem[] =>

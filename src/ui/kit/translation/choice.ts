@@ -1,7 +1,7 @@
 /** The choice of a language: by the menu or `?lang=`, else as on the last visit, else by the browser. */
 import { createStore } from 'zustand/vanilla';
-import { activate, language, LANGUAGES, matchLanguage, PSEUDO } from '../../../i18n';
-import { CATALOGS } from './catalogs';
+import { activate, language, LANGUAGES, matchLanguage, PSEUDO } from '../../../i18n/index.ts';
+import { CATALOGS } from './catalogs.ts';
 
 export const LANGUAGE_KEY = 'drydock.language';
 const RIGHT_TO_LEFT = /^(ar|fa|he|ur)\b/;
@@ -37,7 +37,7 @@ async function load(tag: string) {
     ...loaders.map((loader) => loader(tag)),
   ]);
   // The build doesn't fetch this chunk ahead (errors/fetch-first.ts), so a failed import couldn't be tried again.
-  const { translatorOf } = await import('../../../i18n/catalog');
+  const { translatorOf } = await import('../../../i18n/catalog.ts');
   return translatorOf(catalog);
 }
 

@@ -1,6 +1,6 @@
 /** The text of the language menus. */
-import { language, LANGUAGES, t } from '../../../i18n';
-import type { Trouble } from './choice';
+import { language, LANGUAGES, t } from '../../../i18n/index.ts';
+import type { Trouble } from './choice.ts';
 
 // untranslated: each language goes by its own name
 export const nameOf = (tag: string) => (tag === 'en' ? 'English' : (LANGUAGES[tag]?.name ?? tag));

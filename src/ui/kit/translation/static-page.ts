@@ -1,9 +1,9 @@
 /**
  * The script that translates static HTML. It is a classic script, so it also runs in files and sandboxed frames.
  */
-import { languageFor, tagFor } from '../../../i18n/standalone';
-import type { LANGUAGE_KEY } from './choice';
-import { staticTexts, type StaticText } from './static-texts';
+import { languageFor, tagFor } from '../../../i18n/standalone.ts';
+import type { LANGUAGE_KEY } from './choice.ts';
+import { staticTexts, type StaticText } from './static-texts.ts';
 
 function remembered(): string | null {
   try {

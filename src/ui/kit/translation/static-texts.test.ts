@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { english } from '../../../i18n';
-import { staticTexts } from './static-texts';
+import { english } from '../../../i18n/index.ts';
+import { staticTexts } from './static-texts.ts';
 
 test('index.html has the same English as the translators get', () => {
   const html = readFileSync('index.html', 'utf8')

@@ -5,7 +5,7 @@
  * When React touches such a node, its parent gets React's own children back, and the translator translates them
  * again. Nothing observes the page, so an untranslated page pays only for a comparison per DOM update.
  */
-import { childNodesOf, committedFiber, fiberOf, shownElement } from './fibers';
+import { childNodesOf, committedFiber, fiberOf, shownElement } from './fibers.ts';
 
 /** Each window has DOM classes of its own. */
 export function surviveTranslation(view: Window): void {

@@ -2,15 +2,15 @@
  * Requests from nodes for packages and repositories. The user approves each external registry, and each repository
  * on GitHub, once. A single-file page serves its own bundled packages.
  */
-import type { SourceAnswer, SourceJob } from '../../../api';
-import { readContentPolicy } from '../../../host';
-import { fetchWhere, packsOfPage, type Ask } from '../../../host/sources/outside';
-import { GITHUB, GitHub, gitHubName } from '../../../host/sources/github';
-import { noSource } from '../../../host/sources/snapshots';
-import { t } from '../../../i18n';
-import { isAllowed, withProgress } from './dialogs';
-import { noteDownload } from './download-store';
-import { fromSite } from './site-snapshots';
+import type { SourceAnswer, SourceJob } from '../../../api/index.ts';
+import { readContentPolicy } from '../../../host/index.ts';
+import { fetchWhere, packsOfPage, type Ask } from '../../../host/sources/outside.ts';
+import { GITHUB, GitHub, gitHubName } from '../../../host/sources/github.ts';
+import { noSource } from '../../../host/sources/snapshots.ts';
+import { t } from '../../../i18n/index.ts';
+import { isAllowed, withProgress } from './dialogs.tsx';
+import { noteDownload } from './download-store.ts';
+import { fromSite } from './site-snapshots.ts';
 
 const fetchAllowed = fetchWhere((origin) =>
   isAllowed(origin, () => ({

@@ -1,10 +1,10 @@
 /** The dialogs of a download from outside the site: permission, and progress. The cluster waits meanwhile. */
 import type { ReactNode } from 'react';
 import { create } from 'zustand';
-import type { Watcher } from '../../../host/sources/github';
-import { formatNumber, t } from '../../../i18n';
-import { Dialog } from '../../kit/controls/Dialog';
-import { renderRoot } from '../../kit/render';
+import type { Watcher } from '../../../host/sources/github.ts';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { renderRoot } from '../../kit/render.tsx';
 import './ask.css';
 
 interface Question {

@@ -1,9 +1,9 @@
 /** The snapshots that `drydock site` or `drydock class` serves beside the page. They need no permission. */
-import type { SourceAnswer, SourceJob } from '../../../api';
-import type { Ask } from '../../../host/sources/outside';
-import { answerFrom, findSnapshot, noSource } from '../../../host/sources/snapshots';
-import { SNAPSHOT_FILE, SNAPSHOT_INDEX, SNAPSHOTS } from '../../../host/sources/snapshots';
-import type { SnapshotName } from '../../../host/sources/snapshots';
+import type { SourceAnswer, SourceJob } from '../../../api/index.ts';
+import type { Ask } from '../../../host/sources/outside.ts';
+import { answerFrom, findSnapshot, noSource } from '../../../host/sources/snapshots.ts';
+import { SNAPSHOT_FILE, SNAPSHOT_INDEX, SNAPSHOTS } from '../../../host/sources/snapshots.ts';
+import type { SnapshotName } from '../../../host/sources/snapshots.ts';
 
 /** The cluster waits for the index, even to pull a mistyped image. */
 const INDEX_MS = 10_000;

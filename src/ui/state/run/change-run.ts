@@ -1,7 +1,7 @@
 /**
  * Replacement of the page's run. Autosave registers itself here, because it imports the guide, which calls this.
  */
-import { forgetBranches } from '../branches';
+import { forgetBranches } from '../branches.ts';
 
 interface Saver {
   keep(evenIfUnused?: boolean): Promise<void>;

@@ -1,5 +1,5 @@
 /** Tells the user's inputs apart from those that the page makes by itself. */
-import type { RunPart } from '../../../host';
+import type { RunPart } from '../../../host/index.ts';
 
 type Input = RunPart['run']['inputs'][number];
 

@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { expose } from 'comlink';
-import { DEFAULT_SCENARIO, serializeRun, type SavedRun } from '../../../sim/loop';
-import { fileOfRun, linkOfRun, runOfFile, runOfText } from './large-runs';
-import { RUN_JOBS } from './run-jobs';
-import { addressOf } from './run-link';
+import { DEFAULT_SCENARIO, serializeRun, type SavedRun } from '../../../sim/loop/index.ts';
+import { fileOfRun, linkOfRun, runOfFile, runOfText } from './large-runs.ts';
+import { RUN_JOBS } from './run-jobs.ts';
+import { addressOf } from './run-link.ts';
 
 const data = Uint8Array.from({ length: 200_000 }, (_, i) => i % 251);
 const input = { kind: 'write-file', path: '/root/größe', data, mode: 0o644 } as const;

@@ -1,8 +1,8 @@
 /** Writing and reading of runs without blocking input. A run with a dropped project takes seconds. */
 import { wrap, type Remote } from 'comlink';
-import type { RunPart } from '../../../host';
-import { LINKED_RUN_MAX, RUN_JOBS, type Wrapping } from './run-jobs';
-import { base64Length, checkRun } from './write-run';
+import type { RunPart } from '../../../host/index.ts';
+import { LINKED_RUN_MAX, RUN_JOBS, type Wrapping } from './run-jobs.ts';
+import { base64Length, checkRun } from './write-run.ts';
 
 type Run = RunPart['run'];
 type Jobs = typeof RUN_JOBS;

@@ -1,8 +1,8 @@
 /** Masking of the user's stack in a run that was opened from a finding. */
-import { parseRun, serializeRun, type RunPart } from '../../../host';
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
-import type { Masking } from '../../../model/stack';
-import { DEPLOYED_FILE } from '../../../model/stack/paths';
+import { parseRun, serializeRun, type RunPart } from '../../../host/index.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
+import type { Masking } from '../../../model/stack/index.ts';
+import { DEPLOYED_FILE } from '../../../model/stack/paths.ts';
 
 type Run = RunPart['run'];
 
@@ -17,7 +17,7 @@ export async function maskInputs(
   // The stack's other files are written before it. Later writes to the same paths are the user's edits.
   const first = writes.slice(0, 1 + writes.findIndex(({ path }) => path === DEPLOYED_FILE));
   if (first.length === 0) return { run };
-  const { maskDeployment } = await import('../../../model/stack');
+  const { maskDeployment } = await import('../../../model/stack/index.ts');
   const files = Object.fromEntries(first.map(({ path, data }) => [path, decodeUtf8(data)]));
   const mask = (given: typeof files) =>
     masking === 'nothing' ? given : maskDeployment(given, masking);

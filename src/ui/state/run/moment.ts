@@ -1,6 +1,6 @@
 /** A shared moment: a time span of a run, the view that shows it, and a caption. */
-import type { Beat } from '../../../host';
-import { SECOND_US } from '../../../lib/base';
+import type { Beat } from '../../../host/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
 
 /** The description of a failure demo's picture. The stage, a link, an image and a video all draw from it. */
 export interface BeatLook {

@@ -2,7 +2,7 @@
  * The runs that tabs have open. Web Locks know them exactly, but need a secure context, so tabs also tell each
  * other.
  */
-import { ownKey } from '../../kit/own-storage';
+import { ownKey } from '../../kit/own-storage.ts';
 
 const LOCK = 'drydock-run-';
 const CHANNEL = ownKey('drydock.open-runs');

@@ -2,9 +2,9 @@
  * The record of the private files and values that a user added after a drop. It is a file on the node, so it is an
  * input like any other: it stays with the run through reloads, branches and links, on every simulator build.
  */
-import { parseRun, type RunPart } from '../../../host';
-import { formatList, t } from '../../../i18n';
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { parseRun, type RunPart } from '../../../host/index.ts';
+import { formatList, t } from '../../../i18n/index.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base/index.ts';
 
 /** Saved runs contain this name. The file has one line for each addition, and no values. */
 const RECORD = '.drydock-added';

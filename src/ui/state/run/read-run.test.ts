@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseRun } from '../../../sim/loop';
-import { readRun } from './read-run';
-import { addressOf, type SharedRun } from './run-link';
+import { parseRun } from '../../../sim/loop/index.ts';
+import { readRun } from './read-run.ts';
+import { addressOf, type SharedRun } from './run-link.ts';
 
 const saved = new URL('../../../../e2e/golden/752ef0b/', import.meta.url);
 const link = readFileSync(new URL('07-back-in-time/link.txt', saved), 'utf8').trim();

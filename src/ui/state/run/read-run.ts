@@ -2,10 +2,10 @@
  * Parses a run from a link, from a message or file that contains a link, or from the output of
  * `ClusterHost.saveRun`.
  */
-import { english } from '../../../i18n';
-import { tryParseRun } from '../../../host';
-import { unpack, type SharedRun } from './run-link';
-import { JSON_MAX_BYTES, RUN_TOO_LARGE, readTextFile } from '../../../labs/files';
+import { english } from '../../../i18n/index.ts';
+import { tryParseRun } from '../../../host/index.ts';
+import { unpack, type SharedRun } from './run-link.ts';
+import { JSON_MAX_BYTES, RUN_TOO_LARGE, readTextFile } from '../../../labs/files/index.ts';
 
 const NONE = english`No run found. A saved run is a link that contains “#run=”, or a text file with such a link.`;
 const CUT = english`This link is incomplete: its end was cut off. Ask for the link again, or for the run as a file.`;

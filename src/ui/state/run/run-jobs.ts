@@ -1,9 +1,9 @@
 /** The slow conversions of a run. `large-runs.ts` calls them, in a worker if the run is large. */
-import { parseRun, type RunPart } from '../../../host';
-import { LINK_MAX_LENGTH } from '../../../labs/files';
-import { readRunFile } from './read-run';
-import { addressOf, type SharedRun } from './run-link';
-import { writeRun } from './write-run';
+import { parseRun, type RunPart } from '../../../host/index.ts';
+import { LINK_MAX_LENGTH } from '../../../labs/files/index.ts';
+import { readRunFile } from './read-run.ts';
+import { addressOf, type SharedRun } from './run-link.ts';
+import { writeRun } from './write-run.ts';
 
 type Run = RunPart['run'];
 /** The page that opens a shared run, and what comes with the run. */

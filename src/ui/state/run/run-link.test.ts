@@ -1,7 +1,12 @@
-import { fc } from '../../../testing/properties';
+import { fc } from '../../../testing/properties.ts';
 import { expect, test } from 'vitest';
-import { DEFAULT_SCENARIO, parseRun, serializeRun, type OutsideInput } from '../../../sim/loop';
-import { addressOf, runFrom } from './run-link';
+import {
+  DEFAULT_SCENARIO,
+  parseRun,
+  serializeRun,
+  type OutsideInput,
+} from '../../../sim/loop/index.ts';
+import { addressOf, runFrom } from './run-link.ts';
 
 const typing = (id: number, data: string): OutsideInput => ({
   id,

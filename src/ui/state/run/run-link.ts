@@ -2,14 +2,14 @@
  * Run links: the seed, the scenario and every input, compressed into the URL fragment. The run replays
  * deterministically, and no server sees it.
  */
-import { momentIn, type SharedMoment } from './moment';
+import { momentIn, type SharedMoment } from './moment.ts';
 import {
   packText,
   unpackText,
   type Unreadable,
   LINK_MAX_LENGTH,
   LINK_TOO_LONG,
-} from '../../../labs/files';
+} from '../../../labs/files/index.ts';
 
 /** The output of `ClusterHost.saveRun`, and the typed commands by input ID. */
 export interface SharedRun {

@@ -2,8 +2,8 @@
  * The saved run that this tab shows. It is stored in the tab's history entry, so a reload or a restored tab
  * resumes it, while opening a URL starts a new run, or resumes that of its lab (runs/first-run.ts).
  */
-import { ownKey } from '../../kit/own-storage';
-import { lockedRuns } from './open-runs';
+import { ownKey } from '../../kit/own-storage.ts';
+import { lockedRuns } from './open-runs.ts';
 
 /** Enough to show the node names before the run is read. */
 export interface TabRun {

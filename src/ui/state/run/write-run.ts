@@ -1,7 +1,7 @@
 /** Serialization of a run that leaves the page or the server. It refuses what `readRun` would not open. */
-import { english } from '../../../i18n';
-import { isSavedRun, serializeRun, type RunPart } from '../../../host';
-import { JSON_MAX_BYTES, RUN_TOO_LARGE } from '../../../labs/files';
+import { english } from '../../../i18n/index.ts';
+import { isSavedRun, serializeRun, type RunPart } from '../../../host/index.ts';
+import { JSON_MAX_BYTES, RUN_TOO_LARGE } from '../../../labs/files/index.ts';
 
 /** Throws an error that tells the user why the run cannot be saved, as far as that shows without its text. */
 export function checkRun(run: RunPart['run']): void {

@@ -1,9 +1,9 @@
 /** The list below a Dockerfile in the editor: instructions in the saved file that aren't simulated. */
 import { useEffect, useState } from 'react';
-import { t } from '../../../i18n';
-import type { BuildLimit } from '../../../api';
-import { limitText, readBuildLimits } from './build-limits';
-import { isDockerfile } from './editor-store';
+import { t } from '../../../i18n/index.ts';
+import type { BuildLimit } from '../../../api/index.ts';
+import { limitText, readBuildLimits } from './build-limits.ts';
+import { isDockerfile } from './editor-store.ts';
 
 interface Props {
   readonly node: string;

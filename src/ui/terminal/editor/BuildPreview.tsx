@@ -1,13 +1,13 @@
 /** The preview of a Dockerfile's next build: marks in the editor, a summary, and an offer for the adviser. */
 import { useEffect, useState } from 'react';
-import { t, translated } from '../../../i18n';
-import { improve, marksOf, previewBuild, summaryOf } from '../../../model/build-preview';
-import type { Draft, Improvement, Preview } from '../../../model/build-preview';
-import { simulated } from '../../state/cluster';
-import type { CodeEditor } from './code-mirror';
-import { writeFile } from './machine-files';
-import { expireOffer, setOffer, usePreview } from './preview-store';
-import { useRevision } from './use-revision';
+import { t, translated } from '../../../i18n/index.ts';
+import { improve, marksOf, previewBuild, summaryOf } from '../../../model/build-preview/index.ts';
+import type { Draft, Improvement, Preview } from '../../../model/build-preview/index.ts';
+import { simulated } from '../../state/cluster.ts';
+import type { CodeEditor } from './code-mirror.ts';
+import { writeFile } from './machine-files.ts';
+import { expireOffer, setOffer, usePreview } from './preview-store.ts';
+import { useRevision } from './use-revision.ts';
 
 const PAUSE_MS = 300;
 /** Trials wait for a longer pause, because their work would delay the next preview. */

@@ -1,7 +1,7 @@
 /** The file editor. Ctrl-S writes the file to its node's disk. */
 import { FolderOpen, X } from 'lucide-react';
-import { inContext, t } from '../../../i18n';
-import { Tabs, type Tab } from '../../kit/controls/Tabs';
+import { inContext, t } from '../../../i18n/index.ts';
+import { Tabs, type Tab } from '../../kit/controls/Tabs.tsx';
 import {
   bringForward,
   draftKey,
@@ -9,10 +9,10 @@ import {
   showFiles,
   useEditor,
   type OpenFile,
-} from './editor-store';
-import { FileEditor } from './FileEditor';
-import { FilePicker } from './FilePicker';
-import { useStepFile } from './step-file';
+} from './editor-store.ts';
+import { FileEditor } from './FileEditor.tsx';
+import { FilePicker } from './FilePicker.tsx';
+import { useStepFile } from './step-file.ts';
 import './editor.css';
 
 function tabOf(file: OpenFile, isUnsaved: boolean): Tab<string> {

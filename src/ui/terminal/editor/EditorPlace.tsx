@@ -1,16 +1,16 @@
 /** The editor's two places: beside the terminals, or in a column above them for a file that doesn't fit there. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import { t } from '../../../i18n';
-import { Boundary } from '../../errors/Boundary';
-import { lazyPart } from '../../errors/lazy-part';
-import type { Size } from '../../kit/use-size';
-import { hasTouch } from '../bars';
-import { frontTerminal } from '../terminal-session';
-import { followKeyboard, mayTakeKeyboard } from './editor-focus';
-import { useEditor } from './editor-store';
+import { t } from '../../../i18n/index.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import type { Size } from '../../kit/use-size.ts';
+import { hasTouch } from '../bars.ts';
+import { frontTerminal } from '../terminal-session.ts';
+import { followKeyboard, mayTakeKeyboard } from './editor-focus.ts';
+import { useEditor } from './editor-store.ts';
 
-const EditorPane = lazyPart(() => import('./EditorPane').then((m) => m.EditorPane));
+const EditorPane = lazyPart(() => import('./EditorPane.tsx').then((m) => m.EditorPane));
 
 const LINE_PX = 19.5;
 /** The editor's tabs, status line and padding, and a line for a build's summary. */

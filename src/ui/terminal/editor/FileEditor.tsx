@@ -2,17 +2,17 @@
 import { Download } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { t } from '../../../i18n';
-import { Boundary } from '../../errors/Boundary';
-import { lazyPart } from '../../errors/lazy-part';
-import { confirmLoss } from '../../kit/controls/confirm-loss';
-import { currentMode, host } from '../../state/cluster';
-import { useModel } from '../../state/cluster-store';
-import { canType } from '../../state/page-keys';
-import { BuildLimits } from './BuildLimits';
-import { fileLanguage, makeEditor, type CodeEditor } from './code-mirror';
-import { downloadFrom } from './downloads';
-import { mayTakeKeyboard } from './editor-focus';
+import { t } from '../../../i18n/index.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { canType } from '../../state/page-keys.ts';
+import { BuildLimits } from './BuildLimits.tsx';
+import { fileLanguage, makeEditor, type CodeEditor } from './code-mirror.ts';
+import { downloadFrom } from './downloads.ts';
+import { mayTakeKeyboard } from './editor-focus.ts';
 import {
   closeFile,
   draftKey,
@@ -21,14 +21,14 @@ import {
   noteLines,
   useEditor,
   type OpenFile,
-} from './editor-store';
-import { FileSession, hasConflict, isUnsaved, type FileState } from './file-session';
-import { NEW_MODE } from './machine-files';
-import { usePreview } from './preview-store';
-import { useStepFile } from './step-file';
+} from './editor-store.ts';
+import { FileSession, hasConflict, isUnsaved, type FileState } from './file-session.ts';
+import { NEW_MODE } from './machine-files.ts';
+import { usePreview } from './preview-store.ts';
+import { useStepFile } from './step-file.ts';
 
-const BuildPreview = lazyPart(() => import('./BuildPreview').then((m) => m.BuildPreview));
-const FileMistakes = lazyPart(() => import('./FileMistakes').then((m) => m.FileMistakes));
+const BuildPreview = lazyPart(() => import('./BuildPreview.tsx').then((m) => m.BuildPreview));
+const FileMistakes = lazyPart(() => import('./FileMistakes.tsx').then((m) => m.FileMistakes));
 
 /** Copying a larger cluster after each pause in typing would slow it down. */
 const MAX_PREVIEW_NODES = 50;

@@ -1,15 +1,15 @@
 /** The mistakes in a Compose or stack file: a mark at each line, and the first one's text below the editor. */
 import { useEffect, useState } from 'react';
-import { t } from '../../../i18n';
-import { commandFacts } from '../../../model';
-import { mistakesInDraft, mistakeText, type Mistake } from '../../../model/why/mistakes';
-import { CodeText } from '../../kit/CodeText';
-import { host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import type { CodeEditor } from './code-mirror';
-import type { OpenFile } from './editor-store';
-import { useRevision } from './use-revision';
+import { t } from '../../../i18n/index.ts';
+import { commandFacts } from '../../../model/index.ts';
+import { mistakesInDraft, mistakeText, type Mistake } from '../../../model/why/mistakes/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { host } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import type { CodeEditor } from './code-mirror.ts';
+import type { OpenFile } from './editor-store.ts';
+import { useRevision } from './use-revision.ts';
 
 /** A line that is half typed isn't a mistake yet. */
 const PAUSE_MS = 700;

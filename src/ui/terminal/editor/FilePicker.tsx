@@ -1,14 +1,14 @@
 /** The file browser for a node: open, create or download a file. */
 import { Download, File, Folder } from 'lucide-react';
 import { useCallback, useState, type FormEvent } from 'react';
-import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
-import type { FolderEntry } from '../../../api';
-import { useReading } from '../../state/use-reading';
-import { downloadFrom } from './downloads';
-import { mayTakeKeyboard } from './editor-focus';
-import { openFile } from './editor-store';
-import { readFolder } from './machine-files';
+import { rich } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
+import type { FolderEntry } from '../../../api/index.ts';
+import { useReading } from '../../state/use-reading.ts';
+import { downloadFrom } from './downloads.ts';
+import { mayTakeKeyboard } from './editor-focus.ts';
+import { openFile } from './editor-store.ts';
+import { readFolder } from './machine-files.ts';
 
 const HOME = '/root';
 

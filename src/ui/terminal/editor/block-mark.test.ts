@@ -1,7 +1,7 @@
 /** Tests of finding the function that a step is about. */
 import { Text } from '@codemirror/state';
 import { expect, test } from 'vitest';
-import { blockAt } from './block-mark';
+import { blockAt } from './block-mark.ts';
 
 test.each([
   ['import os\ndef write(k):\n    a\n\n    b\n\ndef read(k):\n    c', 'def write(', [2, 3, 4, 5]],

@@ -1,8 +1,8 @@
 /** Asks a node which parts of a Dockerfile the simulator doesn't support, without building it. */
-import { t, translated } from '../../../i18n';
-import { jsonRequest, type BuildLimit } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import { host } from '../../state/cluster';
+import { t, translated } from '../../../i18n/index.ts';
+import { jsonRequest, type BuildLimit } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { host } from '../../state/cluster.ts';
 
 /** Empty in real mode. */
 export async function readBuildLimits(node: string, path: string): Promise<readonly BuildLimit[]> {

@@ -1,5 +1,5 @@
 /** CodeMirror setup: the page's colors, the languages used in labs, and Ctrl-S to save. */
-import { t, onLanguageChange } from '../../../i18n';
+import { t, onLanguageChange } from '../../../i18n/index.ts';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import {
   HighlightStyle,
@@ -25,11 +25,11 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
-import type { LineMark } from '../../../model/build-preview';
-import { blockAt, blockMark } from './block-mark';
-import { errorMarks, showErrors, type LineError } from './line-errors';
-import { lineMarks, setLineMarks } from './line-marks';
-import { yamlIndent } from './yaml-indent';
+import type { LineMark } from '../../../model/build-preview/index.ts';
+import { blockAt, blockMark } from './block-mark.ts';
+import { errorMarks, showErrors, type LineError } from './line-errors.ts';
+import { lineMarks, setLineMarks } from './line-marks.ts';
+import { yamlIndent } from './yaml-indent.ts';
 
 export interface EditorHandlers {
   /** The text changed. */

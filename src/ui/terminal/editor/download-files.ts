@@ -1,11 +1,11 @@
 /** Downloads of a node's files, simulated or real. A folder becomes a zip archive. */
 import { Zip, ZipPassThrough } from 'fflate';
-import type { TreeEntry } from '../../../api';
-import { formatList, formatNumber, t, translated } from '../../../i18n';
-import { containsStandIn } from '../../../labs/folders';
-import { encodeUtf8, NO_BYTES } from '../../../lib/base';
-import { download } from '../../kit/download';
-import { readParts, readTree } from './machine-files';
+import type { TreeEntry } from '../../../api/index.ts';
+import { formatList, formatNumber, t, translated } from '../../../i18n/index.ts';
+import { containsStandIn } from '../../../labs/folders/index.ts';
+import { encodeUtf8, NO_BYTES } from '../../../lib/base/index.ts';
+import { download } from '../../kit/download.ts';
+import { readParts, readTree } from './machine-files.ts';
 
 export interface Source {
   readonly node: string;

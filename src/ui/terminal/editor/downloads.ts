@@ -1,11 +1,11 @@
 /** The entry points of downloads, whose code loads on first use. */
-import { formatList, t } from '../../../i18n';
-import { applyNotice, currentModel } from '../../state/cluster-store';
-import type { Source } from './download-files';
+import { formatList, t } from '../../../i18n/index.ts';
+import { applyNotice, currentModel } from '../../state/cluster-store.ts';
+import type { Source } from './download-files.ts';
 
-async function start(work: (code: typeof import('./download-files')) => Promise<string>) {
+async function start(work: (code: typeof import('./download-files.ts')) => Promise<string>) {
   try {
-    return await work(await import('./download-files'));
+    return await work(await import('./download-files.ts'));
   } catch {
     return t`Nothing was downloaded. Check your connection.`;
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { closeFile, keepDraft, openFile, restoreEditor, useEditor } from './editor-store';
+import { closeFile, keepDraft, openFile, restoreEditor, useEditor } from './editor-store.ts';
 
 const empty = useEditor.getState();
 

@@ -1,6 +1,6 @@
 /** Editor state: the open files and their unsaved text. */
 import { create } from 'zustand';
-import { claimKeyboard } from './editor-focus';
+import { claimKeyboard } from './editor-focus.ts';
 
 export interface OpenFile {
   readonly node: string;

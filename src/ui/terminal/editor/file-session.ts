@@ -1,13 +1,13 @@
 /** An open file: the editor's text, kept in step with the file on its node. */
 import { createStore } from 'zustand';
-import { t, translated } from '../../../i18n';
-import { currentMode } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { newestInput } from '../../state/command-store';
-import { pauseAfter, SOON_MS, startPoll } from '../../state/poll';
-import { draftKey, keepDraft, useEditor, type OpenFile } from './editor-store';
-import { bytesOf } from './file-text';
-import { onFileWritten, readFile, writeBeside, writeFile, type NodeFile } from './machine-files';
+import { t, translated } from '../../../i18n/index.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { newestInput } from '../../state/command-store.ts';
+import { pauseAfter, SOON_MS, startPoll } from '../../state/poll.ts';
+import { draftKey, keepDraft, useEditor, type OpenFile } from './editor-store.ts';
+import { bytesOf } from './file-text.ts';
+import { onFileWritten, readFile, writeBeside, writeFile, type NodeFile } from './machine-files.ts';
 
 export interface FileState {
   /** Undefined until the file has been read, unless there is a draft. */

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../lib/base';
-import { bytesOf, textOf } from './file-text';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
+import { bytesOf, textOf } from './file-text.ts';
 
 test('an editable file that is saved unchanged keeps every byte', async () => {
   const piece = fc.constantFrom('a', 'é', '\r', '\n', '\r\n', '\ufeff', '\u2028');

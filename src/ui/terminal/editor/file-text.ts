@@ -1,7 +1,7 @@
 /** Conversion between a file's bytes and the editor's text. It changes no byte that the user didn't edit. */
-import { t } from '../../../i18n';
-import { decodeTextFile } from '../../../labs/files';
-import { encodeUtf8 } from '../../../lib/base';
+import { t } from '../../../i18n/index.ts';
+import { decodeTextFile } from '../../../labs/files/index.ts';
+import { encodeUtf8 } from '../../../lib/base/index.ts';
 
 export interface FileText {
   readonly text: string;

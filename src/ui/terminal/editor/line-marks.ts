@@ -1,7 +1,7 @@
 /** A CodeMirror extension that shows notes beside and below lines. They move with the text until replaced. */
 import { StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
-import type { LineMark } from '../../../model/build-preview';
+import type { LineMark } from '../../../model/build-preview/index.ts';
 
 class Warning extends WidgetType {
   constructor(private readonly text: string) {

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { readFolder } from './machine-files';
+import { readFolder } from './machine-files.ts';
 
 const look = vi.hoisted(() => vi.fn<() => Promise<{ status: number }>>());
-vi.mock('../../state/cluster', () => ({ host: () => ({ look }) }));
+vi.mock('../../state/cluster.ts', () => ({ host: () => ({ look }) }));
 
 test('a missing folder is empty, but one that can’t be read is unknown', async () => {
   look.mockResolvedValueOnce({ status: 404 }).mockResolvedValueOnce({ status: 0 });

@@ -1,10 +1,15 @@
 /** Reads and writes files on a node's disk. */
-import { t } from '../../../i18n';
-import { jsonRequest, type FolderEntry, type LookAnswer, type TreeEntry } from '../../../api';
-import { equalBytes, decodeUtf8, NO_BYTES } from '../../../lib/base';
-import { host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { bytesOf, textOf, type FileText } from './file-text';
+import { t } from '../../../i18n/index.ts';
+import {
+  jsonRequest,
+  type FolderEntry,
+  type LookAnswer,
+  type TreeEntry,
+} from '../../../api/index.ts';
+import { equalBytes, decodeUtf8, NO_BYTES } from '../../../lib/base/index.ts';
+import { host } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { bytesOf, textOf, type FileText } from './file-text.ts';
 
 export interface NodeFile extends FileText {
   readonly data: Uint8Array;

@@ -1,6 +1,6 @@
 /** The state that the editor's build preview shares with the adviser. */
 import { create } from 'zustand';
-import type { Improvement } from '../../../model/build-preview';
+import type { Improvement } from '../../../model/build-preview/index.ts';
 
 export interface Offer {
   readonly path: string;

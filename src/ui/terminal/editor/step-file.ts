@@ -1,7 +1,7 @@
 /** The file that a lab's step is about, and what the guide says about it in the editor. */
 import { create } from 'zustand';
-import type { OpenFile } from './editor-store';
-import type { LineError } from './line-errors';
+import type { OpenFile } from './editor-store.ts';
+import type { LineError } from './line-errors.ts';
 
 export interface StepFile extends OpenFile {
   /** The start of the line to open at. */

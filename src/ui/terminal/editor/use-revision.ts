@@ -1,8 +1,8 @@
 /** A hook for checks of an open file that also depend on the rest of its node. */
 import { useEffect, useState } from 'react';
-import { useCluster } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import { onFileWritten } from './machine-files';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { onFileWritten } from './machine-files.ts';
 
 /** Changes whenever other files, or the build cache, may have changed. */
 export function useRevision(): string {

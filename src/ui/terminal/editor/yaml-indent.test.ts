@@ -1,7 +1,7 @@
 import { insertNewlineAndIndent } from '@codemirror/commands';
 import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
-import { yamlIndent } from './yaml-indent';
+import { yamlIndent } from './yaml-indent.ts';
 
 test.each([
   ['services:', 2],

@@ -1,14 +1,14 @@
 /** A link to a published port. It opens a new tab in real mode, and the built-in browser in the simulator. */
 import type { MouseEvent, ReactNode } from 'react';
 import { Activity, Square } from 'lucide-react';
-import { t } from '../../../i18n';
-import { nodeNamed } from '../../../model';
-import { currentMode, host } from '../../state/cluster';
-import { useModel, useCluster } from '../../state/cluster-store';
-import { aboutCluster } from '../../state/mode';
-import { openWeb, showCard } from '../../state/page-store';
-import { useIsCalm } from '../../state/screen-store';
-import { trafficAction } from '../../state/session';
+import { t } from '../../../i18n/index.ts';
+import { nodeNamed } from '../../../model/index.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useModel, useCluster } from '../../state/cluster-store.ts';
+import { aboutCluster } from '../../state/mode.ts';
+import { openWeb, showCard } from '../../state/page-store.ts';
+import { useIsCalm } from '../../state/screen-store.ts';
+import { trafficAction } from '../../state/session.ts';
 
 interface Props {
   readonly node: string;

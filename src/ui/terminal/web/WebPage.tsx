@@ -1,13 +1,13 @@
 /** A small browser that shows the web page at a simulated node's published port. */
 import { ExternalLink, RotateCw, X } from 'lucide-react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
-import { t } from '../../../i18n';
-import { type KeyPress } from '../../kit/controls/action';
-import { noteVisit } from '../../state/command-store';
-import { PAGE_ACTIONS } from '../../state/page-actions';
-import { openWeb, setPalette } from '../../state/page-store';
-import { fetchFor } from './request';
-import { visit, type Visit, type WebAnswer } from './visit';
+import { t } from '../../../i18n/index.ts';
+import { type KeyPress } from '../../kit/controls/action.ts';
+import { noteVisit } from '../../state/command-store.ts';
+import { PAGE_ACTIONS } from '../../state/page-actions.ts';
+import { openWeb, setPalette } from '../../state/page-store.ts';
+import { fetchFor } from './request.ts';
+import { visit, type Visit, type WebAnswer } from './visit.ts';
 import './web.css';
 
 interface Message {

@@ -1,8 +1,8 @@
 /** Links in a terminal or a lesson. A URL is resolved from the point of view of the terminal's node. */
-import { currentMode, host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { aboutCluster } from '../../state/mode';
-import { openWeb, showCard, usePage } from '../../state/page-store';
+import { currentMode, host } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { aboutCluster } from '../../state/mode.ts';
+import { openWeb, showCard, usePage } from '../../state/page-store.ts';
 
 export const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::1?\])$/;
 

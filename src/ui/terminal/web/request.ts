@@ -1,10 +1,10 @@
 /** HTTP requests of the simulated browser. Each one runs `curl` on a node, so none can leave the cluster. */
-import { t } from '../../../i18n';
-import { LOOPBACK } from './open-link';
-import { decodeUtf8, toBase64, singleQuote } from '../../../lib/base';
-import { simulated } from '../../state/cluster';
-import { currentModel, useCluster } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
+import { t } from '../../../i18n/index.ts';
+import { LOOPBACK } from './open-link.ts';
+import { decodeUtf8, toBase64, singleQuote } from '../../../lib/base/index.ts';
+import { simulated } from '../../state/cluster.ts';
+import { currentModel, useCluster } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
 
 type Header = [name: string, value: string];
 

@@ -2,12 +2,12 @@
  * Page loading for the simulated browser. It runs `curl` on a node, so every visit is a request in the cluster.
  * The frame has no network access, so the site's styles, scripts and images are inlined.
  */
-import { readContentPolicy } from '../../../host';
-import { decodeUtf8, encodeUtf8, toBase64 } from '../../../lib/base';
+import { readContentPolicy } from '../../../host/index.ts';
+import { decodeUtf8, encodeUtf8, toBase64 } from '../../../lib/base/index.ts';
 import appScript from './frame-app.js?raw';
 import scriptText from './frame-script.js?raw';
 import scriptUrl from './frame-script.js?url';
-import { headerOf, request, requestText } from './request';
+import { headerOf, request, requestText } from './request.ts';
 
 /** A URL in the cluster, such as `http://node1:8080/path`. */
 export interface Visit {

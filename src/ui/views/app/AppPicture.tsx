@@ -1,12 +1,12 @@
 /** The app map as a picture that fills its frame and takes no input: on the stage, in a figure or as a still. */
 import type { ReactNode } from 'react';
-import { CLIENTS, type AppMap } from '../../../model/app-map';
-import { marksAt } from '../marks/marks';
-import { StillMarks } from '../marks/StillMarks';
-import { Drawing } from './Drawing';
-import type { Layout } from './layout';
-import { useLayout } from './shape';
-import { describe } from './words';
+import { CLIENTS, type AppMap } from '../../../model/app-map/index.ts';
+import { marksAt } from '../marks/marks.ts';
+import { StillMarks } from '../marks/StillMarks.tsx';
+import { Drawing } from './Drawing.tsx';
+import type { Layout } from './layout.ts';
+import { useLayout } from './shape.ts';
+import { describe } from './words.ts';
 
 interface Props {
   readonly map: AppMap;

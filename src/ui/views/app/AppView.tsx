@@ -1,15 +1,15 @@
 /** The App view: who calls whom, and one sentence on what is wrong. */
-import { t } from '../../../i18n';
-import type { AppMap } from '../../../model/app-map';
-import { useHelp } from '../../lab-state/allowed-help';
-import { currentMode, host } from '../../state/cluster';
-import { useIsLarge, useModel } from '../../state/cluster-store';
-import { OnlySimulated } from '../parts/OnlySimulated';
-import { FollowedRequest } from '../request/FollowedRequest';
-import { SendOne } from '../request/SendOne';
-import { Board } from './Board';
-import { useAppMap } from './use-app-map';
-import { edgeText, rowText, titleOf, troubleText } from './words';
+import { t } from '../../../i18n/index.ts';
+import type { AppMap } from '../../../model/app-map/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useIsLarge, useModel } from '../../state/cluster-store.ts';
+import { OnlySimulated } from '../parts/OnlySimulated.tsx';
+import { FollowedRequest } from '../request/FollowedRequest.tsx';
+import { SendOne } from '../request/SendOne.tsx';
+import { Board } from './Board.tsx';
+import { useAppMap } from './use-app-map.ts';
+import { edgeText, rowText, titleOf, troubleText } from './words.ts';
 
 export function AppView() {
   if (currentMode() === 'real')

@@ -10,17 +10,17 @@ import {
 } from '@xyflow/react';
 import type { ReactFlowProps } from '@xyflow/react';
 import { useLayoutEffect, type MouseEvent } from 'react';
-import type { AppMap } from '../../../model/app-map';
-import { useSize } from '../../kit/use-size';
-import { select } from '../../state/page-store';
-import { useNeededHeight } from '../../state/room-store';
-import { useMoment } from '../marks/moment';
-import { Motion } from '../marks/Motion';
-import { openMenu } from '../menu/menu-store';
-import type { Handlers } from './Box';
-import { Drawing } from './Drawing';
-import type { Layout } from './layout';
-import { useLayout } from './shape';
+import type { AppMap } from '../../../model/app-map/index.ts';
+import { useSize } from '../../kit/use-size.ts';
+import { select } from '../../state/page-store.ts';
+import { useNeededHeight } from '../../state/room-store.ts';
+import { useMoment } from '../marks/moment.ts';
+import { Motion } from '../marks/Motion.tsx';
+import { openMenu } from '../menu/menu-store.ts';
+import type { Handlers } from './Box.tsx';
+import { Drawing } from './Drawing.tsx';
+import type { Layout } from './layout.ts';
+import { useLayout } from './shape.ts';
 
 const UPRIGHT_BELOW = 560;
 /** A map that would have to be smaller than this is panned instead. */

@@ -1,14 +1,14 @@
 /** A box of the app map: a service or a container with its rows, or else the clients or an outside host. */
 import { Ellipsis } from 'lucide-react';
 import { memo, type SVGProps } from 'react';
-import { formatNumber, t } from '../../../i18n';
-import type { AppBox, AppObject, AppRow } from '../../../model/app-map';
-import { useLanguage } from '../../kit/language';
-import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
-import { FAULT_LOOKS } from '../faults/fault-icons';
-import type { Rect } from '../marks/ways';
-import { HEAD, IMAGE_PX, PADDING, ROW, ROW_PX, SIGN, TITLE_PX, shownRows } from './shape';
-import { conditionOf, rowText, titleOf } from './words';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import type { AppBox, AppObject, AppRow } from '../../../model/app-map/index.ts';
+import { useLanguage } from '../../kit/language.ts';
+import { codeWidth, fitText, textWidth } from '../../kit/measure-text.ts';
+import { FAULT_LOOKS } from '../faults/fault-icons.ts';
+import type { Rect } from '../marks/ways.ts';
+import { HEAD, IMAGE_PX, PADDING, ROW, ROW_PX, SIGN, TITLE_PX, shownRows } from './shape.ts';
+import { conditionOf, rowText, titleOf } from './words.ts';
 
 /** The attributes that make an element the button of an object, or of its menu. */
 export type Handlers = (object: AppObject, name: string, isMenu?: boolean) => SVGProps<SVGGElement>;

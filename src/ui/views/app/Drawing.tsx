@@ -1,14 +1,14 @@
 /** The app map as SVG. The App view, the stage, the gallery and articles all draw it. */
 import type { ReactNode, SVGProps } from 'react';
-import type { AppEdge, AppMap } from '../../../model/app-map';
-import { textWidth } from '../../kit/measure-text';
-import { queuesOf } from '../marks/strips';
-import { svgPath } from '../marks/ways';
+import type { AppEdge, AppMap } from '../../../model/app-map/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { queuesOf } from '../marks/strips.ts';
+import { svgPath } from '../marks/ways.ts';
 import './app.css';
-import { Box, type Handlers } from './Box';
-import { LANE_ROW, type Lane, type Layout } from './layout';
-import { ROW_PX } from './shape';
-import { edgeLabel } from './words';
+import { Box, type Handlers } from './Box.tsx';
+import { LANE_ROW, type Lane, type Layout } from './layout.ts';
+import { ROW_PX } from './shape.ts';
+import { edgeLabel } from './words.ts';
 
 interface Props extends Pick<SVGProps<SVGSVGElement>, 'role' | 'aria-label'> {
   readonly map: AppMap;

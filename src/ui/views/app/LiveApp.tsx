@@ -1,10 +1,10 @@
 /** The picture of the page's own app, in which calls move. */
 import type { ComponentProps } from 'react';
-import { useMoment } from '../marks/moment';
-import { Motion } from '../marks/Motion';
-import { AppPicture } from './AppPicture';
-import type { Layout } from './layout';
-import { useAppMap } from './use-app-map';
+import { useMoment } from '../marks/moment.ts';
+import { Motion } from '../marks/Motion.tsx';
+import { AppPicture } from './AppPicture.tsx';
+import type { Layout } from './layout.ts';
+import { useAppMap } from './use-app-map.ts';
 
 export function LiveApp(props: Pick<ComponentProps<typeof AppPicture>, 'highlight' | 'isNarrow'>) {
   const map = useAppMap();

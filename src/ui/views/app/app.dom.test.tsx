@@ -1,14 +1,14 @@
 /** The App view as a screen reader gets it, and its tab. */
 import { render, screen, within } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { SECOND_US } from '../../../lib/base';
-import { expectText } from '../../../testing/dom';
-import { host, simulated, startSession } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
-import { offerAll } from '../../state/screen-store';
-import { ViewBar } from '../../workspace/ViewBar';
-import { AppView } from './AppView';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { expectText } from '../../../testing/dom.ts';
+import { host, simulated, startSession } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { offerAll } from '../../state/screen-store.ts';
+import { ViewBar } from '../../workspace/ViewBar.tsx';
+import { AppView } from './AppView.tsx';
 
 async function run(command: string): Promise<void> {
   await simulated().exec({ node: 'node1', command });

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Rect } from '../marks/ways';
-import { layOut } from './layout';
+import type { Rect } from '../marks/ways.ts';
+import { layOut } from './layout.ts';
 
 const IDS = ['clients', 'a', 'b', 'c', 'd', 'e', 'f'];
 

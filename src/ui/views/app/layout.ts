@@ -2,11 +2,11 @@
  * The geometry of the app map. Ranks follow each other *along* one axis, and their boxes stand side by side
  * *across* it. In the gap before its target, each edge has a *lane* of its own for its figures and marks.
  */
-import { groupBy } from '../../../model';
-import { CLIENTS } from '../../../model/app-map';
-import type { Size } from '../../kit/use-size';
-import { curve, type Point, type Rect, type Route, type Ways } from '../marks/ways';
-import { ranksOf, type Forward, type Link, type Ranks } from './ranks';
+import { groupBy } from '../../../model/index.ts';
+import { CLIENTS } from '../../../model/app-map/index.ts';
+import type { Size } from '../../kit/use-size.ts';
+import { curve, type Point, type Rect, type Route, type Ways } from '../marks/ways.ts';
+import { ranksOf, type Forward, type Link, type Ranks } from './ranks.ts';
 
 /** Everything that the layout depends on. */
 export interface Shape {

@@ -2,8 +2,8 @@
  * The order of an app's boxes: callers in earlier ranks than the boxes that they call. It depends only on which
  * edges exist and when they appeared, so neither load nor a fault moves a box.
  */
-import { groupBy } from '../../../model';
-import { CLIENTS } from '../../../model/app-map';
+import { groupBy } from '../../../model/index.ts';
+import { CLIENTS } from '../../../model/app-map/index.ts';
 
 export interface Link {
   readonly id: string;

@@ -1,9 +1,9 @@
 /** The sizes of the app map's boxes, and the rows that they show. */
 import { useMemo } from 'react';
-import type { AppBox, AppMap, AppRow } from '../../../model/app-map';
-import { codeWidth, textWidth } from '../../kit/measure-text';
-import { layOut, type Layout, type Shape } from './layout';
-import { titleOf } from './words';
+import type { AppBox, AppMap, AppRow } from '../../../model/app-map/index.ts';
+import { codeWidth, textWidth } from '../../kit/measure-text.ts';
+import { layOut, type Layout, type Shape } from './layout.ts';
+import { titleOf } from './words.ts';
 
 export const HEAD = 34;
 export const ROW = 27;

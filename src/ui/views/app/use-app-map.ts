@@ -1,9 +1,9 @@
 /** The map of the page's cluster. */
 import { useMemo, useState } from 'react';
-import { appMapOf, type AppMap } from '../../../model/app-map';
-import { useCluster, useModel } from '../../state/cluster-store';
-import { useTopic } from '../../state/use-topic';
-import { useFaults } from '../faults/use-faults';
+import { appMapOf, type AppMap } from '../../../model/app-map/index.ts';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
+import { useTopic } from '../../state/use-topic.ts';
+import { useFaults } from '../faults/use-faults.ts';
 
 /** Each map remembers what the earlier ones knew. */
 class Maps {

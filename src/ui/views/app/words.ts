@@ -1,16 +1,16 @@
 /** The app map in words: its labels, the sentence about what is wrong, and its description for screen readers. */
-import { form, formatList, formatNumber, plural, t } from '../../../i18n';
+import { form, formatList, formatNumber, plural, t } from '../../../i18n/index.ts';
 import {
   isWait,
   type AppBox,
   type AppEdge,
   type AppMap,
   type AppRow,
-} from '../../../model/app-map';
-import { secondsText } from '../load/load-words';
-import { faultText } from '../words/fault-words';
-import { stateWord } from '../words/terms';
-import { badgeText } from '../words/timer-words';
+} from '../../../model/app-map/index.ts';
+import { secondsText } from '../load/load-words.ts';
+import { faultText } from '../words/fault-words.ts';
+import { stateWord } from '../words/terms.ts';
+import { badgeText } from '../words/timer-words.ts';
 
 export function titleOf({ kind, name }: AppBox): string {
   if (kind === 'clients') return t`Clients`;

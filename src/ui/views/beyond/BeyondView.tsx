@@ -1,11 +1,11 @@
 /** The views in the More menu: container runtimes, other orchestrators, LinuxKit, and experiments. */
-import { ElectionTimes } from '../experiments/ElectionTimes';
-import { GossipExperiments } from '../experiments/GossipExperiments';
-import { MORE_VIEWS } from '../navigation/table';
-import { ControlLoops } from './ControlLoops';
-import { LinuxKit } from './LinuxKit';
-import { Runtimes } from './Runtimes';
-import { useBeyond } from '../navigation/beyond-store';
+import { ElectionTimes } from '../experiments/ElectionTimes.tsx';
+import { GossipExperiments } from '../experiments/GossipExperiments.tsx';
+import { MORE_VIEWS } from '../navigation/table.ts';
+import { ControlLoops } from './ControlLoops.tsx';
+import { LinuxKit } from './LinuxKit.tsx';
+import { Runtimes } from './Runtimes.tsx';
+import { useBeyond } from '../navigation/beyond-store.ts';
 import './beyond.css';
 
 const PARTS = {

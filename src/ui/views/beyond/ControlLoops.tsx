@@ -1,9 +1,14 @@
 /** Three orchestrators handle the same failure on one timeline, each with an adjustable timeout. */
 import { useMemo, useState, type CSSProperties } from 'react';
-import { inContext, localized, t, translated } from '../../../i18n';
-import { ORCHESTRATORS, UNTIL_MS, simulateFailure, type Failure } from '../../../sim/experiments';
-import { Choice, Stepper } from './Controls';
-import { LoopLane, placeOf, spanText } from './LoopLane';
+import { inContext, localized, t, translated } from '../../../i18n/index.ts';
+import {
+  ORCHESTRATORS,
+  UNTIL_MS,
+  simulateFailure,
+  type Failure,
+} from '../../../sim/experiments/index.ts';
+import { Choice, Stepper } from './Controls.tsx';
+import { LoopLane, placeOf, spanText } from './LoopLane.tsx';
 
 const FAILURES = localized(
   () =>

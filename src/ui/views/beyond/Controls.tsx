@@ -1,5 +1,5 @@
 /** Shared controls: a row of choices, and buttons that step back and forward. */
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 

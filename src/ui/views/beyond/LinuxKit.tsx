@@ -1,12 +1,12 @@
 /** The output of `linuxkit build`: its YAML file, its layers from the kernel up, and each layer's contents. */
 import { useEffect, useRef, useState } from 'react';
-import { rich } from '../../kit/language';
-import { localized, t } from '../../../i18n';
-import { runCommand } from '../../lab-state/run-command';
-import { usePage } from '../../state/page-store';
-import { Choice } from './Controls';
-import { locationsOf, type SystemPart } from './system-parts';
-import { useSystems, type BuiltSystem } from './use-systems';
+import { rich } from '../../kit/language.ts';
+import { localized, t } from '../../../i18n/index.ts';
+import { runCommand } from '../../lab-state/run-command.ts';
+import { usePage } from '../../state/page-store.ts';
+import { Choice } from './Controls.tsx';
+import { locationsOf, type SystemPart } from './system-parts.ts';
+import { useSystems, type BuiltSystem } from './use-systems.ts';
 
 /** In the picture's order, top to bottom. The system boots from the bottom up. */
 const SECTIONS = localized(

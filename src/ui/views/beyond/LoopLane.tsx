@@ -1,6 +1,6 @@
 /** One orchestrator's timeline: its heartbeats, its timeouts, and the replicas that are running. */
-import { rich } from '../../kit/language';
-import { formatNumber, t, translated } from '../../../i18n';
+import { rich } from '../../kit/language.ts';
+import { formatNumber, t, translated } from '../../../i18n/index.ts';
 import {
   FROM_MS,
   UNTIL_MS,
@@ -8,7 +8,7 @@ import {
   type Course,
   type Failure,
   type Orchestrator,
-} from '../../../sim/experiments';
+} from '../../../sim/experiments/index.ts';
 
 const share = (ms: number) => `${(100 * ms) / (UNTIL_MS - FROM_MS)}%`;
 export const placeOf = (atMs: number) => share(atMs - FROM_MS);

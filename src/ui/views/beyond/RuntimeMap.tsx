@@ -3,8 +3,8 @@
  * percentages along and across the path, so that the CSS can rotate the map on a phone.
  */
 import type { CSSProperties } from 'react';
-import { localized, t } from '../../../i18n';
-import type { RuntimeStep, RuntimeComponent } from '../../../sim/experiments';
+import { localized, t } from '../../../i18n/index.ts';
+import type { RuntimeStep, RuntimeComponent } from '../../../sim/experiments/index.ts';
 
 /** Column, row, name and role. */
 const COMPONENTS: Readonly<Record<RuntimeComponent, readonly [number, number, string, string]>> =

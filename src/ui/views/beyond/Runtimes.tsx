@@ -1,18 +1,18 @@
 /** The calls that start a container, step by step down to runc, and the processes that run after each. */
 import { useState } from 'react';
-import { t, translated } from '../../../i18n';
-import { withoutDigest, type ContainerSummary } from '../../../api';
+import { t, translated } from '../../../i18n/index.ts';
+import { withoutDigest, type ContainerSummary } from '../../../api/index.ts';
 import {
   stepsOf,
   type RuntimeProcess,
   type ExampleContainer,
   type RuntimeName,
-} from '../../../sim/experiments';
-import { containerName } from '../../../model';
-import { useNode } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
-import { Choice, Stepper } from './Controls';
-import { RuntimeMap } from './RuntimeMap';
+} from '../../../sim/experiments/index.ts';
+import { containerName } from '../../../model/index.ts';
+import { useNode } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { Choice, Stepper } from './Controls.tsx';
+import { RuntimeMap } from './RuntimeMap.tsx';
 
 // untranslated: names of programs
 const PATHS: readonly (readonly [RuntimeName, string])[] = [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { readTar, writeTar } from '../../../lib/go-compat';
-import { SystemArchive } from '../../../linux/tools/linuxkit/archive';
-import { locationsOf, partsOf } from './system-parts';
+import { readTar, writeTar } from '../../../lib/go-compat/index.ts';
+import { SystemArchive } from '../../../linux/tools/linuxkit/archive.ts';
+import { locationsOf, partsOf } from './system-parts.ts';
 
 test('an archive is split into the parts that it was built from', () => {
   const archive = new SystemArchive();

@@ -1,7 +1,7 @@
 /** The parts of a `linuxkit build` archive. Each tar entry names its source in the YAML file. */
-import { familiarImage } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import type { ReadEntry } from '../../../lib/go-compat';
+import { familiarImage } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import type { ReadEntry } from '../../../lib/go-compat/index.ts';
 
 export interface SystemPart {
   /** `services[1]` */

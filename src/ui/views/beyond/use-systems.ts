@@ -1,14 +1,14 @@
 /** The `linuxkit build` archives in a node's home directory and its direct subdirectories. */
 import { useCallback, useEffect, useRef } from 'react';
-import { jsonRequest } from '../../../api';
-import { t } from '../../../i18n';
-import { concatBytes, decodeUtf8 } from '../../../lib/base';
-import { ArchiveError, readTar } from '../../../lib/go-compat';
-import { readFolder } from '../../terminal/editor/machine-files';
-import { host } from '../../state/cluster';
-import { onPrinted } from '../../terminal/terminal-session';
-import { useReading } from '../../state/use-reading';
-import { partsOf, type SystemPart } from './system-parts';
+import { jsonRequest } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { concatBytes, decodeUtf8 } from '../../../lib/base/index.ts';
+import { ArchiveError, readTar } from '../../../lib/go-compat/index.ts';
+import { readFolder } from '../../terminal/editor/machine-files.ts';
+import { host } from '../../state/cluster.ts';
+import { onPrinted } from '../../terminal/terminal-session.ts';
+import { useReading } from '../../state/use-reading.ts';
+import { partsOf, type SystemPart } from './system-parts.ts';
 
 export interface BuiltSystem {
   readonly path: string;

@@ -1,10 +1,10 @@
 /** The lines of a board: the arrows of messages, and the links between nodes. */
 import { memo, useState } from 'react';
-import { t } from '../../../i18n';
-import type { BoardLink, BoardMessage } from './board';
-import { beside, between, distance, type Point } from './geometry';
-import type { Layout } from './layout';
-import { curve } from './routes';
+import { t } from '../../../i18n/index.ts';
+import type { BoardLink, BoardMessage } from './board.ts';
+import { beside, between, distance, type Point } from './geometry.ts';
+import type { Layout } from './layout.ts';
+import { curve } from './routes.ts';
 
 const pathOf = (points: readonly Point[]) =>
   `M${points.map(({ x, y }) => `${x.toFixed(2)} ${y.toFixed(2)}`).join('L')}`;

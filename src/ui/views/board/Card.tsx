@@ -1,10 +1,10 @@
 /** The card that a click on a board opens: what the object is, and what can be done to it. */
 import { createContext, useEffect, useLayoutEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
-import { useReturnFocus } from '../../kit/controls/use-return-focus';
-import { zoomOf } from '../../kit/zoom';
-import type { BoardCard } from './board';
-import { clamp } from './geometry';
+import { useReturnFocus } from '../../kit/controls/use-return-focus.ts';
+import { zoomOf } from '../../kit/zoom.ts';
+import type { BoardCard } from './board.ts';
+import { clamp } from './geometry.ts';
 
 export interface OpenCard extends BoardCard {
   /** The clicked object's place in the window. */

@@ -1,11 +1,11 @@
 /** The frame of both boards: a caption, the ring of nodes, and a table beside or below it. */
 import { useCallback, useState, type CSSProperties, type ReactNode } from 'react';
-import { observeSize, type Size } from '../../kit/use-size';
-import type { Board, BoardCard, BoardNode } from './board';
-import { Card, CardContext, type OpenCard } from './Card';
-import { clamp } from './geometry';
-import type { Face } from './NodeDisc';
-import { Ring } from './Ring';
+import { observeSize, type Size } from '../../kit/use-size.ts';
+import type { Board, BoardCard, BoardNode } from './board.ts';
+import { Card, CardContext, type OpenCard } from './Card.tsx';
+import { clamp } from './geometry.ts';
+import type { Face } from './NodeDisc.tsx';
+import { Ring } from './Ring.tsx';
 import './board.css';
 import './table.css';
 

@@ -1,13 +1,13 @@
 /** The drawing of gossip: the nodes as they really are, with their messages, and who believes what. */
 import { use, type MouseEvent, type ReactNode } from 'react';
-import { inContext, t } from '../../../i18n';
-import { firstFitting, textEms } from '../../kit/measure-text';
-import { stateWord } from '../words/terms';
-import type { Belief, Board, GossipNode } from './board';
-import { CardContext } from './Card';
-import { Frame, type Table } from './Frame';
-import { moveInTable } from './grid-keys';
-import { BELIEFS } from './words';
+import { inContext, t } from '../../../i18n/index.ts';
+import { firstFitting, textEms } from '../../kit/measure-text.ts';
+import { stateWord } from '../words/terms.ts';
+import type { Belief, Board, GossipNode } from './board.ts';
+import { CardContext } from './Card.tsx';
+import { Frame, type Table } from './Frame.tsx';
+import { moveInTable } from './grid-keys.ts';
+import { BELIEFS } from './words.ts';
 
 const SYMBOLS: Readonly<Record<Belief, string>> = {
   alive: '✓',

@@ -1,12 +1,12 @@
 /** The managers' logs, one above the other. */
 import { use, type ReactNode } from 'react';
-import { inContext, t } from '../../../i18n';
-import { firstFitting, textEms } from '../../kit/measure-text';
-import type { Board, BoardEntry, RaftNode } from './board';
-import { CardContext } from './Card';
-import { moveInTable } from './grid-keys';
-import { chooseColumns, entryAt } from './log-columns';
-import { STATE_TEXT } from './words';
+import { inContext, t } from '../../../i18n/index.ts';
+import { firstFitting, textEms } from '../../kit/measure-text.ts';
+import type { Board, BoardEntry, RaftNode } from './board.ts';
+import { CardContext } from './Card.tsx';
+import { moveInTable } from './grid-keys.ts';
+import { chooseColumns, entryAt } from './log-columns.ts';
+import { STATE_TEXT } from './words.ts';
 
 interface Props {
   readonly board: Board<RaftNode>;

@@ -1,12 +1,12 @@
 /** A node on a board: its name inside its timer, with its note and buttons beside it. */
 import { AlarmClock, Check, X } from 'lucide-react';
 import { use, type MouseEvent } from 'react';
-import { firstFitting, textEms } from '../../kit/measure-text';
-import { Arc } from '../marks/Dial';
-import type { BoardAction, BoardNode } from './board';
-import { CardContext } from './Card';
-import { clamp, styleOf } from './geometry';
-import type { Layout, Place } from './layout';
+import { firstFitting, textEms } from '../../kit/measure-text.ts';
+import { Arc } from '../marks/Dial.tsx';
+import type { BoardAction, BoardNode } from './board.ts';
+import { CardContext } from './Card.tsx';
+import { clamp, styleOf } from './geometry.ts';
+import type { Layout, Place } from './layout.ts';
 
 export interface Face extends BoardNode {
   readonly role: string;

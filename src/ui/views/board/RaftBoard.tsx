@@ -1,12 +1,12 @@
 /** The drawing of Raft: the managers with their messages, and their logs. */
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n';
-import { majorityOf } from '../../../model';
-import { roleWord, stateWord } from '../words/terms';
-import type { Board, RaftNode } from './board';
-import { Frame, type Table } from './Frame';
-import { LogTable } from './LogTable';
-import { ROLES } from './words';
+import { t } from '../../../i18n/index.ts';
+import { majorityOf } from '../../../model/index.ts';
+import { roleWord, stateWord } from '../words/terms.ts';
+import type { Board, RaftNode } from './board.ts';
+import { Frame, type Table } from './Frame.tsx';
+import { LogTable } from './LogTable.tsx';
+import { ROLES } from './words.ts';
 
 /** A slide leaves out what the crown already says. */
 function briefRole({ role }: RaftNode): string {

@@ -1,16 +1,16 @@
 /** The nodes of a board, with the partitions around them, and the links and messages between them. */
 import { ArrowRight } from 'lucide-react';
 import { use, useMemo } from 'react';
-import { formatList, t } from '../../../i18n';
-import { firstFitting } from '../../kit/measure-text';
-import type { Size } from '../../kit/use-size';
-import { Arrow, Link } from './Arrows';
-import type { Board, BoardMessage, BoardNode, BoardSide } from './board';
-import { CardContext } from './Card';
-import { styleOf, type Box } from './geometry';
-import { layOut, WALL, type Layout, type Needs } from './layout';
-import { NodeDisc, type Face } from './NodeDisc';
-import { placeMarks, routerOf } from './routes';
+import { formatList, t } from '../../../i18n/index.ts';
+import { firstFitting } from '../../kit/measure-text.ts';
+import type { Size } from '../../kit/use-size.ts';
+import { Arrow, Link } from './Arrows.tsx';
+import type { Board, BoardMessage, BoardNode, BoardSide } from './board.ts';
+import { CardContext } from './Card.tsx';
+import { styleOf, type Box } from './geometry.ts';
+import { layOut, WALL, type Layout, type Needs } from './layout.ts';
+import { NodeDisc, type Face } from './NodeDisc.tsx';
+import { placeMarks, routerOf } from './routes.ts';
 
 interface Props {
   readonly board: Board<BoardNode>;

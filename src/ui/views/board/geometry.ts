@@ -1,6 +1,6 @@
 /** Points and boxes. All lengths on a board are in em, so the font size scales the whole drawing. */
 import type { CSSProperties } from 'react';
-import type { Size } from '../../kit/use-size';
+import type { Size } from '../../kit/use-size.ts';
 
 export interface Point {
   readonly x: number;

@@ -1,10 +1,10 @@
 /** Nodes, notes and message labels have room on boards of every usual size. */
 import { expect, test } from 'vitest';
-import type { BoardEntry, BoardMessage } from './board';
-import { overlap, type Box } from './geometry';
-import { layOut } from './layout';
-import { chooseColumns } from './log-columns';
-import { routerOf } from './routes';
+import type { BoardEntry, BoardMessage } from './board.ts';
+import { overlap, type Box } from './geometry.ts';
+import { layOut } from './layout.ts';
+import { chooseColumns } from './log-columns.ts';
+import { routerOf } from './routes.ts';
 
 const AREAS = [
   { width: 38, height: 24 },

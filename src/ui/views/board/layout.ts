@@ -1,7 +1,7 @@
 /** Node positions: one ring per side of a partition, with the largest nodes that fit. */
-import { textEms } from '../../kit/measure-text';
-import type { Size } from '../../kit/use-size';
-import { overlap, type Box, type Point } from './geometry';
+import { textEms } from '../../kit/measure-text.ts';
+import type { Size } from '../../kit/use-size.ts';
+import { overlap, type Box, type Point } from './geometry.ts';
 
 export interface Needs {
   readonly groups: readonly (readonly string[])[];

@@ -1,5 +1,5 @@
 /** The choice of log entries to draw. All logs show the same indexes, so their entries line up. */
-import type { BoardEntry } from './board';
+import type { BoardEntry } from './board.ts';
 
 type Log = readonly BoardEntry[];
 

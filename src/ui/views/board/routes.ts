@@ -1,8 +1,8 @@
 /** The place of each message's label, clear of nodes and other labels, and the arrow that runs through it. */
-import { textEms } from '../../kit/measure-text';
-import type { BoardMark, BoardMessage } from './board';
-import { beside, between, clamp, distance, overlap, type Box, type Point } from './geometry';
-import { WALL, type Layout } from './layout';
+import { textEms } from '../../kit/measure-text.ts';
+import type { BoardMark, BoardMessage } from './board.ts';
+import { beside, between, clamp, distance, overlap, type Box, type Point } from './geometry.ts';
+import { WALL, type Layout } from './layout.ts';
 
 export interface Route {
   /** Undefined if the message has no label, or none is needed and there is no room. */

@@ -1,7 +1,7 @@
 /** The names of roles, entry states and beliefs. */
-import { inContext, localized, t } from '../../../i18n';
-import { roleWord } from '../words/terms';
-import type { Belief, BoardEntry, RaftNode } from './board';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import { roleWord } from '../words/terms.ts';
+import type { Belief, BoardEntry, RaftNode } from './board.ts';
 
 export const ROLES: Readonly<Record<RaftNode['role'], string>> = localized(() => ({
   leader: t`Leader`,

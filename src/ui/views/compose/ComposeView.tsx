@@ -1,20 +1,20 @@
 /** The Compose panel of the Overview: a project's status, its services, and what `up` would change. */
-import { countOf } from '../words/terms';
+import { countOf } from '../words/terms.ts';
 import { useEffect } from 'react';
-import { t } from '../../../i18n';
-import type { ProjectLocation } from '../../../api';
-import { nodeNamed, type ClusterModel } from '../../../model';
-import { useModel } from '../../state/cluster-store';
-import { usePage, visitNode } from '../../state/page-store';
-import { chooseProject, drawProject, useChosen } from './chosen';
+import { t } from '../../../i18n/index.ts';
+import type { ProjectLocation } from '../../../api/index.ts';
+import { nodeNamed, type ClusterModel } from '../../../model/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { usePage, visitNode } from '../../state/page-store.ts';
+import { chooseProject, drawProject, useChosen } from './chosen.ts';
 import './compose.css';
-import { NoProject } from './NoProject';
-import { shortPath } from './paths';
-import { Plan } from './Plan';
-import { PROJECT_LABEL, summaryOf, type ProjectView } from '../../../model/host';
-import { ServiceList } from './ServiceList';
-import { statusText } from './status-words';
-import { useProject } from './use-project';
+import { NoProject } from './NoProject.tsx';
+import { shortPath } from './paths.ts';
+import { Plan } from './Plan.tsx';
+import { PROJECT_LABEL, summaryOf, type ProjectView } from '../../../model/host/index.ts';
+import { ServiceList } from './ServiceList.tsx';
+import { statusText } from './status-words.ts';
+import { useProject } from './use-project.ts';
 
 /** The active terminal's node, unless only other nodes have Compose containers. */
 function defaultNode({ detailed }: ClusterModel, active: string): string {

@@ -1,11 +1,11 @@
 /** The Compose panel of a node that has no project. */
 import { useState } from 'react';
-import { rich } from '../../kit/language';
-import { t, translated } from '../../../i18n';
-import { writeLabFile } from '../../lab-state/run-command';
-import { host } from '../../state/cluster';
-import { useNode } from '../../state/cluster-store';
-import { unknownEngineText } from '../parts/UnknownEngine';
+import { rich } from '../../kit/language.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { writeLabFile } from '../../lab-state/run-command.ts';
+import { host } from '../../state/cluster.ts';
+import { useNode } from '../../state/cluster-store.ts';
+import { unknownEngineText } from '../parts/UnknownEngine.tsx';
 
 // untranslated: a Compose file
 const EXAMPLE = `services:

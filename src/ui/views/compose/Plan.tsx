@@ -1,17 +1,17 @@
 /** A preview of `docker compose up`, and why containers were last recreated, with links to the files. */
 import { CornerDownLeft } from 'lucide-react';
-import { rich } from '../../kit/language';
-import { form, formatList, formatNumber, plural, t } from '../../../i18n';
-import type { ProjectXray, ServicePreview, SettingChange } from '../../../api';
-import { CodeText } from '../../kit/CodeText';
-import { openFile } from '../../terminal/editor/editor-store';
-import { runCommand } from '../../lab-state/run-command';
-import { Cause } from '../parts/Facts';
-import { currentMode } from '../../state/cluster';
-import { showCard, showTerminal } from '../../state/page-store';
-import { OnlySimulated } from '../parts/OnlySimulated';
-import { shortPath } from './paths';
-import type { ProjectView } from '../../../model/host';
+import { rich } from '../../kit/language.ts';
+import { form, formatList, formatNumber, plural, t } from '../../../i18n/index.ts';
+import type { ProjectXray, ServicePreview, SettingChange } from '../../../api/index.ts';
+import { CodeText } from '../../kit/CodeText.tsx';
+import { openFile } from '../../terminal/editor/editor-store.ts';
+import { runCommand } from '../../lab-state/run-command.ts';
+import { Cause } from '../parts/Facts.tsx';
+import { currentMode } from '../../state/cluster.ts';
+import { showCard, showTerminal } from '../../state/page-store.ts';
+import { OnlySimulated } from '../parts/OnlySimulated.tsx';
+import { shortPath } from './paths.ts';
+import type { ProjectView } from '../../../model/host/index.ts';
 
 interface PlanProps {
   readonly node: string;

@@ -1,11 +1,11 @@
 /** A project's services, each with its status, image and dependencies. */
-import { withoutDigest } from '../../../api';
-import { countOf } from '../words/terms';
-import { t } from '../../../i18n';
-import { showContainer } from '../processes/chosen';
-import type { Need, ServiceView } from '../../../model/host';
-import { WhyButton } from '../why/WhyButton';
-import { statusText } from './status-words';
+import { withoutDigest } from '../../../api/index.ts';
+import { countOf } from '../words/terms.ts';
+import { t } from '../../../i18n/index.ts';
+import { showContainer } from '../processes/chosen.ts';
+import type { Need, ServiceView } from '../../../model/host/index.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { statusText } from './status-words.ts';
 
 function needText({ service, condition }: Need): string {
   if (condition === 'service_healthy') return t`${service} (healthy)`;

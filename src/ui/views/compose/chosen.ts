@@ -1,6 +1,6 @@
 /** The project that the Compose panel shows. */
 import { create } from 'zustand';
-import type { ProjectView } from '../../../model/host';
+import type { ProjectView } from '../../../model/host/index.ts';
 
 /** Either field may be ''. */
 export interface ProjectChoice {

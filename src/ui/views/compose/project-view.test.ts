@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { ContainerStateRecord, ContainerSummary } from '../../../api';
-import { locationsOf, viewOf } from '../../../model/host';
-import { statusText } from './status-words';
+import type { ContainerStateRecord, ContainerSummary } from '../../../api/index.ts';
+import { locationsOf, viewOf } from '../../../model/host/index.ts';
+import { statusText } from './status-words.ts';
 
 const label = (name: string) => `com.docker.compose.${name}`;
 

@@ -1,7 +1,7 @@
 /** Sentences about the state of a Compose project and its services. */
-import { form, formatList, plural, t } from '../../../i18n';
-import { word, type Wording } from '../../../lib/base';
-import type { Health, ProjectStatus, ServiceStatus } from '../../../model/host';
+import { form, formatList, plural, t } from '../../../i18n/index.ts';
+import { word, type Wording } from '../../../lib/base/index.ts';
+import type { Health, ProjectStatus, ServiceStatus } from '../../../model/host/index.ts';
 
 const checks = ({ failed, retries }: Health): string =>
   failed === 0

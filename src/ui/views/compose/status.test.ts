@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { ServiceNeed } from '../../../api';
-import { statusOf, type Health, type Member, type ComposeService } from '../../../model/host';
-import { statusText } from './status-words';
+import type { ServiceNeed } from '../../../api/index.ts';
+import {
+  statusOf,
+  type Health,
+  type Member,
+  type ComposeService,
+} from '../../../model/host/index.ts';
+import { statusText } from './status-words.ts';
 
 const member = (state: string, exitCode = 0, health?: Health): Member => ({
   id: state,

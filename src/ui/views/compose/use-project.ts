@@ -5,11 +5,11 @@ import type {
   ContainerSummary,
   ProjectLocation,
   ProjectsXray,
-} from '../../../api';
-import { readJson } from '../../state/look';
-import { useReading } from '../../state/use-reading';
-import type { ProjectChoice } from './chosen';
-import { PROJECT_LABEL, locationsOf, viewOf, type ProjectView } from '../../../model/host';
+} from '../../../api/index.ts';
+import { readJson } from '../../state/look.ts';
+import { useReading } from '../../state/use-reading.ts';
+import type { ProjectChoice } from './chosen.ts';
+import { PROJECT_LABEL, locationsOf, viewOf, type ProjectView } from '../../../model/host/index.ts';
 
 export interface Reading {
   readonly locations: readonly ProjectLocation[];

@@ -1,10 +1,10 @@
 /** A scene's nodes on the gossip board, with one node's probe. */
-import { t } from '../../../i18n';
-import type { Scene } from '../../../model';
-import { messageWords } from '../../../model/messages/words';
-import type { MessageContent } from '../../../api';
-import type { Board, BoardLink, BoardMessage, GossipNode } from '../board/board';
-import { GossipBoard } from '../board/GossipBoard';
+import { t } from '../../../i18n/index.ts';
+import type { Scene } from '../../../model/index.ts';
+import { messageWords } from '../../../model/messages/words.ts';
+import type { MessageContent } from '../../../api/index.ts';
+import type { Board, BoardLink, BoardMessage, GossipNode } from '../board/board.ts';
+import { GossipBoard } from '../board/GossipBoard.tsx';
 
 interface Props {
   readonly scene: Scene;

@@ -1,11 +1,11 @@
 /** The sides of a partition, each with its quorum, and the walls between them. */
-import { form, plural } from '../../../i18n';
-import { majorityOf, type Scene } from '../../../model';
-import { fitText, textWidth } from '../../kit/measure-text';
-import type { Layout } from './columns';
-import type { IsLit } from './highlight';
-import { Box, Label, Ring } from './marks';
-import { quorumText } from './note-words';
+import { form, plural } from '../../../i18n/index.ts';
+import { majorityOf, type Scene } from '../../../model/index.ts';
+import { fitText, textWidth } from '../../kit/measure-text.ts';
+import type { Layout } from './columns.ts';
+import type { IsLit } from './highlight.ts';
+import { Box, Label, Ring } from './marks.tsx';
+import { quorumText } from './note-words.ts';
 
 interface Props {
   readonly scene: Scene;

@@ -1,10 +1,10 @@
 /** Containers on their shared image, above the disk's free space. All bars have the same scale. */
-import { t } from '../../../i18n';
-import type { Scene } from '../../../model';
-import { sizeText } from '../../../model/host';
-import { HEIGHT } from './columns';
-import type { IsLit } from './highlight';
-import { Box, Label, Ring } from './marks';
+import { t } from '../../../i18n/index.ts';
+import type { Scene } from '../../../model/index.ts';
+import { sizeText } from '../../../model/host/index.ts';
+import { HEIGHT } from './columns.ts';
+import type { IsLit } from './highlight.ts';
+import { Box, Label, Ring } from './marks.tsx';
 
 interface Props {
   readonly layers: NonNullable<Scene['layers']>;

@@ -1,15 +1,15 @@
 /** A scene in which requests move. */
 import { useMemo, type ComponentProps } from 'react';
-import { NOTHING_IN_FLIGHT, type InFlightFacts } from '../../../model';
-import { useModel } from '../../state/cluster-store';
-import { LiveApp } from '../app/LiveApp';
-import { useMoment, useTimerTime, type Moment } from '../marks/moment';
-import { Motion } from '../marks/Motion';
-import { useShowsTimers } from '../parts/use-timers';
-import { HEIGHT, layOut, NARROW, WIDE } from './columns';
-import { planOf, type Plan } from './plan';
-import { hasWays, ScenePicture } from './ScenePicture';
-import { deadIn, waysOf } from './ways';
+import { NOTHING_IN_FLIGHT, type InFlightFacts } from '../../../model/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { LiveApp } from '../app/LiveApp.tsx';
+import { useMoment, useTimerTime, type Moment } from '../marks/moment.ts';
+import { Motion } from '../marks/Motion.tsx';
+import { useShowsTimers } from '../parts/use-timers.ts';
+import { HEIGHT, layOut, NARROW, WIDE } from './columns.ts';
+import { planOf, type Plan } from './plan.ts';
+import { hasWays, ScenePicture } from './ScenePicture.tsx';
+import { deadIn, waysOf } from './ways.ts';
 
 type Props = ComponentProps<typeof ScenePicture>;
 

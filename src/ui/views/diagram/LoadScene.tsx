@@ -1,14 +1,14 @@
 /** The load on the stage: tasks with their CPU bars, and the clients' time to answer. */
-import { inContext, t } from '../../../i18n';
-import type { Scene, SceneLoad } from '../../../model';
-import { fitText, textWidth } from '../../kit/measure-text';
-import * as words from '../load/load-words';
-import { timePaths } from '../load/shapes';
-import type { Layout } from './columns';
-import type { IsLit } from './highlight';
-import { Box, Label, Ring } from './marks';
-import { centered, FULL_CARD, GAP, STRIP, timersAt, type Plan, type TaskPlan } from './plan';
-import { SceneTimer } from './SceneTimer';
+import { inContext, t } from '../../../i18n/index.ts';
+import type { Scene, SceneLoad } from '../../../model/index.ts';
+import { fitText, textWidth } from '../../kit/measure-text.ts';
+import * as words from '../load/load-words.ts';
+import { timePaths } from '../load/shapes.ts';
+import type { Layout } from './columns.ts';
+import type { IsLit } from './highlight.ts';
+import { Box, Label, Ring } from './marks.tsx';
+import { centered, FULL_CARD, GAP, STRIP, timersAt, type Plan, type TaskPlan } from './plan.ts';
+import { SceneTimer } from './SceneTimer.tsx';
 
 type Clients = NonNullable<SceneLoad['clients']>;
 

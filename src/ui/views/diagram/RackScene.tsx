@@ -1,12 +1,12 @@
 /** A large cluster in a scene: its nodes as dots by zone and rack, below the service's replica count. */
-import { t } from '../../../i18n';
-import type { Scene } from '../../../model';
-import { textWidth } from '../../kit/measure-text';
-import { floorPlan } from '../large/floor-plan';
-import { SvgMark } from '../large/marks';
-import { HEIGHT } from './columns';
-import type { IsLit } from './highlight';
-import { Label, Ring } from './marks';
+import { t } from '../../../i18n/index.ts';
+import type { Scene } from '../../../model/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { floorPlan } from '../large/floor-plan.ts';
+import { SvgMark } from '../large/marks.tsx';
+import { HEIGHT } from './columns.ts';
+import type { IsLit } from './highlight.ts';
+import { Label, Ring } from './marks.tsx';
 
 interface Props {
   readonly racks: NonNullable<Scene['racks']>;

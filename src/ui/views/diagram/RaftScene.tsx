@@ -1,9 +1,9 @@
 /** A scene's managers on the Raft board, with as few words as a slide allows. */
-import { form, plural, t } from '../../../i18n';
-import { entryNames, majorityOf, type Scene, type SceneNode } from '../../../model';
-import type { Board, BoardEntry, BoardLink, BoardSide, RaftNode } from '../board/board';
-import { RaftBoard } from '../board/RaftBoard';
-import { noteText, quorumText } from './note-words';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { entryNames, majorityOf, type Scene, type SceneNode } from '../../../model/index.ts';
+import type { Board, BoardEntry, BoardLink, BoardSide, RaftNode } from '../board/board.ts';
+import { RaftBoard } from '../board/RaftBoard.tsx';
+import { noteText, quorumText } from './note-words.ts';
 
 interface Props {
   readonly scene: Scene;

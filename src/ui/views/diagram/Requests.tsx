@@ -1,9 +1,9 @@
 /** A scene's request strip: one bar per second, with failed requests in red, and the totals. */
-import { form, plural } from '../../../i18n';
-import type { Scene, SceneLoad } from '../../../model';
-import type { Layout } from './columns';
-import { TimeChart } from './LoadScene';
-import { Label, Ring } from './marks';
+import { form, plural } from '../../../i18n/index.ts';
+import type { Scene, SceneLoad } from '../../../model/index.ts';
+import type { Layout } from './columns.ts';
+import { TimeChart } from './LoadScene.tsx';
+import { Label, Ring } from './marks.tsx';
 
 interface Props {
   readonly requests: NonNullable<Scene['requests']>;

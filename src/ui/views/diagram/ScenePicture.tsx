@@ -1,24 +1,24 @@
 /** A cluster drawn for the last row of a lecture hall. No label is smaller than 30 of its 1920 units. */
-import { stateWord, roleWord } from '../words/terms';
-import { t } from '../../../i18n';
-import type { Beat } from '../../../host';
-import type { Scene } from '../../../model';
-import { AppPicture } from '../app/AppPicture';
-import { latestTime, loadText, retriesText } from '../load/load-words';
-import { marksAt } from '../marks/marks';
-import { StillMarks } from '../marks/StillMarks';
-import { badgeSentence, timerWords, waitingSentence } from '../words/timer-words';
-import { HEIGHT, layOut, NARROW, WIDE } from './columns';
-import { doubtsIn, GossipScene } from './GossipScene';
-import type { IsLit } from './highlight';
-import { LayersScene } from './LayersScene';
-import { RackScene } from './RackScene';
-import { RaftScene } from './RaftScene';
+import { stateWord, roleWord } from '../words/terms.ts';
+import { t } from '../../../i18n/index.ts';
+import type { Beat } from '../../../host/index.ts';
+import type { Scene } from '../../../model/index.ts';
+import { AppPicture } from '../app/AppPicture.tsx';
+import { latestTime, loadText, retriesText } from '../load/load-words.ts';
+import { marksAt } from '../marks/marks.ts';
+import { StillMarks } from '../marks/StillMarks.tsx';
+import { badgeSentence, timerWords, waitingSentence } from '../words/timer-words.ts';
+import { HEIGHT, layOut, NARROW, WIDE } from './columns.ts';
+import { doubtsIn, GossipScene } from './GossipScene.tsx';
+import type { IsLit } from './highlight.ts';
+import { LayersScene } from './LayersScene.tsx';
+import { RackScene } from './RackScene.tsx';
+import { RaftScene } from './RaftScene.tsx';
 import './scene.css';
-import { SwarmScene } from './SwarmScene';
-import { noteText } from './note-words';
-import { planOf, type Plan } from './plan';
-import { deadIn, waysOf } from './ways';
+import { SwarmScene } from './SwarmScene.tsx';
+import { noteText } from './note-words.ts';
+import { planOf, type Plan } from './plan.ts';
+import { deadIn, waysOf } from './ways.ts';
 
 interface Props {
   readonly scene: Scene;

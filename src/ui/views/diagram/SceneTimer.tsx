@@ -1,9 +1,9 @@
 /** A timer in a scene: its sign, and the longest words that fit. */
-import type { TimerFacts } from '../../../model';
-import { textWidth } from '../../kit/measure-text';
-import { Dial, leastText } from '../marks/Dial';
-import { timerWords } from '../words/timer-words';
-import { Label } from './marks';
+import type { TimerFacts } from '../../../model/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { Dial, leastText } from '../marks/Dial.tsx';
+import { timerWords } from '../words/timer-words.ts';
+import { Label } from './marks.tsx';
 
 /** `x` is its left end. */
 interface Props extends Record<'x' | 'y' | 'width' | 'now', number> {

@@ -1,19 +1,19 @@
 /** The nodes of a scene with their tasks, the service's replica count, and the requests that reach it. */
-import { stateWord } from '../words/terms';
-import { t } from '../../../i18n';
-import type { SceneNode, SceneService } from '../../../model';
-import { textWidth } from '../../kit/measure-text';
-import { WIDE, xOf } from './columns';
-import { Islands } from './Islands';
-import { labeledTask, LoadedTask, Retries } from './LoadScene';
-import { Box, Cross, Crown, Label, Ring } from './marks';
-import { isHarmless, noteText } from './note-words';
-import { centered, GAP, HEADER, NAME_ROW, STATE_ROW, TILE, TIMER_ROW, timersAt } from './plan';
-import type { NodePlan } from './plan';
-import { Requests } from './Requests';
-import { SceneTimer } from './SceneTimer';
-import { Tile } from './Tile';
-import { Clients, portOn, type PartProps } from './Traffic';
+import { stateWord } from '../words/terms.ts';
+import { t } from '../../../i18n/index.ts';
+import type { SceneNode, SceneService } from '../../../model/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { WIDE, xOf } from './columns.ts';
+import { Islands } from './Islands.tsx';
+import { labeledTask, LoadedTask, Retries } from './LoadScene.tsx';
+import { Box, Cross, Crown, Label, Ring } from './marks.tsx';
+import { isHarmless, noteText } from './note-words.ts';
+import { centered, GAP, HEADER, NAME_ROW, STATE_ROW, TILE, TIMER_ROW, timersAt } from './plan.ts';
+import type { NodePlan } from './plan.ts';
+import { Requests } from './Requests.tsx';
+import { SceneTimer } from './SceneTimer.tsx';
+import { Tile } from './Tile.tsx';
+import { Clients, portOn, type PartProps } from './Traffic.tsx';
 
 export function SwarmScene(props: PartProps) {
   const { scene, layout, plan, isLit } = props;

@@ -1,14 +1,14 @@
 /** A task in a scene: its name, its version, and its state or next timer. */
-import { localized, t } from '../../../i18n';
-import type { Scene, SceneTask } from '../../../model';
-import { textWidth } from '../../kit/measure-text';
-import type { Rect } from '../marks/ways';
-import { imageColor, imageLabel } from '../parts/image-look';
-import type { IsLit } from './highlight';
-import { Box, Clock, Cross, Label, Ring, Spinner, Tick } from './marks';
-import { noteText } from './note-words';
-import { centered, TALL_TILE, timersAt } from './plan';
-import { SceneTimer } from './SceneTimer';
+import { localized, t } from '../../../i18n/index.ts';
+import type { Scene, SceneTask } from '../../../model/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import type { Rect } from '../marks/ways.ts';
+import { imageColor, imageLabel } from '../parts/image-look.ts';
+import type { IsLit } from './highlight.ts';
+import { Box, Clock, Cross, Label, Ring, Spinner, Tick } from './marks.tsx';
+import { noteText } from './note-words.ts';
+import { centered, TALL_TILE, timersAt } from './plan.ts';
+import { SceneTimer } from './SceneTimer.tsx';
 
 const TONES: Readonly<Record<SceneTask['state'], string>> = {
   running: 'good',

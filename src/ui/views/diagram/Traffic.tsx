@@ -1,12 +1,12 @@
 /** The clients of a scene, and the fixed ways of their requests. */
-import { t } from '../../../i18n';
-import type { Scene, SceneNode } from '../../../model';
-import { svgPath } from '../marks/ways';
-import type { Layout } from './columns';
-import type { IsLit } from './highlight';
-import { Label, Ring } from './marks';
-import { centered, type NodePlan, type Plan } from './plan';
-import { acrossMesh, fromClients, toTask } from './ways';
+import { t } from '../../../i18n/index.ts';
+import type { Scene, SceneNode } from '../../../model/index.ts';
+import { svgPath } from '../marks/ways.ts';
+import type { Layout } from './columns.ts';
+import type { IsLit } from './highlight.ts';
+import { Label, Ring } from './marks.tsx';
+import { centered, type NodePlan, type Plan } from './plan.ts';
+import { acrossMesh, fromClients, toTask } from './ways.ts';
 
 export interface PartProps {
   readonly scene: Scene;

@@ -1,5 +1,5 @@
 /** The horizontal layout of a scene: one column per node, and a gap for the wall between partitions. */
-import type { SceneNode, Scene } from '../../../model';
+import type { SceneNode, Scene } from '../../../model/index.ts';
 
 export interface Column {
   readonly node: SceneNode;

@@ -1,11 +1,11 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { DEMOS, type Beat } from '../../../host';
-import type { SceneNode, Scene } from '../../../model';
-import { stillsOf, type Still } from '../../demos/gallery/stills';
-import { highlightOf } from './highlight';
-import { ScenePicture } from './ScenePicture';
+import { DEMOS, type Beat } from '../../../host/index.ts';
+import type { SceneNode, Scene } from '../../../model/index.ts';
+import { stillsOf, type Still } from '../../demos/gallery/stills.ts';
+import { highlightOf } from './highlight.ts';
+import { ScenePicture } from './ScenePicture.tsx';
 
 /** The objects that the picture marks: each ring belongs to the last object that was opened before it. */
 function marked(scene: Scene, view: Beat['view'], highlight: string): string[] {

@@ -1,6 +1,6 @@
 /** A beat's highlight, such as `node:node2` or `port:leader:8088`, as the pictures match it, and its scene. */
-import type { Beat } from '../../../host';
-import type { Scene } from '../../../model';
+import type { Beat } from '../../../host/index.ts';
+import type { Scene } from '../../../model/index.ts';
 
 /** Whether the object with this kind and name is highlighted. A port's name is `NODE:PORT`. */
 export type IsLit = (kind: string, name: string) => boolean;

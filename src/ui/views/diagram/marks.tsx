@@ -1,5 +1,5 @@
 /** The shapes that both scenes use. Each is centered on its `x` and `y`. */
-import { textEms } from '../../kit/measure-text';
+import { textEms } from '../../kit/measure-text.ts';
 
 interface Point {
   readonly x: number;

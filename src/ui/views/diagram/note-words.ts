@@ -1,7 +1,7 @@
 /** The labels of a scene. */
-import { localized, t } from '../../../i18n';
-import { word, type Wording } from '../../../lib/base';
-import type { SceneNote, UpdateFacts, SceneQuorum } from '../../../model';
+import { localized, t } from '../../../i18n/index.ts';
+import { word, type Wording } from '../../../lib/base/index.ts';
+import type { SceneNote, UpdateFacts, SceneQuorum } from '../../../model/index.ts';
 
 const UPDATES: Readonly<Record<UpdateFacts['state'], string>> = localized(() => ({
   updating: t`updating`,

@@ -1,7 +1,7 @@
 /** The places of everything in a scene of nodes and tasks. A plan is plain data. */
-import type { Scene, SceneNode, SceneTask } from '../../../model';
-import type { Point, Rect } from '../marks/ways';
-import { WIDE, type Layout } from './columns';
+import type { Scene, SceneNode, SceneTask } from '../../../model/index.ts';
+import type { Point, Rect } from '../marks/ways.ts';
+import { WIDE, type Layout } from './columns.ts';
 
 export interface TaskPlan {
   readonly id: string;

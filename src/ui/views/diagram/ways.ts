@@ -1,7 +1,7 @@
 /** The ways of requests in a scene: from the clients to a node's port, across the mesh, and to a task. */
-import type { RequestLife, RequestPlace, Scene } from '../../../model';
-import { curve, type Rect, type Route, type Ways } from '../marks/ways';
-import { centered, GAP, HEADER, STRIP, type NodePlan, type Plan, type TaskPlan } from './plan';
+import type { RequestLife, RequestPlace, Scene } from '../../../model/index.ts';
+import { curve, type Rect, type Route, type Ways } from '../marks/ways.ts';
+import { centered, GAP, HEADER, STRIP, type NodePlan, type Plan, type TaskPlan } from './plan.ts';
 
 /** The marks' text is then as large as the smallest label. */
 export const UNIT = 30 / 13;

@@ -3,10 +3,10 @@
  * ranges of election timeouts.
  */
 import { useState } from 'react';
-import { formatNumber, t } from '../../../i18n';
-import { GIVEN_UP_MS, SPREADS } from '../../../sim/experiments';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { GIVEN_UP_MS, SPREADS } from '../../../sim/experiments/index.ts';
 import './experiments.css';
-import { useExperiment } from './use-experiment';
+import { useExperiment } from './use-experiment.ts';
 
 const TRIALS = 150;
 const WIDTH = 340;

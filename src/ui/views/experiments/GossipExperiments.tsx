@@ -1,6 +1,6 @@
 /** The two experiments on gossip, side by side. */
-import { Lifeguard } from './Lifeguard';
-import { RumorExperiment } from './RumorExperiment';
+import { Lifeguard } from './Lifeguard.tsx';
+import { RumorExperiment } from './RumorExperiment.tsx';
 import './experiments.css';
 
 export function GossipExperiments() {

@@ -1,8 +1,8 @@
 /** An experiment that counts the false positives caused by overloaded members, with and without Lifeguard. */
 import { useState } from 'react';
-import { form, inContext, plural, t } from '../../../i18n';
-import type { BusyRun } from '../../../sim/experiments';
-import { useExperiment } from './use-experiment';
+import { form, inContext, plural, t } from '../../../i18n/index.ts';
+import type { BusyRun } from '../../../sim/experiments/index.ts';
+import { useExperiment } from './use-experiment.ts';
 
 export function Lifeguard() {
   const [seed, setSeed] = useState(1);

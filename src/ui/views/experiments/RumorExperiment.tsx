@@ -1,11 +1,11 @@
 /** An experiment that spreads a rumor among up to 200 members. It runs the gossip code without any nodes. */
 import { useEffect, useState } from 'react';
-import { form, formatNumber, plural, t } from '../../../i18n';
-import type { Rumor as Run } from '../../../sim/experiments';
-import { useExperiment } from './use-experiment';
-import { useIsStill } from '../../kit/theme/use-is-still';
-import { Curve } from '../spread/Curve';
-import { ROUNDS_PER_SECOND, overTime } from '../spread/theory';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
+import type { Rumor as Run } from '../../../sim/experiments/index.ts';
+import { useExperiment } from './use-experiment.ts';
+import { useIsStill } from '../../kit/theme/use-is-still.ts';
+import { Curve } from '../spread/Curve.tsx';
+import { ROUNDS_PER_SECOND, overTime } from '../spread/theory.ts';
 
 const ROUND_MS = 420;
 const SIZE = 140;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { inSlices, laboratory, SPREADS, timeElections } from '../../../sim/experiments';
-import { drawSlices } from './slices';
+import { inSlices, laboratory, SPREADS, timeElections } from '../../../sim/experiments/index.ts';
+import { drawSlices } from './slices.ts';
 
 /** Plays an experiment whose every step takes 40 ms, and returns what the page draws. */
 async function drawn<T>(results: Iterator<T>): Promise<T[]> {

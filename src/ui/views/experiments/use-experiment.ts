@@ -1,8 +1,8 @@
 /** Runs experiments in a worker, which starts on first use. */
 import { releaseProxy, wrap, type ProxyMarked, type Remote } from 'comlink';
 import { useEffect, useState } from 'react';
-import type { Laboratory } from '../../../sim/experiments';
-import { drawSlices } from './slices';
+import type { Laboratory } from '../../../sim/experiments/index.ts';
+import { drawSlices } from './slices.ts';
 
 type Name = keyof Laboratory;
 type Result<N extends Name> = ReturnType<Laboratory[N]> extends Iterable<infer T> ? T : never;

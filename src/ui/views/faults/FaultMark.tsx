@@ -1,10 +1,10 @@
 /** The mark of an active fault: its icon and a few words. A click opens a menu that starts with its repair. */
 import type { CSSProperties, MouseEvent } from 'react';
-import type { ActiveFault } from '../../../api';
-import type { Selection } from '../../state/page-store';
-import { openMenu } from '../menu/menu-store';
-import { placedFaultText } from '../words/fault-words';
-import { FAULT_LOOKS } from './fault-icons';
+import type { ActiveFault } from '../../../api/index.ts';
+import type { Selection } from '../../state/page-store.ts';
+import { openMenu } from '../menu/menu-store.ts';
+import { placedFaultText } from '../words/fault-words.ts';
+import { FAULT_LOOKS } from './fault-icons.ts';
 import './faults.css';
 
 interface Props {

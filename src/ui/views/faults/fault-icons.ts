@@ -25,7 +25,7 @@ import {
   Vote,
   type LucideIcon,
 } from 'lucide-react';
-import type { FaultDetail } from '../../../api';
+import type { FaultDetail } from '../../../api/index.ts';
 
 /** `broken`: something doesn't work at all. `warning`: it works badly, or differently. */
 type Look = readonly [icon: LucideIcon, tone: 'broken' | 'warning'];

@@ -1,5 +1,5 @@
 /** The room that a fault's mark takes. It matches faults.css. */
-import { textWidth } from '../../kit/measure-text';
+import { textWidth } from '../../kit/measure-text.ts';
 
 export const MARK_SIZE = 20;
 

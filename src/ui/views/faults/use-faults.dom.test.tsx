@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ActiveFault } from '../../../api';
-import { shownFaults } from './use-faults';
+import type { ActiveFault } from '../../../api/index.ts';
+import { shownFaults } from './use-faults.ts';
 
 const PLACES = ['node', 'all-links', 'service', 'task', 'container', 'placeholders'];
 const faults = PLACES.map((kind) => ({ place: { kind } }) as ActiveFault);

@@ -1,8 +1,8 @@
 /** The faults that the page may mark now. Every view gets its faults through this file. */
 import { useMemo } from 'react';
-import type { ActiveFault } from '../../../api';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useModel } from '../../state/cluster-store';
+import type { ActiveFault } from '../../../api/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useModel } from '../../state/cluster-store.ts';
 
 /** A fault inside containers is a reason for their errors, which a lab may withhold longer than the views. */
 const isInContainers = ({ place: { kind } }: ActiveFault) =>

@@ -1,9 +1,9 @@
 /** The selected task, container or service, which the Processes and Layers views follow. */
 import { useLayoutEffect } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { nodeNamed, serviceWithId, taskWithId, type ClusterModel } from '../../../model';
-import { currentModel, useModel } from '../../state/cluster-store';
-import { select, usePage, type Selection } from '../../state/page-store';
+import { nodeNamed, serviceWithId, taskWithId, type ClusterModel } from '../../../model/index.ts';
+import { currentModel, useModel } from '../../state/cluster-store.ts';
+import { select, usePage, type Selection } from '../../state/page-store.ts';
 
 /** A task whose node is powered off has a node, but no known container. */
 function placeOf(selection: Selection, model: ClusterModel): { node?: string; id?: string } {

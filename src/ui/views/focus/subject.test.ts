@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { ImageSummary } from '../../../api';
-import type { ContainerFacts } from '../../../model';
-import { subjectOf } from './subject';
+import type { ImageSummary } from '../../../api/index.ts';
+import type { ContainerFacts } from '../../../model/index.ts';
+import { subjectOf } from './subject.ts';
 
 const image = (Id: string, ...RepoTags: string[]) => ({ Id, RepoTags }) as unknown as ImageSummary;
 const container = (name: string, ImageID: string) =>

@@ -1,5 +1,5 @@
 /** The container or image that a step's highlights select in the Layers and Processes views. */
-import type { EngineFacts } from '../../../model';
+import type { EngineFacts } from '../../../model/index.ts';
 
 export interface Subject {
   readonly node: string;

@@ -1,10 +1,10 @@
 /** The node, container and image that a view of one object shows, unless the user picks another. */
 import { useShallow } from 'zustand/react/shallow';
-import { nodeNamed } from '../../../model';
-import { useModel } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
-import { useScreen } from '../../state/screen-store';
-import { subjectOf, type Subject } from './subject';
+import { nodeNamed } from '../../../model/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { useScreen } from '../../state/screen-store.ts';
+import { subjectOf, type Subject } from './subject.ts';
 
 /** `chosenNode` is the node that the user picked in the view, if any. */
 export function useSubject(chosenNode: string | undefined): Subject {

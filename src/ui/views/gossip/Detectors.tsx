@@ -1,8 +1,8 @@
 /** Timelines of the three failure detectors that react to a lost node: gossip, the dispatcher and Raft. */
-import { formatNumber, t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { BELIEFS } from '../board/words';
-import { describeLoss, type Loss } from './loss';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { BELIEFS } from '../board/words.ts';
+import { describeLoss, type Loss } from './loss.ts';
 
 interface Lane {
   readonly title: string;

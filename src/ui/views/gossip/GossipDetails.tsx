@@ -1,10 +1,10 @@
 /** The inspector's details of gossip: the latest rumor, and how each failure detector reacted to a lost node. */
-import { t } from '../../../i18n';
-import { currentMode } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { Detectors } from './Detectors';
-import { Spread } from './Spread';
-import { useGossip, useLoss } from './use-gossip';
+import { t } from '../../../i18n/index.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { Detectors } from './Detectors.tsx';
+import { Spread } from './Spread.tsx';
+import { useGossip, useLoss } from './use-gossip.ts';
 import './gossip.css';
 
 export function GossipDetails() {

@@ -1,19 +1,19 @@
 /** The Gossip view: the page's nodes on the gossip board. */
-import { rich } from '../../kit/language';
-import { lazyPart } from '../../errors/lazy-part';
-import { useIsLarge, useModel, useCluster } from '../../state/cluster-store';
-import { useIsLate } from '../../state/pace';
-import { GossipBoard } from '../board/GossipBoard';
-import { useFaults } from '../faults/use-faults';
-import { faultyLinks } from '../protocol/link-faults';
-import { useLinkMarks } from '../protocol/LinkMarks';
-import { useMessages } from '../protocol/live-board';
-import { ProtocolTools, ProtocolView } from '../protocol/ProtocolView';
-import { captionOf } from './caption';
-import { nodesOf } from './gossip-board';
-import { useGossip } from './use-gossip';
+import { rich } from '../../kit/language.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useIsLarge, useModel, useCluster } from '../../state/cluster-store.ts';
+import { useIsLate } from '../../state/pace.ts';
+import { GossipBoard } from '../board/GossipBoard.tsx';
+import { useFaults } from '../faults/use-faults.ts';
+import { faultyLinks } from '../protocol/link-faults.ts';
+import { useLinkMarks } from '../protocol/LinkMarks.tsx';
+import { useMessages } from '../protocol/live-board.ts';
+import { ProtocolTools, ProtocolView } from '../protocol/ProtocolView.tsx';
+import { captionOf } from './caption.ts';
+import { nodesOf } from './gossip-board.ts';
+import { useGossip } from './use-gossip.ts';
 
-const LargeGossip = lazyPart(() => import('../large/LargeGossip').then((m) => m.LargeGossip));
+const LargeGossip = lazyPart(() => import('../large/LargeGossip.tsx').then((m) => m.LargeGossip));
 
 export function GossipView() {
   return useIsLarge() ? <LargeGossip /> : <SmallGossip />;

@@ -1,13 +1,13 @@
 /** The spread of the latest rumor compared with theory. */
 import { useMemo } from 'react';
-import { rich } from '../../kit/language';
-import { form, formatList, formatNumber, plural, t } from '../../../i18n';
-import { OnlySimulated } from '../parts/OnlySimulated';
-import { currentMode } from '../../state/cluster';
-import { Curve } from '../spread/Curve';
-import type { Model } from './model';
-import { rumorText, timesOf, type Rumor } from './rumor';
-import { theoryOf } from '../spread/theory';
+import { rich } from '../../kit/language.ts';
+import { form, formatList, formatNumber, plural, t } from '../../../i18n/index.ts';
+import { OnlySimulated } from '../parts/OnlySimulated.tsx';
+import { currentMode } from '../../state/cluster.ts';
+import { Curve } from '../spread/Curve.tsx';
+import type { Model } from './model.ts';
+import { rumorText, timesOf, type Rumor } from './rumor.ts';
+import { theoryOf } from '../spread/theory.ts';
 
 /** In a smaller cluster, one round reaches every node. */
 const MIN_CHART_NODES = 4;

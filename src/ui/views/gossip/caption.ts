@@ -1,9 +1,9 @@
 /** The state of gossip in one sentence. */
-import { t } from '../../../i18n';
-import { isRunningNode } from '../../../model';
-import { countdownOf, openProbe } from './members';
-import type { Model } from './model';
-import { isFresh, rumorText } from './rumor';
+import { t } from '../../../i18n/index.ts';
+import { isRunningNode } from '../../../model/index.ts';
+import { countdownOf, openProbe } from './members.ts';
+import type { Model } from './model.ts';
+import { isFresh, rumorText } from './rumor.ts';
 
 /** An ordinary probe is over too soon to be told while time runs. */
 export function captionOf(

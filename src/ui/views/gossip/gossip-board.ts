@@ -1,12 +1,12 @@
 /** The members of a live swarm, as the gossip board's nodes. */
-import { t } from '../../../i18n';
-import { isRunningNode } from '../../../model';
-import { canMove, fireProbeTimer, fireSuspicionTimer } from '../../lab-state/swarm-moves';
-import { formatAgo } from '../../state/virtual-time';
-import type { GossipNode } from '../board/board';
-import { menuOf } from '../protocol/live-board';
-import { countdownOf, describeEntry, openProbe, timeoutLeft, type Viewer } from './members';
-import type { Model } from './model';
+import { t } from '../../../i18n/index.ts';
+import { isRunningNode } from '../../../model/index.ts';
+import { canMove, fireProbeTimer, fireSuspicionTimer } from '../../lab-state/swarm-moves.ts';
+import { formatAgo } from '../../state/virtual-time.ts';
+import type { GossipNode } from '../board/board.ts';
+import { menuOf } from '../protocol/live-board.ts';
+import { countdownOf, describeEntry, openProbe, timeoutLeft, type Viewer } from './members.ts';
+import type { Model } from './model.ts';
 
 export function nodesOf(model: Model, now: number): readonly GossipNode[] {
   const deleted = model.deleted.map((name): GossipNode => ({

@@ -1,11 +1,19 @@
 /** Unit tests for the timing of a node's loss and of its detection. */
 import { expect, test } from 'vitest';
-import type { NodeScreen, XrayBelief } from '../../../api';
-import { commandFacts, modelOf } from '../../../model';
-import type { CommandRecord } from '../../state/command-store';
-import { describeLoss, followLoss, type ClusterView } from './loss';
-import { logOutages, lostNodes } from '../spread/outages';
-import { EPOCH_US, SECOND, addressOf, cutOff, nodesOf, viewer, factsOf } from './testdata/cluster';
+import type { NodeScreen, XrayBelief } from '../../../api/index.ts';
+import { commandFacts, modelOf } from '../../../model/index.ts';
+import type { CommandRecord } from '../../state/command-store.ts';
+import { describeLoss, followLoss, type ClusterView } from './loss.ts';
+import { logOutages, lostNodes } from '../spread/outages.ts';
+import {
+  EPOCH_US,
+  SECOND,
+  addressOf,
+  cutOff,
+  nodesOf,
+  viewer,
+  factsOf,
+} from './testdata/cluster.ts';
 
 const NODES = nodesOf(3);
 const command = (did: CommandRecord['did'], text: string, at: number): CommandRecord => {

@@ -2,17 +2,17 @@
  * The last node that was lost, and when each of the three independent failure detectors noticed: gossip, the
  * dispatcher's heartbeats, and Raft.
  */
-import { formatNumber, t } from '../../../i18n';
+import { formatNumber, t } from '../../../i18n/index.ts';
 import {
   nodeNamed,
   managerNamed,
   isRunningManager,
   type ClusterModel,
   type NodeFacts,
-} from '../../../model';
-import type { CommandRecord } from '../../state/command-store';
-import type { Viewer } from './members';
-import { lostNodes, type Outage } from '../spread/outages';
+} from '../../../model/index.ts';
+import type { CommandRecord } from '../../state/command-store.ts';
+import type { Viewer } from './members.ts';
+import { lostNodes, type Outage } from '../spread/outages.ts';
 
 /** All times are in virtual microseconds. */
 export interface Loss {

@@ -1,7 +1,7 @@
 /** Gossip membership: each node's member list, and the state that a group of nodes agrees on. */
-import { t } from '../../../i18n';
-import type { GossipScreen, GossipXray, XrayBelief } from '../../../api';
-import { formatAgo } from '../../state/virtual-time';
+import { t } from '../../../i18n/index.ts';
+import type { GossipScreen, GossipXray, XrayBelief } from '../../../api/index.ts';
+import { formatAgo } from '../../state/virtual-time.ts';
 
 /** An entry in a member list. A real engine reports only the name, address and state. */
 export type Member = Pick<XrayBelief, 'name' | 'address' | 'state'> & Partial<XrayBelief>;

@@ -1,9 +1,9 @@
 /** Unit tests for the Gossip picture: member states and rumors. */
 import { expect, test } from 'vitest';
-import { countdownOf, viewerOf } from './members';
-import { gossipOf } from './model';
-import { latestRumor, timesOf } from './rumor';
-import { SECOND, addressOf, cutOff, nodesOf, viewer, factsOf } from './testdata/cluster';
+import { countdownOf, viewerOf } from './members.ts';
+import { gossipOf } from './model.ts';
+import { latestRumor, timesOf } from './rumor.ts';
+import { SECOND, addressOf, cutOff, nodesOf, viewer, factsOf } from './testdata/cluster.ts';
 
 const NODES = nodesOf(3);
 const suspect = (endsAt: number) =>

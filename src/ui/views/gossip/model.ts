@@ -1,8 +1,8 @@
 /** The state that the Gossip picture shows: members, partitions and the latest rumor. */
-import { isRunningNode, type NodeFacts, type ClusterModel } from '../../../model';
-import { verdictOf, type Member, type NameAt, type Viewer } from './members';
-import { formerName, lostNodes } from '../spread/outages';
-import { latestRumor, type Rumor } from './rumor';
+import { isRunningNode, type NodeFacts, type ClusterModel } from '../../../model/index.ts';
+import { verdictOf, type Member, type NameAt, type Viewer } from './members.ts';
+import { formerName, lostNodes } from '../spread/outages.ts';
+import { latestRumor, type Rumor } from './rumor.ts';
 
 export interface GossipNode extends NodeFacts {
   /** The entry that the other nodes have for this node. */

@@ -1,7 +1,7 @@
 /** The latest membership update, and how far it has spread, derived from the nodes' member lists. */
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { SEVERITY, type Member, type Viewer } from './members';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { SEVERITY, type Member, type Viewer } from './members.ts';
 
 export interface Hearer {
   readonly name: string;

@@ -1,12 +1,12 @@
 /** The gossip state of the page's cluster. */
 import { useEffect, useMemo } from 'react';
 import { create } from 'zustand';
-import { useCluster, useModel } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import { followLoss, type Loss } from './loss';
-import { gossipOf, type Model } from './model';
-import { loggedOutages } from '../spread/outages';
-import { useViewers } from './use-viewers';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { followLoss, type Loss } from './loss.ts';
+import { gossipOf, type Model } from './model.ts';
+import { loggedOutages } from '../spread/outages.ts';
+import { useViewers } from './use-viewers.ts';
 
 /** The latest loss of a node. It outlives the view, so that it is still there after a visit to another. */
 export const useLoss = create<{ readonly loss?: Loss | undefined }>(() => ({}));

@@ -1,11 +1,11 @@
 /** The member lists of all nodes, read again whenever the cluster advances. */
-import type { GossipXray } from '../../../api';
-import { currentMode } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { readJson } from '../../state/look';
-import { useReading } from '../../state/use-reading';
-import { useTopic } from '../../state/use-topic';
-import { viewerOf, type Viewer } from './members';
+import type { GossipXray } from '../../../api/index.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { readJson } from '../../state/look.ts';
+import { useReading } from '../../state/use-reading.ts';
+import { useTopic } from '../../state/use-topic.ts';
+import { viewerOf, type Viewer } from './members.ts';
 
 /** The cost of reading timings grows with the square of the cluster size, so only this many nodes are asked. */
 const MAX_DETAILED = 25;

@@ -1,9 +1,9 @@
 /** A small browser beside the host. It shows what a port serves right now, and points at that port. */
-import { t } from '../../../i18n';
-import { useScreen } from '../../state/screen-store';
+import { t } from '../../../i18n/index.ts';
+import { useScreen } from '../../state/screen-store.ts';
 import './browser.css';
-import type { Layout } from './layout';
-import { styleOf } from './Objects';
+import type { Layout } from './layout.ts';
+import { styleOf } from './Objects.tsx';
 
 /** A wider page is zoomed out, but no further than this. */
 const MIN_ZOOM = 0.35;

@@ -1,9 +1,9 @@
 /** A container or task in the host scene, with the buttons that stop, kill and remove it. */
-import { namedText, stateWord } from '../words/terms';
+import { namedText, stateWord } from '../words/terms.ts';
 import type { CSSProperties } from 'react';
-import type { ActiveFault } from '../../../api';
-import { formatList, t } from '../../../i18n';
-import { faultsOnContainer } from '../../../model';
+import type { ActiveFault } from '../../../api/index.ts';
+import { formatList, t } from '../../../i18n/index.ts';
+import { faultsOnContainer } from '../../../model/index.ts';
 import {
   sizeText,
   hasProblem,
@@ -11,31 +11,31 @@ import {
   isOneOff,
   isRemoved,
   type HostContainer,
-} from '../../../model/host';
-import { lazyPart } from '../../errors/lazy-part';
-import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
-import { host } from '../../state/cluster';
-import { useNode } from '../../state/cluster-store';
-import { select, usePage, type Selection } from '../../state/page-store';
-import { markWidth } from '../faults/mark-size';
-import { useFaults } from '../faults/use-faults';
-import { useTimers } from '../parts/use-timers';
-import { faultText } from '../words/fault-words';
-import { ownerOf } from '../load/use-load';
-import { imageColor } from '../parts/image-look';
-import { settingsText } from '../settings/setting-lines';
-import { SettingLines } from '../settings/SettingLines';
-import { WhyButton } from '../why/WhyButton';
-import { openMenu } from '../menu/menu-store';
-import { containerActions } from '../menu/container-actions';
-import type { Card } from './crowd';
-import { effectText, stateText } from './host-words';
-import { styleOf, type Context } from './Objects';
-import { METRICS, effectWidth, gaugeOf, isLarge, isSmall } from './sizes';
+} from '../../../model/host/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { codeWidth, fitText, textWidth } from '../../kit/measure-text.ts';
+import { host } from '../../state/cluster.ts';
+import { useNode } from '../../state/cluster-store.ts';
+import { select, usePage, type Selection } from '../../state/page-store.ts';
+import { markWidth } from '../faults/mark-size.ts';
+import { useFaults } from '../faults/use-faults.ts';
+import { useTimers } from '../parts/use-timers.ts';
+import { faultText } from '../words/fault-words.ts';
+import { ownerOf } from '../load/use-load.ts';
+import { imageColor } from '../parts/image-look.ts';
+import { settingsText } from '../settings/setting-lines.ts';
+import { SettingLines } from '../settings/SettingLines.tsx';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { openMenu } from '../menu/menu-store.ts';
+import { containerActions } from '../menu/container-actions.ts';
+import type { Card } from './crowd.ts';
+import { effectText, stateText } from './host-words.ts';
+import { styleOf, type Context } from './Objects.tsx';
+import { METRICS, effectWidth, gaugeOf, isLarge, isSmall } from './sizes.ts';
 
-const Gauge = lazyPart(() => import('../load/Gauge').then((m) => m.Gauge));
-const Timers = lazyPart(() => import('../marks/Timers').then((m) => m.Timers));
-const FaultMark = lazyPart(() => import('../faults/FaultMark').then((m) => m.FaultMark));
+const Gauge = lazyPart(() => import('../load/Gauge.tsx').then((m) => m.Gauge));
+const Timers = lazyPart(() => import('../marks/Timers.tsx').then((m) => m.Timers));
+const FaultMark = lazyPart(() => import('../faults/FaultMark.tsx').then((m) => m.FaultMark));
 
 interface Props {
   readonly context: Context;

@@ -1,10 +1,10 @@
 /** An object that a lab's goal asks for, in its place in the host scene. */
-import { kindText, namedText } from '../words/terms';
-import { t } from '../../../i18n';
-import type { Item } from '../../../model/host';
+import { kindText, namedText } from '../words/terms.ts';
+import { t } from '../../../i18n/index.ts';
+import type { Item } from '../../../model/host/index.ts';
 import '../parts/goal.css';
-import { styleOf, type Context } from './Objects';
-import { itemLabel } from './sizes';
+import { styleOf, type Context } from './Objects.tsx';
+import { itemLabel } from './sizes.ts';
 
 interface Props {
   readonly context: Context;

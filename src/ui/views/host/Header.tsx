@@ -1,25 +1,25 @@
 /** The host's header: its name, its project, and whatever the objects have no room to say themselves. */
-import { whyWidth } from '../why/why-width';
-import { countOf } from '../words/terms';
-import type { ActiveFault } from '../../../api';
-import { formatList, t } from '../../../i18n';
-import type { NodeFacts } from '../../../model';
-import { hasFailed, hasProblem, isRemoved } from '../../../model/host';
-import { lazyPart } from '../../errors/lazy-part';
-import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
-import { useCluster } from '../../state/cluster-store';
-import { markWidth } from '../faults/mark-size';
-import { useFaults } from '../faults/use-faults';
-import { faultText, placedFaultText } from '../words/fault-words';
-import { factsOf } from '../words/node-words';
-import { WhyButton } from '../why/WhyButton';
-import { effectText, requestText } from './host-words';
-import type { Layout } from './layout';
-import { GroupTitle, styleOf, type Context } from './Objects';
-import { LINE, isSmall, titleSize } from './sizes';
-import { subjectOf, toneOf } from './Surroundings';
+import { whyWidth } from '../why/why-width.ts';
+import { countOf } from '../words/terms.ts';
+import type { ActiveFault } from '../../../api/index.ts';
+import { formatList, t } from '../../../i18n/index.ts';
+import type { NodeFacts } from '../../../model/index.ts';
+import { hasFailed, hasProblem, isRemoved } from '../../../model/host/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { codeWidth, fitText, textWidth } from '../../kit/measure-text.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { markWidth } from '../faults/mark-size.ts';
+import { useFaults } from '../faults/use-faults.ts';
+import { faultText, placedFaultText } from '../words/fault-words.ts';
+import { factsOf } from '../words/node-words.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { effectText, requestText } from './host-words.ts';
+import type { Layout } from './layout.ts';
+import { GroupTitle, styleOf, type Context } from './Objects.tsx';
+import { LINE, isSmall, titleSize } from './sizes.ts';
+import { subjectOf, toneOf } from './Surroundings.tsx';
 
-const FaultMark = lazyPart(() => import('../faults/FaultMark').then((m) => m.FaultMark));
+const FaultMark = lazyPart(() => import('../faults/FaultMark.tsx').then((m) => m.FaultMark));
 
 const GAP = 10;
 

@@ -1,12 +1,12 @@
 /** The requests that move and wait in the host scene. */
 import { useMemo } from 'react';
-import type { RequestLife, RequestPlace } from '../../../model';
-import { useModel } from '../../state/cluster-store';
-import { useMoment } from '../marks/moment';
-import { Motion } from '../marks/Motion';
-import type { Rect, Route, Ways } from '../marks/ways';
-import type { Layout } from './layout';
-import type { Wire } from './wires';
+import type { RequestLife, RequestPlace } from '../../../model/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { useMoment } from '../marks/moment.ts';
+import { Motion } from '../marks/Motion.tsx';
+import type { Rect, Route, Ways } from '../marks/ways.ts';
+import type { Layout } from './layout.ts';
+import type { Wire } from './wires.ts';
 
 interface Props {
   readonly node: string;

@@ -1,24 +1,24 @@
 /** One Docker host seen from inside: its containers and images, with ports, networks and volumes. */
 import type { Node as FlowNode, NodeProps } from '@xyflow/react';
 import { useMemo, useState, type CSSProperties, type SyntheticEvent } from 'react';
-import { t } from '../../../i18n';
-import type { EngineFacts, NodeFacts } from '../../../model';
-import { goalsIn, type Item } from '../../../model/host';
-import { useCluster, useNode } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
-import { UnknownEngine } from '../parts/UnknownEngine';
-import { Browser } from './Browser';
-import { ContainerCard } from './ContainerCard';
-import { GoalBox } from './GoalBox';
-import { Header } from './Header';
+import { t } from '../../../i18n/index.ts';
+import type { EngineFacts, NodeFacts } from '../../../model/index.ts';
+import { goalsIn, type Item } from '../../../model/host/index.ts';
+import { useCluster, useNode } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { UnknownEngine } from '../parts/UnknownEngine.tsx';
+import { Browser } from './Browser.tsx';
+import { ContainerCard } from './ContainerCard.tsx';
+import { GoalBox } from './GoalBox.tsx';
+import { Header } from './Header.tsx';
 import './host.css';
 import './motions.css';
-import { layOut, type Layout } from './layout';
-import { GroupTitle, ImageStack, MountBox, Network, styleOf, type Context } from './Objects';
-import { METRICS } from './sizes';
-import { Client, Port, Registry, Sockets } from './Surroundings';
-import { useScene } from './use-scene';
-import { WireLayer } from './WireLayer';
+import { layOut, type Layout } from './layout.ts';
+import { GroupTitle, ImageStack, MountBox, Network, styleOf, type Context } from './Objects.tsx';
+import { METRICS } from './sizes.ts';
+import { Client, Port, Registry, Sockets } from './Surroundings.tsx';
+import { useScene } from './use-scene.ts';
+import { WireLayer } from './WireLayer.tsx';
 
 /** A node that is shown from inside. */
 export type HostNode = FlowNode<{ readonly name: string }, 'host'>;

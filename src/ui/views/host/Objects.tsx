@@ -1,8 +1,8 @@
 /** The images, networks, mounts and groups in the host scene. A click opens an object in the inspector. */
-import { countOf, kindText, namedText } from '../words/terms';
+import { countOf, kindText, namedText } from '../words/terms.ts';
 import { Cylinder, FileCog, Folder, KeyRound, Layers } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
-import { form, formatNumber, plural, t } from '../../../i18n';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
 import {
   isRemoved,
   type HostGroup,
@@ -10,15 +10,15 @@ import {
   type HostMount,
   type HostNetwork,
   type Item,
-} from '../../../model/host';
-import { select, setView, type ObjectKind } from '../../state/page-store';
-import { chooseProject } from '../compose/chosen';
-import { imageColor } from '../parts/image-look';
-import { openMenu } from '../menu/menu-store';
-import { GROUP_KINDS, effectText, imageFacts, mountText } from './host-words';
-import type { Layout } from './layout';
-import { imageLabels } from './shelf';
-import { itemLabel, networkLabel, shortName, type Box } from './sizes';
+} from '../../../model/host/index.ts';
+import { select, setView, type ObjectKind } from '../../state/page-store.ts';
+import { chooseProject } from '../compose/chosen.ts';
+import { imageColor } from '../parts/image-look.ts';
+import { openMenu } from '../menu/menu-store.ts';
+import { GROUP_KINDS, effectText, imageFacts, mountText } from './host-words.ts';
+import type { Layout } from './layout.ts';
+import { imageLabels } from './shelf.ts';
+import { itemLabel, networkLabel, shortName, type Box } from './sizes.ts';
 
 export interface Context {
   readonly node: string;

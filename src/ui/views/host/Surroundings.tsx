@@ -1,13 +1,13 @@
 /** The ends of a host's connections: ports, sockets, the client and the registry. */
-import { t } from '../../../i18n';
-import type { Subject } from '../../../model';
-import { hasFailed, type HostPort, type HostRequest } from '../../../model/host';
-import { PortLink } from '../../terminal/web/PortLink';
-import { WhyButton } from '../why/WhyButton';
-import { outcomeText, requestText, sourceText, DOCKER_HUB } from './host-words';
-import type { Layout } from './layout';
-import { styleOf, type Context } from './Objects';
-import { deadEndText, shortName } from './sizes';
+import { t } from '../../../i18n/index.ts';
+import type { Subject } from '../../../model/index.ts';
+import { hasFailed, type HostPort, type HostRequest } from '../../../model/host/index.ts';
+import { PortLink } from '../../terminal/web/PortLink.tsx';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { outcomeText, requestText, sourceText, DOCKER_HUB } from './host-words.ts';
+import type { Layout } from './layout.ts';
+import { styleOf, type Context } from './Objects.tsx';
+import { deadEndText, shortName } from './sizes.ts';
 
 export const subjectOf = ({ id, from, source }: HostRequest, node: string): Subject => ({
   type: 'request',

@@ -1,18 +1,18 @@
 /** Draws the lines of the host scene behind its objects, and the requests on them. */
 import { useMemo } from 'react';
-import { t } from '../../../i18n';
-import type { HostRequest } from '../../../model/host';
-import { lazyPart } from '../../errors/lazy-part';
-import { shorten } from '../../kit/measure-text';
-import { afterFirstPrompt } from '../../state/first-prompt';
-import { labeledArrow } from './floor';
-import { outcomeText } from './host-words';
-import type { Layout } from './layout';
-import type { Point } from './router';
-import { hasOptionalWires, wiresOf, type Wire } from './wires';
+import { t } from '../../../i18n/index.ts';
+import type { HostRequest } from '../../../model/host/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { shorten } from '../../kit/measure-text.ts';
+import { afterFirstPrompt } from '../../state/first-prompt.ts';
+import { labeledArrow } from './floor.ts';
+import { outcomeText } from './host-words.ts';
+import type { Layout } from './layout.ts';
+import type { Point } from './router.ts';
+import { hasOptionalWires, wiresOf, type Wire } from './wires.ts';
 
 const HostMotion = lazyPart(() =>
-  afterFirstPrompt(() => import('./HostMotion').then((m) => m.HostMotion)),
+  afterFirstPrompt(() => import('./HostMotion.tsx').then((m) => m.HostMotion)),
 );
 
 interface Props {

@@ -1,14 +1,14 @@
 /** Grouping and counting for a crowded host. Containers are grouped only with others on the same networks. */
-import { countOf } from '../words/terms';
-import { form, formatNumber, plural, t } from '../../../i18n';
-import { groupBy } from '../../../model';
+import { countOf } from '../words/terms.ts';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
+import { groupBy } from '../../../model/index.ts';
 import {
   isRemoved,
   type Attachment,
   type HostContainer,
   type HostModel,
   type Item,
-} from '../../../model/host';
+} from '../../../model/host/index.ts';
 
 /** A container, or a pile of similar ones, which has the key and the state of its first. */
 export interface Card extends HostContainer {

@@ -1,12 +1,12 @@
 /** The containers of the host scene on their networks, with the ports and sockets that are attached to them. */
-import { t } from '../../../i18n';
-import { textWidth } from '../../kit/measure-text';
-import { groupsOf } from '../../../model';
-import type { HostNetwork, HostRequest } from '../../../model/host';
-import type { Card, Shown } from './crowd';
-import { linesBlock } from './lines';
-import { column, flow, moved, row, single, type Block } from './pack';
-import { isOn, regionsBlock, tangleOf, zonesOf, type Zone } from './regions';
+import { t } from '../../../i18n/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { groupsOf } from '../../../model/index.ts';
+import type { HostNetwork, HostRequest } from '../../../model/host/index.ts';
+import type { Card, Shown } from './crowd.ts';
+import { linesBlock } from './lines.ts';
+import { column, flow, moved, row, single, type Block } from './pack.ts';
+import { isOn, regionsBlock, tangleOf, zonesOf, type Zone } from './regions.ts';
 import {
   METRICS,
   faceOf,
@@ -16,7 +16,7 @@ import {
   titleSize,
   type Detail,
   type Face,
-} from './sizes';
+} from './sizes.ts';
 
 /** A port of a container that refused a connection, or one that it listens on instead. */
 export interface Socket {

@@ -1,13 +1,19 @@
 import { expect, test } from 'vitest';
-import { answerPart, goalObjects, goToStep, startLab } from '../../../labs';
-import { allLabs } from '../../../labs/built-in/every-lab';
-import { DRAWN_STATEMENTS } from '../../../labs/lab/goal-objects';
-import { parseLab } from '../../../labs/texts';
-import { contentsOf, goalsIn, NO_DETAILS, readDetails, type HostModel } from '../../../model/host';
-import { engine } from '../../../testing/host-fixtures';
-import { countsOf } from './crowd';
-import { withGoals } from './goals';
-import { layOut } from './layout';
+import { answerPart, goalObjects, goToStep, startLab } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/built-in/every-lab.ts';
+import { DRAWN_STATEMENTS } from '../../../labs/lab/goal-objects.ts';
+import { parseLab } from '../../../labs/texts.ts';
+import {
+  contentsOf,
+  goalsIn,
+  NO_DETAILS,
+  readDetails,
+  type HostModel,
+} from '../../../model/host/index.ts';
+import { engine } from '../../../testing/host-fixtures.ts';
+import { countsOf } from './crowd.ts';
+import { withGoals } from './goals.ts';
+import { layOut } from './layout.ts';
 
 const EMPTY: HostModel = {
   containers: [],

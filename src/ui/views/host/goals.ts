@@ -1,8 +1,8 @@
 /** A host's objects together with those that a lab's goals still ask for, so that both share one layout. */
-import { t } from '../../../i18n';
-import type { GoalObject, HostGoal } from '../../../labs';
-import { isAlive, isRemoved } from '../../../model/host';
-import type { Attachment, HostContainer, HostModel, Item } from '../../../model/host';
+import { t } from '../../../i18n/index.ts';
+import type { GoalObject, HostGoal } from '../../../labs/index.ts';
+import { isAlive, isRemoved } from '../../../model/host/index.ts';
+import type { Attachment, HostContainer, HostModel, Item } from '../../../model/host/index.ts';
 
 /** More dashed cards than this would crowd out the real ones. */
 const MAX_CARDS = 6;

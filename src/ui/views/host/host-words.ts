@@ -1,14 +1,14 @@
 /** The labels and sentences of the host scene. */
-import { countOf, stateWord } from '../words/terms';
-import { form, inContext, localized, plural, t } from '../../../i18n';
-import { word, type Wording } from '../../../lib/base';
+import { countOf, stateWord } from '../words/terms.ts';
+import { form, inContext, localized, plural, t } from '../../../i18n/index.ts';
+import { word, type Wording } from '../../../lib/base/index.ts';
 import type {
   ContainerStatus,
   Effect,
   HostImage,
   HostMount,
   HostRequest,
-} from '../../../model/host';
+} from '../../../model/host/index.ts';
 
 const STATES: Wording<ContainerStatus> = {
   running: () => t`running`,

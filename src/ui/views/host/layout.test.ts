@@ -1,12 +1,19 @@
 import { expect, test } from 'vitest';
-import { NO_DETAILS, contentsOf, type HostModel } from '../../../model/host';
-import { container, engine, image, model, network, service } from '../../../testing/host-fixtures';
-import { randomProject } from '../../../testing/random-project';
-import { sample } from '../../../testing/sample';
-import { layOut, type Layout } from './layout';
-import { edgesOf, segmentsOf } from './router';
-import type { Box, Size } from './sizes';
-import { isFrame, wiresOf } from './wires';
+import { NO_DETAILS, contentsOf, type HostModel } from '../../../model/host/index.ts';
+import {
+  container,
+  engine,
+  image,
+  model,
+  network,
+  service,
+} from '../../../testing/host-fixtures.ts';
+import { randomProject } from '../../../testing/random-project.ts';
+import { sample } from '../../../testing/sample.ts';
+import { layOut, type Layout } from './layout.ts';
+import { edgesOf, segmentsOf } from './router.ts';
+import type { Box, Size } from './sizes.ts';
+import { isFrame, wiresOf } from './wires.ts';
 
 /** The scene in a window of 1366x657, with the guide, the story and the terminal. */
 const LAPTOP = { width: 945, height: 313 };

@@ -1,18 +1,25 @@
 /** The layout of the host scene: the richest way to draw a host's objects that fits the canvas. */
-import { t } from '../../../i18n';
+import { t } from '../../../i18n/index.ts';
 import {
   goalsIn,
   isRemoved,
   type HostModel,
   type HostRequest,
   type Item,
-} from '../../../model/host';
-import { textWidth } from '../../kit/measure-text';
-import { countsOf, withFewPorts, withFewStored, withPiles, type Piling, type Shown } from './crowd';
-import { floorsOf, islandsOf, socketsOf, type Floor, type FloorPlan } from './floor';
-import { DOCKER_HUB } from './host-words';
-import { column, middleY, moved, row, single, type Block } from './pack';
-import { shelfBelow, shelfItems, stacksOf, type ShelfItem, type Stack } from './shelf';
+} from '../../../model/host/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import {
+  countsOf,
+  withFewPorts,
+  withFewStored,
+  withPiles,
+  type Piling,
+  type Shown,
+} from './crowd.ts';
+import { floorsOf, islandsOf, socketsOf, type Floor, type FloorPlan } from './floor.ts';
+import { DOCKER_HUB } from './host-words.ts';
+import { column, middleY, moved, row, single, type Block } from './pack.ts';
+import { shelfBelow, shelfItems, stacksOf, type ShelfItem, type Stack } from './shelf.ts';
 import {
   LINE,
   METRICS,
@@ -23,7 +30,7 @@ import {
   type Box,
   type Detail,
   type Size,
-} from './sizes';
+} from './sizes.ts';
 
 export interface Scene {
   readonly model: HostModel;

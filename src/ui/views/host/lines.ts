@@ -2,11 +2,11 @@
  * Networks as labeled lines, which can show any membership. The lines run between two rows of cards. Each card
  * has one stem, with a dot on every network that it is on.
  */
-import type { HostNetwork } from '../../../model/host';
-import type { Card } from './crowd';
-import { column, middleX, moved, ranksOf, row, type Block } from './pack';
-import { isOn } from './regions';
-import { networkSize, type Box } from './sizes';
+import type { HostNetwork } from '../../../model/host/index.ts';
+import type { Card } from './crowd.ts';
+import { column, middleX, moved, ranksOf, row, type Block } from './pack.ts';
+import { isOn } from './regions.ts';
+import { networkSize, type Box } from './sizes.ts';
 
 const PITCH = 18;
 /** The stems of the two rows are on alternating multiples of this, so they never meet. */

@@ -1,8 +1,8 @@
 /** The room of a container that the last command both created and removed. */
-import { isGeneratedName } from '../../../api';
-import { t } from '../../../i18n';
-import { BUILT_IN_NETWORKS, isOneOff } from '../../../model/host';
-import type { Scene } from './layout';
+import { isGeneratedName } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { BUILT_IN_NETWORKS, isOneOff } from '../../../model/host/index.ts';
+import type { Scene } from './layout.ts';
 
 type Parts = Pick<Scene, 'model' | 'requests'>;
 

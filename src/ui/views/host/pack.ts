@@ -1,5 +1,5 @@
 /** Packs boxes into rows, columns and dependency graphs. */
-import type { Box, Size } from './sizes';
+import type { Box, Size } from './sizes.ts';
 
 /** Boxes by key, relative to the block's top left corner. */
 export interface Block extends Size {

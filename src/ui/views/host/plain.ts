@@ -1,5 +1,5 @@
 /** The host of a plain screen, without the objects and details that a beginner hasn't met. */
-import type { HostModel } from '../../../model/host';
+import type { HostModel } from '../../../model/host/index.ts';
 
 /** An image stays only while the step or the last command is about it. */
 export function plainModel(model: HostModel, highlight: readonly string[]): HostModel {

@@ -2,11 +2,11 @@
  * Networks as regions. Containers on the same networks form a zone, and the zones stand side by side, in an
  * order in which each network covers adjacent zones. Not every set of networks has such an order.
  */
-import { groupBy } from '../../../model';
-import type { HostNetwork } from '../../../model/host';
-import type { Card } from './crowd';
-import { column, middleX, middleY, moved, ranksOf, row, type Block } from './pack';
-import { networkSize, type Box } from './sizes';
+import { groupBy } from '../../../model/index.ts';
+import type { HostNetwork } from '../../../model/host/index.ts';
+import type { Card } from './crowd.ts';
+import { column, middleX, middleY, moved, ranksOf, row, type Block } from './pack.ts';
+import { networkSize, type Box } from './sizes.ts';
 
 export type Zone = readonly Card[];
 

@@ -1,5 +1,5 @@
 /** Right-angled wires that go around boxes, and cross borders but never run along them (A* on a grid). */
-import type { Box, Size } from './sizes';
+import type { Box, Size } from './sizes.ts';
 
 export type Point = readonly [x: number, y: number];
 

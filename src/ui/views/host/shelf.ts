@@ -1,11 +1,11 @@
 /** The images and mounts below the containers. Images that share layers stand together on those layers. */
-import { groupBy } from '../../../model';
-import { commonLayers, isRemoved, type HostImage } from '../../../model/host';
-import { codeWidth, textWidth } from '../../kit/measure-text';
-import type { Shown } from './crowd';
-import { TAGS_SHOWN, imageFacts, mountText } from './host-words';
-import { flow, middleX, moved, row, single, type Block } from './pack';
-import { chipSize, effectWidth, shortName, type Box } from './sizes';
+import { groupBy } from '../../../model/index.ts';
+import { commonLayers, isRemoved, type HostImage } from '../../../model/host/index.ts';
+import { codeWidth, textWidth } from '../../kit/measure-text.ts';
+import type { Shown } from './crowd.ts';
+import { TAGS_SHOWN, imageFacts, mountText } from './host-words.ts';
+import { flow, middleX, moved, row, single, type Block } from './pack.ts';
+import { chipSize, effectWidth, shortName, type Box } from './sizes.ts';
 
 /** A stack of layers. A layer that the images to its right have too is drawn here, wide enough for them all. */
 export interface Stack {

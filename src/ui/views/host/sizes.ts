@@ -1,6 +1,6 @@
 /** The labels and sizes of the objects in the host scene, at each level of detail. */
-import { whyWidth } from '../why/why-width';
-import { t } from '../../../i18n';
+import { whyWidth } from '../why/why-width.ts';
+import { t } from '../../../i18n/index.ts';
 import {
   hasProblem,
   isOneOff,
@@ -9,12 +9,12 @@ import {
   type HostNetwork,
   type HostRequest,
   type Item,
-} from '../../../model/host';
-import { codeWidth, fitText, textWidth, unbreakable } from '../../kit/measure-text';
-import { imageLabel } from '../parts/image-look';
-import { SETTING_HEIGHT, lineWidth, linesOf } from '../settings/setting-lines';
-import type { Card } from './crowd';
-import { GROUP_KINDS, effectText, needsText, stateText } from './host-words';
+} from '../../../model/host/index.ts';
+import { codeWidth, fitText, textWidth, unbreakable } from '../../kit/measure-text.ts';
+import { imageLabel } from '../parts/image-look.ts';
+import { SETTING_HEIGHT, lineWidth, linesOf } from '../settings/setting-lines.ts';
+import type { Card } from './crowd.ts';
+import { GROUP_KINDS, effectText, needsText, stateText } from './host-words.ts';
 
 export interface Size {
   readonly width: number;

@@ -1,19 +1,19 @@
 /** The picture of a host after real commands: settings, one-off containers, and where a packet stopped. */
 import { expect, test } from 'vitest';
-import { jsonRequest } from '../../../api';
-import { InlineCluster } from '../../../host/inline';
-import { decodeUtf8 } from '../../../lib/base';
-import { commandFacts, modelOf } from '../../../model';
-import * as facts from '../../../model/host';
-import { taskSettings } from '../../../model/host/settings';
-import { focusOf, type Focus } from '../../../model/host/topics';
-import { flowsOf } from '../request/flows';
-import { settingsText } from '../settings/setting-lines';
-import { effectText } from './host-words';
-import { layOut } from './layout';
-import { withOneOffPlaced } from './one-off';
-import { deadEndText } from './sizes';
-import { wiresOf } from './wires';
+import { jsonRequest } from '../../../api/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { commandFacts, modelOf } from '../../../model/index.ts';
+import * as facts from '../../../model/host/index.ts';
+import { taskSettings } from '../../../model/host/settings.ts';
+import { focusOf, type Focus } from '../../../model/host/topics.ts';
+import { flowsOf } from '../request/flows.ts';
+import { settingsText } from '../settings/setting-lines.ts';
+import { effectText } from './host-words.ts';
+import { layOut } from './layout.ts';
+import { withOneOffPlaced } from './one-off.ts';
+import { deadEndText } from './sizes.ts';
+import { wiresOf } from './wires.ts';
 
 const NO_STEP: Focus = { topics: [], names: [] };
 

@@ -1,5 +1,5 @@
 /** The objects and requests of a host, kept up to date and marked with what the last command changed. */
-import { useLanguage } from '../../kit/language';
+import { useLanguage } from '../../kit/language.ts';
 import { useCallback, useMemo } from 'react';
 import {
   nodeNamed,
@@ -7,7 +7,7 @@ import {
   type EngineFacts,
   type NodeFacts,
   type SwarmRecords,
-} from '../../../model';
+} from '../../../model/index.ts';
 import {
   NO_DETAILS,
   NO_SETTINGS,
@@ -26,23 +26,23 @@ import {
   type Details,
   type HostModel,
   type HostReader,
-} from '../../../model/host';
-import { useHelp } from '../../lab-state/allowed-help';
-import { currentMode } from '../../state/cluster';
-import { useCluster, useModel } from '../../state/cluster-store';
-import { lastChange, modelBefore, useCommands } from '../../state/command-store';
-import { readJson, readText } from '../../state/look';
-import { useIsPlain, useScreen } from '../../state/screen-store';
-import { useReading } from '../../state/use-reading';
-import { useShownProject } from '../compose/chosen';
-import { useShowsLoad } from '../load/use-load';
-import { useChosenRequest } from '../request/chosen';
-import { flowsOf } from '../request/flows';
-import { useFocus } from '../settings/use-focus';
-import { withGoals } from './goals';
-import type { Scene } from './layout';
-import { withOneOffPlaced } from './one-off';
-import { plainModel } from './plain';
+} from '../../../model/host/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
+import { lastChange, modelBefore, useCommands } from '../../state/command-store.ts';
+import { readJson, readText } from '../../state/look.ts';
+import { useIsPlain, useScreen } from '../../state/screen-store.ts';
+import { useReading } from '../../state/use-reading.ts';
+import { useShownProject } from '../compose/chosen.ts';
+import { useShowsLoad } from '../load/use-load.ts';
+import { useChosenRequest } from '../request/chosen.ts';
+import { flowsOf } from '../request/flows.ts';
+import { useFocus } from '../settings/use-focus.ts';
+import { withGoals } from './goals.ts';
+import type { Scene } from './layout.ts';
+import { withOneOffPlaced } from './one-off.ts';
+import { plainModel } from './plain.ts';
 
 /** The engine's events since the cluster's clock showed `since`, as JSON lines. */
 async function readEvents(node: string, since: number): Promise<string | undefined> {

@@ -5,10 +5,10 @@ import {
   wasStopped,
   type Attachment,
   type HostRequest,
-} from '../../../model/host';
-import { closedSocketKey } from './floor';
-import type { Layout } from './layout';
-import { route, type Point } from './router';
+} from '../../../model/host/index.ts';
+import { closedSocketKey } from './floor.ts';
+import type { Layout } from './layout.ts';
+import { route, type Point } from './router.ts';
 
 interface Link {
   readonly kind: 'image' | 'port' | 'mount' | 'needs' | 'transfer' | 'request' | 'failure';

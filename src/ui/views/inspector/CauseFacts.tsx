@@ -1,22 +1,22 @@
 /** The inspector for a command and its effects: Raft log entries, task states and requests. */
 import { useMemo } from 'react';
-import { rich } from '../../kit/language';
-import { form, plural, t } from '../../../i18n';
-import type { XrayEvent } from '../../../host';
-import { statementText, timeText } from '../../../model/story';
-import { useModel, useCluster } from '../../state/cluster-store';
+import { rich } from '../../kit/language.ts';
+import { form, plural, t } from '../../../i18n/index.ts';
+import type { XrayEvent } from '../../../host/index.ts';
+import { statementText, timeText } from '../../../model/story/index.ts';
+import { useModel, useCluster } from '../../state/cluster-store.ts';
 import {
   commandById,
   lastChange,
   useCommands,
   type CommandRecord,
-} from '../../state/command-store';
-import { select, setView } from '../../state/page-store';
-import { followRequest } from '../../state/request-store';
-import { useBeats } from '../../state/use-beats';
-import { formatAgo, formatClock } from '../../state/virtual-time';
-import { entryChange, entryNames, consequencesOf } from '../../../model';
-import { targetOf, flowsOf, outcomeText } from '../request/flows';
+} from '../../state/command-store.ts';
+import { select, setView } from '../../state/page-store.ts';
+import { followRequest } from '../../state/request-store.ts';
+import { useBeats } from '../../state/use-beats.ts';
+import { formatAgo, formatClock } from '../../state/virtual-time.ts';
+import { entryChange, entryNames, consequencesOf } from '../../../model/index.ts';
+import { targetOf, flowsOf, outcomeText } from '../request/flows.ts';
 
 export function CauseFacts({ id }: { readonly id: number }) {
   const command = useCommands((s) => commandById(s.commands, id));

@@ -1,10 +1,10 @@
 /** The ways into a container: its logs, a shell, its processes and its layers. */
-import { t } from '../../../i18n';
-import type { Action } from '../../kit/controls/action';
-import { setView } from '../../state/page-store';
-import { lookAtContainer } from '../layers/layers-store';
-import { looksAt } from '../menu/object-actions';
-import { showContainer } from '../processes/chosen';
+import { t } from '../../../i18n/index.ts';
+import type { Action } from '../../kit/controls/action.ts';
+import { setView } from '../../state/page-store.ts';
+import { lookAtContainer } from '../layers/layers-store.ts';
+import { looksAt } from '../menu/object-actions.ts';
+import { showContainer } from '../processes/chosen.ts';
 
 export function ContainerLinks({ node, id }: { readonly node: string; readonly id: string }) {
   const showLayers = () => {

@@ -1,16 +1,16 @@
 /** The active faults of the selected object, with their repairs. They come before everything else about it. */
 import { useEffect, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { ActiveFault } from '../../../api';
-import { t } from '../../../i18n';
-import { useModel } from '../../state/cluster-store';
-import type { Selection } from '../../state/page-store';
-import { FAULT_LOOKS } from '../faults/fault-icons';
-import { useFaults } from '../faults/use-faults';
-import { faultsOn } from '../menu/faults-on';
-import { repairsOn } from '../menu/repair';
-import { Actions } from '../parts/Facts';
-import { placedFaultText } from '../words/fault-words';
+import type { ActiveFault } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import type { Selection } from '../../state/page-store.ts';
+import { FAULT_LOOKS } from '../faults/fault-icons.ts';
+import { useFaults } from '../faults/use-faults.ts';
+import { faultsOn } from '../menu/faults-on.ts';
+import { repairsOn } from '../menu/repair.ts';
+import { Actions } from '../parts/Facts.tsx';
+import { placedFaultText } from '../words/fault-words.ts';
 
 export function useFaultsOn(target: Selection): readonly ActiveFault[] {
   const faults = useFaults();

@@ -1,13 +1,13 @@
 /** Details of one message on the LAN, with actions that drop it. */
-import { flightName } from '../words/flight-words';
-import { localized, t } from '../../../i18n';
-import type { Channel } from '../../../api';
-import type { Flight } from '../../../host';
-import { useCluster } from '../../state/cluster-store';
-import { dropMessage } from '../../lab-state/swarm-moves';
-import { chaos } from '../../state/session';
-import { formatClock } from '../../state/virtual-time';
-import { Cause, Facts } from '../parts/Facts';
+import { flightName } from '../words/flight-words.ts';
+import { localized, t } from '../../../i18n/index.ts';
+import type { Channel } from '../../../api/index.ts';
+import type { Flight } from '../../../host/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { dropMessage } from '../../lab-state/swarm-moves.ts';
+import { chaos } from '../../state/session.ts';
+import { formatClock } from '../../state/virtual-time.ts';
+import { Cause, Facts } from '../parts/Facts.tsx';
 
 const CHANNELS: Readonly<Record<Channel, string>> = localized(() => ({
   raft: t`Raft: managers agree on the log.`,

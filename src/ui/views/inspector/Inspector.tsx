@@ -1,18 +1,18 @@
 /** The inspector: details of the selected object, beside the canvas. */
 import { X } from 'lucide-react';
-import { t } from '../../../i18n';
-import { select, usePage } from '../../state/page-store';
-import { GossipDetails } from '../gossip/GossipDetails';
-import { RaftDetails } from '../raft/RaftDetails';
-import { CauseFacts } from './CauseFacts';
-import { FlightFacts } from './FlightFacts';
+import { t } from '../../../i18n/index.ts';
+import { select, usePage } from '../../state/page-store.ts';
+import { GossipDetails } from '../gossip/GossipDetails.tsx';
+import { RaftDetails } from '../raft/RaftDetails.tsx';
+import { CauseFacts } from './CauseFacts.tsx';
+import { FlightFacts } from './FlightFacts.tsx';
 import './inspector.css';
-import { LinkFacts } from './LinkFacts';
-import { NodeFacts } from './NodeFacts';
-import { ObjectFacts } from './ObjectFacts';
-import { ResourceFacts } from './ResourceFacts';
-import { ServiceFacts } from './ServiceFacts';
-import { TaskFacts } from './TaskFacts';
+import { LinkFacts } from './LinkFacts.tsx';
+import { NodeFacts } from './NodeFacts.tsx';
+import { ObjectFacts } from './ObjectFacts.tsx';
+import { ResourceFacts } from './ResourceFacts.tsx';
+import { ServiceFacts } from './ServiceFacts.tsx';
+import { TaskFacts } from './TaskFacts.tsx';
 
 export function Inspector() {
   const selection = usePage((s) => s.selection);

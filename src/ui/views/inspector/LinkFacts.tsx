@@ -1,15 +1,15 @@
 /** Details of one link: its state in both directions, and its recent messages. */
-import type { ActiveFault } from '../../../api';
-import { inContext, t } from '../../../i18n';
-import { faultsOnLink, linkBetween, type LinkFacts as Link } from '../../../model';
-import { useModel, useCluster } from '../../state/cluster-store';
-import { select } from '../../state/page-store';
-import { formatClock } from '../../state/virtual-time';
-import { otherActionsOn } from '../menu/object-actions';
-import { useFaults } from '../faults/use-faults';
-import { Actions, Facts } from '../parts/Facts';
-import { faultText } from '../words/fault-words';
-import { Faults } from './Faults';
+import type { ActiveFault } from '../../../api/index.ts';
+import { inContext, t } from '../../../i18n/index.ts';
+import { faultsOnLink, linkBetween, type LinkFacts as Link } from '../../../model/index.ts';
+import { useModel, useCluster } from '../../state/cluster-store.ts';
+import { select } from '../../state/page-store.ts';
+import { formatClock } from '../../state/virtual-time.ts';
+import { otherActionsOn } from '../menu/object-actions.ts';
+import { useFaults } from '../faults/use-faults.ts';
+import { Actions, Facts } from '../parts/Facts.tsx';
+import { faultText } from '../words/fault-words.ts';
+import { Faults } from './Faults.tsx';
 
 const SHOWN = 12;
 

@@ -1,24 +1,24 @@
 /** Details of one node: its role, containers and links, and the actions on it. */
-import { stateWord, roleWord } from '../words/terms';
-import { rich } from '../../kit/language';
-import { formatNumber, localized, t } from '../../../i18n';
+import { stateWord, roleWord } from '../words/terms.ts';
+import { rich } from '../../kit/language.ts';
+import { formatNumber, localized, t } from '../../../i18n/index.ts';
 import {
   managerNamed,
   activeRole,
   imageName,
   type NodeFacts as Node,
   type ManagerFacts,
-} from '../../../model';
-import { useModel, useNode, useCluster } from '../../state/cluster-store';
-import { useTopic } from '../../state/use-topic';
-import { lookInside, select } from '../../state/page-store';
-import { MEANINGS, lastHeartbeat } from '../words/node-words';
-import { otherActionsOn } from '../menu/object-actions';
-import { SelectionWhy } from './SelectionWhy';
-import { Actions, Facts, type Fact } from '../parts/Facts';
-import { Faults } from './Faults';
-import { PortLinks } from './PortLinks';
-import { RaftFacts } from './RaftFacts';
+} from '../../../model/index.ts';
+import { useModel, useNode, useCluster } from '../../state/cluster-store.ts';
+import { useTopic } from '../../state/use-topic.ts';
+import { lookInside, select } from '../../state/page-store.ts';
+import { MEANINGS, lastHeartbeat } from '../words/node-words.ts';
+import { otherActionsOn } from '../menu/object-actions.ts';
+import { SelectionWhy } from './SelectionWhy.tsx';
+import { Actions, Facts, type Fact } from '../parts/Facts.tsx';
+import { Faults } from './Faults.tsx';
+import { PortLinks } from './PortLinks.tsx';
+import { RaftFacts } from './RaftFacts.tsx';
 
 const UNKNOWN = localized(() => ({
   off: t`This node is powered off. Its disk keeps its images, containers and volumes.`,

@@ -1,25 +1,25 @@
 /** A container, image, network or mount of one node, with the docker commands that act on it. */
-import { kindText } from '../words/terms';
-import { t } from '../../../i18n';
-import { withoutDigest, type ContainerSummary } from '../../../api';
+import { kindText } from '../words/terms.ts';
+import { t } from '../../../i18n/index.ts';
+import { withoutDigest, type ContainerSummary } from '../../../api/index.ts';
 import {
   containerName,
   imageName,
   type SwarmRecords,
   type ContainerFacts,
   type EngineFacts,
-} from '../../../model';
-import { sizeText, SECRETS_DIRECTORY } from '../../../model/host';
-import { useModel, useNode } from '../../state/cluster-store';
-import { setView, type ObjectSelection } from '../../state/page-store';
-import { otherActionsOn } from '../menu/object-actions';
-import { stateText } from '../host/host-words';
-import { lookAt, lookAtNode } from '../layers/layers-store';
-import { PortLink } from '../../terminal/web/PortLink';
-import { Actions, Facts, type Fact } from '../parts/Facts';
-import { ContainerLinks } from './ContainerLinks';
-import { Faults } from './Faults';
-import { useContainerState } from './use-container-state';
+} from '../../../model/index.ts';
+import { sizeText, SECRETS_DIRECTORY } from '../../../model/host/index.ts';
+import { useModel, useNode } from '../../state/cluster-store.ts';
+import { setView, type ObjectSelection } from '../../state/page-store.ts';
+import { otherActionsOn } from '../menu/object-actions.ts';
+import { stateText } from '../host/host-words.ts';
+import { lookAt, lookAtNode } from '../layers/layers-store.ts';
+import { PortLink } from '../../terminal/web/PortLink.tsx';
+import { Actions, Facts, type Fact } from '../parts/Facts.tsx';
+import { ContainerLinks } from './ContainerLinks.tsx';
+import { Faults } from './Faults.tsx';
+import { useContainerState } from './use-container-state.ts';
 
 interface Description {
   readonly title: string;

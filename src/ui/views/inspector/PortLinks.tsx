@@ -1,8 +1,8 @@
 /** Links to the web pages at published ports. */
-import { t } from '../../../i18n';
-import { openPorts } from '../../../model';
-import { useModel } from '../../state/cluster-store';
-import { PortLink } from '../../terminal/web/PortLink';
+import { t } from '../../../i18n/index.ts';
+import { openPorts } from '../../../model/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { PortLink } from '../../terminal/web/PortLink.tsx';
 
 interface Props {
   readonly nodes: readonly string[];

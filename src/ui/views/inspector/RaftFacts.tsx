@@ -1,13 +1,13 @@
 /** One manager's Raft state in full: its vote, indexes, replication progress and recent log. */
-import { inContext, localized, t } from '../../../i18n';
-import { commandById, useCommands } from '../../state/command-store';
-import { useModel } from '../../state/cluster-store';
-import { select, usePage } from '../../state/page-store';
-import { entryChange, entryNames } from '../../../model';
-import { ROLES, STATE_TEXT } from '../board/words';
-import { divergesAt, stateOf } from '../raft/logs';
-import { partitionsOf, type Member } from '../raft/model';
-import { Facts } from '../parts/Facts';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import { commandById, useCommands } from '../../state/command-store.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { select, usePage } from '../../state/page-store.ts';
+import { entryChange, entryNames } from '../../../model/index.ts';
+import { ROLES, STATE_TEXT } from '../board/words.ts';
+import { divergesAt, stateOf } from '../raft/logs.ts';
+import { partitionsOf, type Member } from '../raft/model.ts';
+import { Facts } from '../parts/Facts.tsx';
 
 interface Peers {
   readonly member: Member;

@@ -1,9 +1,9 @@
 /** Details of an overlay network, a secret or a config. */
-import { localized, t } from '../../../i18n';
-import { useModel, useCluster } from '../../state/cluster-store';
-import { select } from '../../state/page-store';
-import { selectScene, type ResourceModel } from '../swarm/model';
-import { Facts, type Fact } from '../parts/Facts';
+import { localized, t } from '../../../i18n/index.ts';
+import { useModel, useCluster } from '../../state/cluster-store.ts';
+import { select } from '../../state/page-store.ts';
+import { selectScene, type ResourceModel } from '../swarm/model.ts';
+import { Facts, type Fact } from '../parts/Facts.tsx';
 
 const MEANINGS = localized(() => ({
   network: t`An overlay network connects containers on different nodes.`,

@@ -1,8 +1,8 @@
 /** The Why? button of the selected object, which may have no room for one in the picture. */
-import { useCluster } from '../../state/cluster-store';
-import type { Selection } from '../../state/page-store';
-import { WhyButton } from '../why/WhyButton';
-import { selectScene } from '../swarm/model';
+import { useCluster } from '../../state/cluster-store.ts';
+import type { Selection } from '../../state/page-store.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { selectScene } from '../swarm/model.ts';
 
 export function SelectionWhy({ selection }: { readonly selection: NonNullable<Selection> }) {
   const { nodes, services } = useCluster(selectScene);

@@ -1,14 +1,14 @@
 /** Details of one service: its desired state, ports, update settings and tasks. */
-import { countOf } from '../words/terms';
-import { form, inContext, plural, t } from '../../../i18n';
-import type { Service } from '../../../api';
-import { serviceWithId } from '../../../model';
-import { useModel, useCluster } from '../../state/cluster-store';
-import { otherActionsOn } from '../menu/object-actions';
-import { SlotList } from '../services/SlotList';
-import { Actions, Cause, Facts, type Fact } from '../parts/Facts';
-import { Faults } from './Faults';
-import { PortLinks } from './PortLinks';
+import { countOf } from '../words/terms.ts';
+import { form, inContext, plural, t } from '../../../i18n/index.ts';
+import type { Service } from '../../../api/index.ts';
+import { serviceWithId } from '../../../model/index.ts';
+import { useModel, useCluster } from '../../state/cluster-store.ts';
+import { otherActionsOn } from '../menu/object-actions.ts';
+import { SlotList } from '../services/SlotList.tsx';
+import { Actions, Cause, Facts, type Fact } from '../parts/Facts.tsx';
+import { Faults } from './Faults.tsx';
+import { PortLinks } from './PortLinks.tsx';
 
 export function ServiceFacts({ id }: { readonly id: string }) {
   const found = useModel((model) => serviceWithId(model, id));

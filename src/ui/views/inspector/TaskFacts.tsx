@@ -1,17 +1,22 @@
 /** Details of one task: its state, node, container and history. */
-import { localized, t } from '../../../i18n';
-import { taskWithId, serviceWithId, type TaskFacts as Task, type TaskPhase } from '../../../model';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useModel, useCluster } from '../../state/cluster-store';
-import { select } from '../../state/page-store';
-import { formatClock } from '../../state/virtual-time';
-import { otherActionsOn } from '../menu/object-actions';
-import { ContainerLinks } from './ContainerLinks';
-import { Faults, useFaultsOn } from './Faults';
-import { useContainerState } from './use-container-state';
-import { SelectionWhy } from './SelectionWhy';
-import { WhyPending } from '../services/WhyPending';
-import { Actions, Cause, Facts, type Fact } from '../parts/Facts';
+import { localized, t } from '../../../i18n/index.ts';
+import {
+  taskWithId,
+  serviceWithId,
+  type TaskFacts as Task,
+  type TaskPhase,
+} from '../../../model/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useModel, useCluster } from '../../state/cluster-store.ts';
+import { select } from '../../state/page-store.ts';
+import { formatClock } from '../../state/virtual-time.ts';
+import { otherActionsOn } from '../menu/object-actions.ts';
+import { ContainerLinks } from './ContainerLinks.tsx';
+import { Faults, useFaultsOn } from './Faults.tsx';
+import { useContainerState } from './use-container-state.ts';
+import { SelectionWhy } from './SelectionWhy.tsx';
+import { WhyPending } from '../services/WhyPending.tsx';
+import { Actions, Cause, Facts, type Fact } from '../parts/Facts.tsx';
 
 /** What each state means, in one sentence. */
 const MEANINGS: Readonly<Record<string, string>> = localized(() => ({

@@ -1,11 +1,11 @@
 /** The failures of an exited container that `docker ps` and a task's status don't show. */
 import { useCallback } from 'react';
-import type { ContainerDetails } from '../../../api';
-import type { ContainerFacts } from '../../../model';
-import { stateOf, troubleOf } from '../../../model/host';
-import { useHelp } from '../../lab-state/allowed-help';
-import { readJson } from '../../state/look';
-import { useReading } from '../../state/use-reading';
+import type { ContainerDetails } from '../../../api/index.ts';
+import type { ContainerFacts } from '../../../model/index.ts';
+import { stateOf, troubleOf } from '../../../model/host/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { readJson } from '../../state/look.ts';
+import { useReading } from '../../state/use-reading.ts';
 
 export function useContainerState(node: string | undefined, container: ContainerFacts | undefined) {
   const hasReasons = useHelp('reasons');

@@ -1,10 +1,10 @@
 /** Buttons that break and restore a large cluster. Each one runs a `chaos` command. */
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n';
-import { locationOf } from '../../../api';
-import { useCluster } from '../../state/cluster-store';
-import { chaos } from '../../state/session';
-import { numberOf } from './floor-plan';
+import { t } from '../../../i18n/index.ts';
+import { locationOf } from '../../../api/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { chaos } from '../../state/session.ts';
+import { numberOf } from './floor-plan.ts';
 
 /** The share of the list to skip. Managers come first, so this picks a worker. */
 const VICTIM_AT = 0.411;

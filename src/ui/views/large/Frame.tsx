@@ -1,14 +1,14 @@
 /** The layout that both views of a large cluster share: a headline, the node search, the map and a side panel. */
 import { useState, type ReactNode } from 'react';
-import { t } from '../../../i18n';
-import type { Subject } from '../../../model';
-import { useCluster } from '../../state/cluster-store';
-import { WhyButton } from '../why/WhyButton';
+import { t } from '../../../i18n/index.ts';
+import type { Subject } from '../../../model/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
 import './large.css';
-import { Legend, type Mark } from './marks';
-import { NodeMap } from './NodeMap';
-import { openNode, pointAt } from './open-node';
-import type { Drawing } from './paint';
+import { Legend, type Mark } from './marks.tsx';
+import { NodeMap } from './NodeMap.tsx';
+import { openNode, pointAt } from './open-node.ts';
+import type { Drawing } from './paint.ts';
 
 interface Props {
   readonly headline: string;

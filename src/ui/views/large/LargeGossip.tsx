@@ -1,19 +1,19 @@
 /** The Gossip view of a large cluster: the spread of the news about the node that failed last. */
 import { useEffect, useId, useMemo, useState } from 'react';
-import { formatNumber, t } from '../../../i18n';
-import type { Rumor } from '../../../host';
-import { isRunningNode, type NodeFacts } from '../../../model';
-import { useCluster, type ClusterState } from '../../state/cluster-store';
-import { chaos } from '../../state/session';
-import { useTopic } from '../../state/use-topic';
-import { useIsStill } from '../../kit/theme/use-is-still';
-import { Curve } from '../spread/Curve';
-import { loggedOutages } from '../spread/outages';
-import { MAX_SECONDS, theoryOf } from '../spread/theory';
-import { Faults } from './Faults';
-import { Frame } from './Frame';
-import { LabLink } from './NextSteps';
-import { FRESH_MS, spreadAt } from './spread';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import type { Rumor } from '../../../host/index.ts';
+import { isRunningNode, type NodeFacts } from '../../../model/index.ts';
+import { useCluster, type ClusterState } from '../../state/cluster-store.ts';
+import { chaos } from '../../state/session.ts';
+import { useTopic } from '../../state/use-topic.ts';
+import { useIsStill } from '../../kit/theme/use-is-still.ts';
+import { Curve } from '../spread/Curve.tsx';
+import { loggedOutages } from '../spread/outages.ts';
+import { MAX_SECONDS, theoryOf } from '../spread/theory.ts';
+import { Faults } from './Faults.tsx';
+import { Frame } from './Frame.tsx';
+import { LabLink } from './NextSteps.tsx';
+import { FRESH_MS, spreadAt } from './spread.ts';
 
 /** A rumor reaches a thousand nodes within a second, which is too fast to watch. */
 const SLOWDOWN = 4;

@@ -1,19 +1,19 @@
 /** The Overview of a large cluster: every node as a dot that shows its tasks, or one node from inside. */
 import { useMemo, type ReactNode } from 'react';
-import { formatNumber, t } from '../../../i18n';
-import { dotsOf, type NodeFacts, type ServiceFacts, type Subject } from '../../../model';
-import { runCommand } from '../../lab-state/run-command';
-import { useCluster, useModel } from '../../state/cluster-store';
-import { joinAll } from '../../state/join-all';
-import { select, usePage } from '../../state/page-store';
-import { Curve } from '../spread/Curve';
-import { isAborted } from '../swarm/model';
-import { Faults } from './Faults';
-import { Frame } from './Frame';
-import { FormSwarm, LabLink, WatchRumor } from './NextSteps';
-import type { Drawing } from './paint';
-import { Wave } from './Wave';
-import { hasNoSwarm, headlineOf, isUpdating } from './words';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { dotsOf, type NodeFacts, type ServiceFacts, type Subject } from '../../../model/index.ts';
+import { runCommand } from '../../lab-state/run-command.ts';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
+import { joinAll } from '../../state/join-all.ts';
+import { select, usePage } from '../../state/page-store.ts';
+import { Curve } from '../spread/Curve.tsx';
+import { isAborted } from '../swarm/model.ts';
+import { Faults } from './Faults.tsx';
+import { Frame } from './Frame.tsx';
+import { FormSwarm, LabLink, WatchRumor } from './NextSteps.tsx';
+import type { Drawing } from './paint.ts';
+import { Wave } from './Wave.tsx';
+import { hasNoSwarm, headlineOf, isUpdating } from './words.ts';
 
 const LEGEND = ['running', 'starting', 'idle', 'manager', 'leader'] as const;
 

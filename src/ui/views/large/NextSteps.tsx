@@ -1,11 +1,11 @@
 /** The ways on from a large cluster's map: form the swarm, watch a rumor, and take the lab. */
-import { t } from '../../../i18n';
-import { joinAll } from '../../state/join-all';
-import { setView } from '../../state/page-store';
-import { openTabRun } from '../../state/run/tab-run';
-import { useOffer } from '../../state/screen-store';
-import { chaos } from '../../state/session';
-import { useVictim } from './Faults';
+import { t } from '../../../i18n/index.ts';
+import { joinAll } from '../../state/join-all.ts';
+import { setView } from '../../state/page-store.ts';
+import { openTabRun } from '../../state/run/tab-run.ts';
+import { useOffer } from '../../state/screen-store.ts';
+import { chaos } from '../../state/session.ts';
+import { useVictim } from './Faults.tsx';
 
 const LAB = '12-scale';
 const query = () => new URLSearchParams(location.search);

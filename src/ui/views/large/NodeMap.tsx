@@ -1,17 +1,24 @@
 /** The map of all nodes. The pointer and the arrow keys move one cursor, and a click or Enter opens its node. */
-import { useLanguage } from '../../kit/language';
+import { useLanguage } from '../../kit/language.ts';
 import { memo, useEffect, useMemo, useRef, type KeyboardEvent, type MouseEvent } from 'react';
-import { t } from '../../../i18n';
-import { locationOf } from '../../../api';
-import { useCluster, useNodeNames } from '../../state/cluster-store';
-import { select, usePage } from '../../state/page-store';
-import { useSize } from '../../kit/use-size';
-import { openMenu } from '../menu/menu-store';
-import { pointIn } from '../../kit/zoom';
-import { dotAt, floorPlan, neighborOf, numberOf, type FloorPlan, type Point } from './floor-plan';
-import { MARKS } from './marks';
-import { openNode, pointAt, useCursor } from './open-node';
-import { paint, type Drawing } from './paint';
+import { t } from '../../../i18n/index.ts';
+import { locationOf } from '../../../api/index.ts';
+import { useCluster, useNodeNames } from '../../state/cluster-store.ts';
+import { select, usePage } from '../../state/page-store.ts';
+import { useSize } from '../../kit/use-size.ts';
+import { openMenu } from '../menu/menu-store.ts';
+import { pointIn } from '../../kit/zoom.ts';
+import {
+  dotAt,
+  floorPlan,
+  neighborOf,
+  numberOf,
+  type FloorPlan,
+  type Point,
+} from './floor-plan.ts';
+import { MARKS } from './marks.tsx';
+import { openNode, pointAt, useCursor } from './open-node.ts';
+import { paint, type Drawing } from './paint.ts';
 
 const LABEL_PX = 22;
 const DIRECTIONS = new Map<string, Point>([

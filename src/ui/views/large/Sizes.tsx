@@ -1,9 +1,9 @@
 /** Links that start a large cluster, in the sizes that this device can hold. */
-import { countOf } from '../words/terms';
-import { t } from '../../../i18n';
-import { Dialog } from '../../kit/controls/Dialog';
-import { setSizes } from '../../state/page-store';
-import { memoryFor, refusalOf } from './capacity';
+import { countOf } from '../words/terms.ts';
+import { t } from '../../../i18n/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { setSizes } from '../../state/page-store.ts';
+import { memoryFor, refusalOf } from './capacity.ts';
 import './large.css';
 
 const SIZES = [100, 300, 1000, 2000];

@@ -1,8 +1,8 @@
 /** The progress of a large cluster's start. */
-import { formatNumber, t } from '../../../i18n';
-import { Dialog } from '../../kit/controls/Dialog';
-import { simulated } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { simulated } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import './large.css';
 
 function cancel(): void {

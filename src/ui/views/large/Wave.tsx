@@ -3,12 +3,12 @@
  * without regard to racks, so on the map each batch is scattered.
  */
 import { useEffect, useMemo, useRef } from 'react';
-import { formatNumber, t } from '../../../i18n';
-import type { ServiceFacts } from '../../../model';
-import { usePage } from '../../state/page-store';
-import { useSize } from '../../kit/use-size';
-import { paint } from './paint';
-import { waveOf } from './wave-plan';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import type { ServiceFacts } from '../../../model/index.ts';
+import { usePage } from '../../state/page-store.ts';
+import { useSize } from '../../kit/use-size.ts';
+import { paint } from './paint.ts';
+import { waveOf } from './wave-plan.ts';
 
 export function Wave({ name, current, running, desired }: ServiceFacts) {
   const [ref, space] = useSize();

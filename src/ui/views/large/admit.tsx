@@ -1,10 +1,10 @@
 /** The check that runs before a large cluster starts. */
-import { t } from '../../../i18n';
-import { startFreePlay } from '../../state/page-store';
-import { enlargePicture, useScreen } from '../../state/screen-store';
-import { refusalOf } from './capacity';
-import { Sizes } from './Sizes';
-import { renderPage } from '../../kit/render';
+import { t } from '../../../i18n/index.ts';
+import { startFreePlay } from '../../state/page-store.ts';
+import { enlargePicture, useScreen } from '../../state/screen-store.ts';
+import { refusalOf } from './capacity.ts';
+import { Sizes } from './Sizes.tsx';
+import { renderPage } from '../../kit/render.tsx';
 
 /** Returns whether the cluster may start. If not, renders the reason into `place`. */
 export function admit(place: HTMLElement, nodes: number): boolean {

@@ -1,6 +1,6 @@
 /** An estimate of the cluster size that this device can hold. Running out of memory would crash the tab. */
-import { formatNumber, t } from '../../../i18n';
-import { isLarge, MAX_NODES } from '../../../api';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { isLarge, MAX_NODES } from '../../../api/index.ts';
 
 const BASE_MB = 200;
 /** About twice what Chrome needs for a node with three tasks, which leaves room for updates and failures. */

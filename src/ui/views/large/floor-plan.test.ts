@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { dotAt, floorPlan, neighborOf } from './floor-plan';
+import { dotAt, floorPlan, neighborOf } from './floor-plan.ts';
 
 it.each([
   [51, 900, 300],

@@ -1,5 +1,5 @@
 /** The layout of a large cluster: zones contain racks, and a rack is a square of dots. */
-import { locationOf } from '../../../api';
+import { locationOf } from '../../../api/index.ts';
 
 export interface Point {
   readonly x: number;

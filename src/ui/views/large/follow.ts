@@ -1,8 +1,8 @@
 /** Subscriptions to the nodes of a large cluster that the user or the lab is working with. */
-import type { ClusterHost } from '../../../host';
-import { useLab } from '../../lab-state/lab-store';
-import { useCluster } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
+import type { ClusterHost } from '../../../host/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
 
 let host: ClusterHost | undefined;
 const followed = new Set<string>();

@@ -1,7 +1,7 @@
 /** The look of each kind of dot. Kinds differ in shape as well as in color. */
-import { localized, t } from '../../../i18n';
-import type { Dot } from '../../../model';
-import type { Point } from './floor-plan';
+import { localized, t } from '../../../i18n/index.ts';
+import type { Dot } from '../../../model/index.ts';
+import type { Point } from './floor-plan.ts';
 
 export type Mark = Dot | 'unaware' | 'fresh' | 'aware' | 'manager' | 'leader';
 

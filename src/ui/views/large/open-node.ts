@@ -1,8 +1,8 @@
 /** The map's cursor, and zooming in on a node. */
 import { create } from 'zustand';
-import { useCluster } from '../../state/cluster-store';
-import { lookInside, select, showTerminal, usePage } from '../../state/page-store';
-import { terminalOf } from '../../terminal/terminal-session';
+import { useCluster } from '../../state/cluster-store.ts';
+import { lookInside, select, showTerminal, usePage } from '../../state/page-store.ts';
+import { terminalOf } from '../../terminal/terminal-session.ts';
 
 export const useCursor = create<{ readonly node?: string | undefined }>(() => ({}));
 export const pointAt = (node: string | undefined): void => useCursor.setState({ node });

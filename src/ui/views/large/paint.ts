@@ -1,8 +1,8 @@
 /** Canvas drawing of the dots, and of the messages between them. */
-import { memoized } from '../../../lib/base';
-import { zoomOf } from '../../kit/zoom';
-import type { FloorPlan } from './floor-plan';
-import { CELL_UNITS, MARKS, STROKE_UNITS, type Mark } from './marks';
+import { memoized } from '../../../lib/base/index.ts';
+import { zoomOf } from '../../kit/zoom.ts';
+import type { FloorPlan } from './floor-plan.ts';
+import { CELL_UNITS, MARKS, STROKE_UNITS, type Mark } from './marks.tsx';
 
 /** All numbers are positions in the list of nodes. */
 export interface Drawing {

@@ -1,7 +1,7 @@
 /** A rumor at one instant of its spread. */
-import type { Rumor } from '../../../host';
-import { isRunningNode, type NodeFacts } from '../../../model';
-import type { Mark } from './marks';
+import type { Rumor } from '../../../host/index.ts';
+import { isRunningNode, type NodeFacts } from '../../../model/index.ts';
+import type { Mark } from './marks.tsx';
 
 export const FRESH_MS = 60;
 const MAX_ARCS = 14;

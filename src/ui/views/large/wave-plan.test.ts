@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { waveOf } from './wave-plan';
+import { waveOf } from './wave-plan.ts';
 
 const SPACE = { width: 1000, height: 30 };
 

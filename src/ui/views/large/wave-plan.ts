@@ -1,7 +1,7 @@
 /**
  * The layout of a rolling update's wave: updated tasks at the left, then those that are starting, then old ones.
  */
-import type { Mark } from './marks';
+import type { Mark } from './marks.tsx';
 
 const MOST_ROWS = 3;
 

@@ -1,6 +1,6 @@
 /** The headline of a large cluster's Overview. */
-import { form, formatNumber, plural, t } from '../../../i18n';
-import { dotsOf, type ClusterModel, type ServiceFacts } from '../../../model';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
+import { dotsOf, type ClusterModel, type ServiceFacts } from '../../../model/index.ts';
 
 /** Whether an update or rollback is unfinished. During its last batch, no old task is left. */
 export const isUpdating = ({ running, current, update }: ServiceFacts): boolean =>

@@ -1,18 +1,18 @@
 /** The sentences below the picture, about the selected row or file, or else about the latest work. */
-import { form, formatNumber, plural, t, translated } from '../../../i18n';
-import { sizeText, firstMisses, isFirstBuild, type BuildView } from '../../../model/host';
-import { rich } from '../../kit/language';
-import { shorten } from '../../kit/measure-text';
-import { useHelp } from '../../lab-state/allowed-help';
-import { WhyButton } from '../why/WhyButton';
-import { compareImages } from './comparison';
-import { durationText } from './copy-ups';
-import { entryAt, totalOf } from './entries';
-import { DIFFERENCES } from './FileList';
-import { openList, useLayers, type ChosenFile } from './layers-store';
-import { answerOf, covers, describeRead, whiteoutText } from './overlay';
-import { bytesOf, isBase, isPartial, layerRows, rowsIn, type Row } from './rows';
-import type { Scene } from './use-scene';
+import { form, formatNumber, plural, t, translated } from '../../../i18n/index.ts';
+import { sizeText, firstMisses, isFirstBuild, type BuildView } from '../../../model/host/index.ts';
+import { rich } from '../../kit/language.ts';
+import { shorten } from '../../kit/measure-text.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { compareImages } from './comparison.ts';
+import { durationText } from './copy-ups.ts';
+import { entryAt, totalOf } from './entries.ts';
+import { DIFFERENCES } from './FileList.tsx';
+import { openList, useLayers, type ChosenFile } from './layers-store.ts';
+import { answerOf, covers, describeRead, whiteoutText } from './overlay.ts';
+import { bytesOf, isBase, isPartial, layerRows, rowsIn, type Row } from './rows.ts';
+import type { Scene } from './use-scene.ts';
 
 interface Props {
   readonly scene: Scene;

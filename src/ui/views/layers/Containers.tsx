@@ -1,16 +1,16 @@
 /** The containers above the image, each with its writable layer, and the selected one's mounts beside them. */
 import { Cylinder, Folder } from 'lucide-react';
-import { form, formatList, inContext, plural, t } from '../../../i18n';
-import { sizeText } from '../../../model/host';
-import { containerName } from '../../../model';
-import type { MountPoint } from '../../../api';
-import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
-import { moveSelection } from '../focus/selected';
-import { stateWord } from '../words/terms';
-import type { Entry } from './entries';
-import { startCommand } from './file-commands';
-import { FileLine } from './Files';
-import { runHere } from './FileTools';
+import { form, formatList, inContext, plural, t } from '../../../i18n/index.ts';
+import { sizeText } from '../../../model/host/index.ts';
+import { containerName } from '../../../model/index.ts';
+import type { MountPoint } from '../../../api/index.ts';
+import { codeWidth, fitText, textWidth } from '../../kit/measure-text.ts';
+import { moveSelection } from '../focus/selected.ts';
+import { stateWord } from '../words/terms.ts';
+import type { Entry } from './entries.ts';
+import { startCommand } from './file-commands.ts';
+import { FileLine } from './Files.tsx';
+import { runHere } from './FileTools.tsx';
 import {
   compareWith,
   lookAt,
@@ -18,11 +18,11 @@ import {
   RELATED,
   switchContainer,
   useLayers,
-} from './layers-store';
-import { covers, mountAt, type Written } from './overlay';
-import { shortName, shortPath } from './short-names';
-import { statOf, typeOf } from './upper';
-import type { Container, Scene } from './use-scene';
+} from './layers-store.ts';
+import { covers, mountAt, type Written } from './overlay.ts';
+import { shortName, shortPath } from './short-names.ts';
+import { statOf, typeOf } from './upper.ts';
+import type { Container, Scene } from './use-scene.ts';
 
 const MIN_CARD = 150;
 const MOUNT_WIDTH = 128;

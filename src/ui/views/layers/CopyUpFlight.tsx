@@ -1,8 +1,8 @@
 /** A file traveling from its image layer to a writable layer. It follows virtual time. */
 import { useEffect, useRef } from 'react';
-import { useCluster } from '../../state/cluster-store';
-import { virtualNow } from '../../state/virtual-time';
-import { useIsStill } from '../../kit/theme/use-is-still';
+import { useCluster } from '../../state/cluster-store.ts';
+import { virtualNow } from '../../state/virtual-time.ts';
+import { useIsStill } from '../../kit/theme/use-is-still.ts';
 
 /** A copy-up takes milliseconds, so the drawing stretches it to this long at any speed. */
 const FLIGHT_US = 1_800_000;

@@ -1,17 +1,17 @@
 /** A list of files that opens in place: a directory, wasted files, a writable layer or a comparison. */
 import { CornerLeftUp, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { t } from '../../../i18n';
-import { sizeText } from '../../../model/host';
-import { moveFocus } from '../../kit/controls/arrow-keys';
-import { shorten } from '../../kit/measure-text';
-import { compareImages } from './comparison';
-import { writtenEntry } from './Containers';
-import type { Entry } from './entries';
-import { FileButton, type Owner } from './Files';
-import { focusOn } from './focus';
-import { openList, useLayers } from './layers-store';
-import type { Scene } from './use-scene';
+import { t } from '../../../i18n/index.ts';
+import { sizeText } from '../../../model/host/index.ts';
+import { moveFocus } from '../../kit/controls/arrow-keys.ts';
+import { shorten } from '../../kit/measure-text.ts';
+import { compareImages } from './comparison.ts';
+import { writtenEntry } from './Containers.tsx';
+import type { Entry } from './entries.ts';
+import { FileButton, type Owner } from './Files.tsx';
+import { focusOn } from './focus.ts';
+import { openList, useLayers } from './layers-store.ts';
+import type { Scene } from './use-scene.ts';
 
 /** The owner of the list of differences between two images. */
 export const DIFFERENCES = 'differences';

@@ -1,20 +1,20 @@
 /** A file's contents, with its changes since a lower layer or the compared image, or a field to edit them. */
 import { X } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { useLanguage } from '../../kit/language';
-import { t } from '../../../i18n';
-import { sizeText } from '../../../model/host';
-import { commandOf, MAX_EDITED } from './file-commands';
-import { findNode } from './file-tree';
-import { factsOf, runHere } from './FileTools';
-import { focusOn } from './focus';
-import { openPane, useLayers } from './layers-store';
-import { diffLines, type DiffLine } from './line-diff';
-import { visibleVersion } from './overlay';
-import { modeText, textOf } from './texts';
-import { versionOf } from './upper';
-import { useContents } from './use-model';
-import type { Scene } from './use-scene';
+import { useLanguage } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
+import { sizeText } from '../../../model/host/index.ts';
+import { commandOf, MAX_EDITED } from './file-commands.ts';
+import { findNode } from './file-tree.ts';
+import { factsOf, runHere } from './FileTools.tsx';
+import { focusOn } from './focus.ts';
+import { openPane, useLayers } from './layers-store.ts';
+import { diffLines, type DiffLine } from './line-diff.ts';
+import { visibleVersion } from './overlay.ts';
+import { modeText, textOf } from './texts.ts';
+import { versionOf } from './upper.ts';
+import { useContents } from './use-model.ts';
+import type { Scene } from './use-scene.ts';
 
 interface Props {
   readonly scene: Scene;

@@ -1,9 +1,9 @@
 /** The path of the selected file, and the actions that a container can take on it. */
 import { useId, useState } from 'react';
-import { formatNumber, inContext, localized, t } from '../../../i18n';
-import { moveFocus } from '../../kit/controls/arrow-keys';
-import { runCommand } from '../../lab-state/run-command';
-import { setView, showCard, usePage } from '../../state/page-store';
+import { formatNumber, inContext, localized, t } from '../../../i18n/index.ts';
+import { moveFocus } from '../../kit/controls/arrow-keys.ts';
+import { runCommand } from '../../lab-state/run-command.ts';
+import { setView, showCard, usePage } from '../../state/page-store.ts';
 import {
   commandOf,
   MAX_EDITED,
@@ -11,13 +11,13 @@ import {
   startCommand,
   type FileAction,
   type FileFacts,
-} from './file-commands';
-import { findNode } from './file-tree';
-import { lookAtFile, openPane, useLayers } from './layers-store';
-import { resolvePath, type Image } from './overlay';
-import { textOf } from './texts';
-import { typeOf } from './upper';
-import type { Scene } from './use-scene';
+} from './file-commands.ts';
+import { findNode } from './file-tree.ts';
+import { lookAtFile, openPane, useLayers } from './layers-store.ts';
+import { resolvePath, type Image } from './overlay.ts';
+import { textOf } from './texts.ts';
+import { typeOf } from './upper.ts';
+import type { Scene } from './use-scene.ts';
 
 /** Types a command into the terminal. The picture stays in view and keeps the focus. */
 export async function runHere(node: string, text: string): Promise<void> {

@@ -1,15 +1,15 @@
 /** Files as buttons. A filled button's width shows its bytes to scale. The others are as wide as their labels. */
 import { X } from 'lucide-react';
 import type { CSSProperties, MouseEvent } from 'react';
-import { form, plural, t } from '../../../i18n';
-import { sizeText } from '../../../model/host';
-import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
-import type { Entry } from './entries';
-import { fitLine } from './file-line';
-import { focusOn } from './focus';
-import { lookAtFile, openList, useLayers } from './layers-store';
-import { shortPath } from './short-names';
-import type { Container } from './use-scene';
+import { form, plural, t } from '../../../i18n/index.ts';
+import { sizeText } from '../../../model/host/index.ts';
+import { codeWidth, fitText, textWidth } from '../../kit/measure-text.ts';
+import type { Entry } from './entries.ts';
+import { fitLine } from './file-line.ts';
+import { focusOn } from './focus.ts';
+import { lookAtFile, openList, useLayers } from './layers-store.ts';
+import { shortPath } from './short-names.ts';
+import type { Container } from './use-scene.ts';
 
 /** The row, container or comparison that has the files. */
 export interface Owner {

@@ -1,15 +1,15 @@
 /** The line between containers and layers, with the choice of node, image and comparison. */
-import { t } from '../../../i18n';
-import { sizeText } from '../../../model/host';
-import { fitText } from '../../kit/measure-text';
-import { useModel } from '../../state/cluster-store';
-import { openFile } from '../../terminal/editor/editor-store';
-import { moveSelection } from '../focus/selected';
-import { compareWith, lookAt, lookAtNode, RELATED, unfold, useLayers } from './layers-store';
-import { bytesOf, layerRows } from './rows';
-import type { ImageModel } from './image-model';
-import type { Scene } from './use-scene';
-import { useIsCalm, useScreen } from '../../state/screen-store';
+import { t } from '../../../i18n/index.ts';
+import { sizeText } from '../../../model/host/index.ts';
+import { fitText } from '../../kit/measure-text.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { openFile } from '../../terminal/editor/editor-store.ts';
+import { moveSelection } from '../focus/selected.ts';
+import { compareWith, lookAt, lookAtNode, RELATED, unfold, useLayers } from './layers-store.ts';
+import { bytesOf, layerRows } from './rows.ts';
+import type { ImageModel } from './image-model.ts';
+import type { Scene } from './use-scene.ts';
+import { useIsCalm, useScreen } from '../../state/screen-store.ts';
 
 function pickNode(node: string): void {
   lookAtNode(node);

@@ -1,16 +1,16 @@
 /** A stack of rows. Each row has an instruction, the files of its layer, a verdict and a size. */
 import { useMemo, type CSSProperties } from 'react';
-import { inContext, localized, t } from '../../../i18n';
-import { sizeText } from '../../../model/host';
-import { moveFocus } from '../../kit/controls/arrow-keys';
-import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
-import { useScreen } from '../../state/screen-store';
-import { entriesIn, entryAt, overviewOf, totalOf, wastedIn } from './entries';
-import { FileList } from './FileList';
-import { FileLine } from './Files';
-import { ImageTitle } from './ImageBar';
-import { lookAtRow, openList, useLayers } from './layers-store';
-import { columnsIn, isBase, isPartial, type Row, type Verdict } from './rows';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import { sizeText } from '../../../model/host/index.ts';
+import { moveFocus } from '../../kit/controls/arrow-keys.ts';
+import { codeWidth, fitText, textWidth } from '../../kit/measure-text.ts';
+import { useScreen } from '../../state/screen-store.ts';
+import { entriesIn, entryAt, overviewOf, totalOf, wastedIn } from './entries.ts';
+import { FileList } from './FileList.tsx';
+import { FileLine } from './Files.tsx';
+import { ImageTitle } from './ImageBar.tsx';
+import { lookAtRow, openList, useLayers } from './layers-store.ts';
+import { columnsIn, isBase, isPartial, type Row, type Verdict } from './rows.ts';
 import {
   hasTwoLines,
   isNarrow,
@@ -19,9 +19,9 @@ import {
   trackWidthIn,
   VERDICT_WIDTH,
   type Placed,
-} from './layout';
-import { briefOf } from './texts';
-import type { Scene } from './use-scene';
+} from './layout.ts';
+import { briefOf } from './texts.ts';
+import type { Scene } from './use-scene.ts';
 
 const VERDICTS: Readonly<Record<Verdict, string>> = localized(() => ({
   waiting: inContext('build step')`waiting`,

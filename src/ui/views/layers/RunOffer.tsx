@@ -1,6 +1,6 @@
 /** A button that runs a command on a node. */
-import { t } from '../../../i18n';
-import { runCommand } from '../../lab-state/run-command';
+import { t } from '../../../i18n/index.ts';
+import { runCommand } from '../../lab-state/run-command.ts';
 
 interface Props {
   readonly node: string;

@@ -1,10 +1,10 @@
 /** The arrows on top of the picture: a lookup, a copy-up, a whiteout, a mount, and files copied between stages. */
 import { useEffect, useRef, useState } from 'react';
-import { stagesOf } from '../../../model/host';
-import { boxOf } from '../../kit/zoom';
-import { CopyUpFlight } from './CopyUpFlight';
-import { answerOf, covers } from './overlay';
-import type { Scene } from './use-scene';
+import { stagesOf } from '../../../model/host/index.ts';
+import { boxOf } from '../../kit/zoom.ts';
+import { CopyUpFlight } from './CopyUpFlight.tsx';
+import { answerOf, covers } from './overlay.ts';
+import type { Scene } from './use-scene.ts';
 
 interface Wire {
   readonly kind: 'read' | 'changed' | 'whiteout' | 'mount' | 'stage';

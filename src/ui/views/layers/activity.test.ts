@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { CommandEvent } from '../../../api';
-import { activitiesOf } from './activity';
+import type { CommandEvent } from '../../../api/index.ts';
+import { activitiesOf } from './activity.ts';
 
 const BUILD = { command: 'image build', words: [], flags: [], args: ['.'], isRemote: false };
 

@@ -5,11 +5,11 @@ import {
   type CommandTrace,
   type ImageSummary,
   type PushedLayers,
-} from '../../../api';
-import { oncePer } from '../../../lib/base';
-import { commandsOfScript, scriptsIn } from '../../../linux/shell/syntax/script-commands';
-import { commandFacts, type CommandFacts } from '../../../model';
-import type { LayerInfo } from './image-model';
+} from '../../../api/index.ts';
+import { oncePer } from '../../../lib/base/index.ts';
+import { commandsOfScript, scriptsIn } from '../../../linux/shell/syntax/script-commands.ts';
+import { commandFacts, type CommandFacts } from '../../../model/index.ts';
+import type { LayerInfo } from './image-model.ts';
 
 export type Transfer = 'sent' | 'present' | 'downloading' | 'downloaded';
 

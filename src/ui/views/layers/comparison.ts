@@ -1,7 +1,7 @@
 /** File-by-file comparison of two images. */
-import { oncePer } from '../../../lib/base';
-import { hiddenBy, nodesBelow, versionAt, type FileNode, type Version } from './file-tree';
-import type { ImageModel } from './image-model';
+import { oncePer } from '../../../lib/base/index.ts';
+import { hiddenBy, nodesBelow, versionAt, type FileNode, type Version } from './file-tree.ts';
+import type { ImageModel } from './image-model.ts';
 
 interface Difference {
   readonly path: string;

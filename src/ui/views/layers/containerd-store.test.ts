@@ -1,9 +1,9 @@
 /** What the page reads about images from the containerd image store. */
 import { expect, test } from 'vitest';
-import { jsonRequest } from '../../../api';
-import { InlineCluster } from '../../../host/inline';
-import { findNode } from './file-tree';
-import { contentsOfArchive, modelOf } from './image-model';
+import { jsonRequest } from '../../../api/index.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { findNode } from './file-tree.ts';
+import { contentsOfArchive, modelOf } from './image-model.ts';
 
 function builtApp() {
   const cluster = new InlineCluster({ nodes: 1, engineVersion: '29.7.2' });

@@ -1,6 +1,6 @@
 /** A container's copy-ups, newest first. */
-import { formatNumber, t } from '../../../i18n';
-import type { XrayEvent } from '../../../host';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import type { XrayEvent } from '../../../host/index.ts';
 
 export interface CopyUp {
   readonly at: number;

@@ -1,7 +1,7 @@
 /** File trees that are deeper than the call stack. */
 import { expect, test } from 'vitest';
-import { FileNode, nodesBelow, type Version } from './file-tree';
-import { entriesIn } from './entries';
+import { FileNode, nodesBelow, type Version } from './file-tree.ts';
+import { entriesIn } from './entries.ts';
 
 const FOLDER: Version = {
   layer: 0,

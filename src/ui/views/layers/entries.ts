@@ -1,7 +1,7 @@
 /** The files and directories of a range of layers, with the space that they take and waste. */
-import { oncePer } from '../../../lib/base';
-import { findNode, hiddenBy, nodesBelow, type FileNode } from './file-tree';
-import type { Image } from './overlay';
+import { oncePer } from '../../../lib/base/index.ts';
+import { findNode, hiddenBy, nodesBelow, type FileNode } from './file-tree.ts';
+import type { Image } from './overlay.ts';
 
 /** Adjacent layers of an image. */
 export interface Span<I extends Image = Image> {

@@ -1,7 +1,7 @@
 /** The file actions' commands, run in a container. */
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { commandOf, type FileAction } from './file-commands';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { commandOf, type FileAction } from './file-commands.ts';
 
 const cluster = new InlineCluster({ nodes: 1 });
 const run = (command: string) => cluster.exec('node1', command).stdout;

@@ -1,6 +1,6 @@
 /** The commands that read and change a file in a container. Untranslated: its strings are shell syntax. */
-import { singleQuote } from '../../../lib/base';
-import { answerOf, resolvePath, type Image, type Overlay } from './overlay';
+import { singleQuote } from '../../../lib/base/index.ts';
+import { answerOf, resolvePath, type Image, type Overlay } from './overlay.ts';
 
 export type FileAction = 'read' | 'append' | 'edit' | 'chmod' | 'delete';
 

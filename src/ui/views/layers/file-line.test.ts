@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitLine } from './file-line';
+import { fitLine } from './file-line.ts';
 
 const whiteout = { path: '/etc/motd', label: 150, bar: 0 };
 const copy = { path: '/data.db', label: 140, bar: 360 };

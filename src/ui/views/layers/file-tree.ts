@@ -1,6 +1,6 @@
 /** The files of all layers in one tree. Each path has a version for every layer that contains it. */
-import { descend, down, type Descent } from '../../../lib/base';
-import { barePath, type TarFile } from '../../../model/host/image-archive';
+import { descend, down, type Descent } from '../../../lib/base/index.ts';
+import { barePath, type TarFile } from '../../../model/host/image-archive.ts';
 
 /** A path's entry in one layer. */
 export interface Version {

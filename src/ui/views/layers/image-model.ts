@@ -1,14 +1,14 @@
 /** An image's layers and files, with the instructions that made them. */
-import { BUILT_IN_LABEL } from '../../../api';
-import { isGzip } from '../../../lib/base';
-import { instructionOf } from '../../../model';
+import { BUILT_IN_LABEL } from '../../../api/index.ts';
+import { isGzip } from '../../../lib/base/index.ts';
+import { instructionOf } from '../../../model/index.ts';
 import {
   readImageArchive,
   readTar,
   type ImageConfig,
   type TarFile,
-} from '../../../model/host/image-archive';
-import { addLayer, emptyTree, type FileNode } from './file-tree';
+} from '../../../model/host/image-archive.ts';
+import { addLayer, emptyTree, type FileNode } from './file-tree.ts';
 
 export interface LayerInfo {
   readonly diffId: string;

@@ -2,11 +2,11 @@
  * Image loading. The simulator hands over the `docker save` archive. Real mode's backend sends only listings, and
  * a file's contents when they are asked for. Images and layers are immutable, so all nodes share the caches.
  */
-import { t } from '../../../i18n';
-import { jsonRequest } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import type { ImageConfig, TarFile } from '../../../model/host/image-archive';
-import { currentMode, host } from '../../state/cluster';
+import { t } from '../../../i18n/index.ts';
+import { jsonRequest } from '../../../api/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import type { ImageConfig, TarFile } from '../../../model/host/image-archive.ts';
+import { currentMode, host } from '../../state/cluster.ts';
 import {
   contentsOfArchive,
   gunzip,
@@ -14,7 +14,7 @@ import {
   type HistoryLine,
   type ImageContents,
   type ImageModel,
-} from './image-model';
+} from './image-model.ts';
 
 export class LookError extends Error {}
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { addLayer, emptyTree } from './file-tree';
-import { instructionOf } from '../../../model';
-import { modelOf } from './image-model';
-import { foldBase, layerRows } from './rows';
-import { diffLines } from './line-diff';
-import { entriesIn, entryAt, totalOf, wastedIn, type Entry } from './entries';
-import type { TarFile } from '../../../model/host/image-archive';
+import { addLayer, emptyTree } from './file-tree.ts';
+import { instructionOf } from '../../../model/index.ts';
+import { modelOf } from './image-model.ts';
+import { foldBase, layerRows } from './rows.ts';
+import { diffLines } from './line-diff.ts';
+import { entriesIn, entryAt, totalOf, wastedIn, type Entry } from './entries.ts';
+import type { TarFile } from '../../../model/host/image-archive.ts';
 
 function file(name: string, text = '', type: TarFile['type'] = 'file'): TarFile {
   const data = new TextEncoder().encode(text);

@@ -1,5 +1,5 @@
 /** The sizes of the picture's parts, and the folding that makes the rows fit. */
-import { columnsIn, foldBase, foldOnce, rowsIn, type Row, type Stack } from './rows';
+import { columnsIn, foldBase, foldOnce, rowsIn, type Row, type Stack } from './rows.ts';
 
 export const GAP = 12;
 /** The room for a row's size and for its verdict. */

@@ -1,5 +1,5 @@
 /** Two texts as one list of unchanged, removed and added lines, for display. */
-import { differences } from '../../../lib/base';
+import { differences } from '../../../lib/base/index.ts';
 
 export interface DiffLine {
   readonly kind: 'same' | 'out' | 'in';

@@ -1,9 +1,9 @@
 /** Selection of the image that `docker load` just reported. */
-import { nodeNamed } from '../../../model';
-import { currentModel } from '../../state/cluster-store';
-import { waitInCluster } from '../../state/cluster-waits';
-import { moveSelection } from '../focus/selected';
-import { lookAt, lookAtNode } from './layers-store';
+import { nodeNamed } from '../../../model/index.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { waitInCluster } from '../../state/cluster-waits.ts';
+import { moveSelection } from '../focus/selected.ts';
+import { lookAt, lookAtNode } from './layers-store.ts';
 
 /** The node's state update arrives shortly after the engine's response. */
 const PATIENCE_MS = 2000;

@@ -1,11 +1,11 @@
 /** The union filesystem of a container: the files in its writable layer, and the layer that answers a read. */
-import { form, formatList, localized, plural, t } from '../../../i18n';
-import type { ContainerSummary, MountPoint } from '../../../api';
-import { containerName } from '../../../model';
-import type { CopyUp } from './copy-ups';
-import { findNode, hiddenBy, versionAt } from './file-tree';
-import type { ImageModel } from './image-model';
-import { typeOf, type Upper } from './upper';
+import { form, formatList, localized, plural, t } from '../../../i18n/index.ts';
+import type { ContainerSummary, MountPoint } from '../../../api/index.ts';
+import { containerName } from '../../../model/index.ts';
+import type { CopyUp } from './copy-ups.ts';
+import { findNode, hiddenBy, versionAt } from './file-tree.ts';
+import type { ImageModel } from './image-model.ts';
+import { typeOf, type Upper } from './upper.ts';
 
 export type Image = Pick<ImageModel, 'root' | 'layers'>;
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { addLayer, emptyTree } from './file-tree';
-import { answerOf, describeRead, overlayOf, resolvePath, whiteoutText } from './overlay';
-import { place } from './layout';
-import { bytesOf, columnsIn, layerRows, rowsIn, shareRows } from './rows';
-import type { TarFile } from '../../../model/host/image-archive';
-import type { Change } from './upper';
+import { addLayer, emptyTree } from './file-tree.ts';
+import { answerOf, describeRead, overlayOf, resolvePath, whiteoutText } from './overlay.ts';
+import { place } from './layout.ts';
+import { bytesOf, columnsIn, layerRows, rowsIn, shareRows } from './rows.ts';
+import type { TarFile } from '../../../model/host/image-archive.ts';
+import type { Change } from './upper.ts';
 
 function file(name: string, size = 1, target = ''): TarFile {
   const type = name.endsWith('/') ? 'dir' : target === '' ? 'file' : 'symlink';

@@ -1,15 +1,15 @@
 /** The rows of the picture: layers with their instructions, in stacks that branch where images differ. */
-import type { BuildStage, BuildStepPlan } from '../../../api';
+import type { BuildStage, BuildStepPlan } from '../../../api/index.ts';
 import {
   firstMisses,
   isFirstBuild,
   stepState,
   type BuildView,
   type StepState,
-} from '../../../model/host';
-import type { Transfer } from './activity';
-import { totalOf, type Span } from './entries';
-import type { ImageModel } from './image-model';
+} from '../../../model/host/index.ts';
+import type { Transfer } from './activity.ts';
+import { totalOf, type Span } from './entries.ts';
+import type { ImageModel } from './image-model.ts';
 
 export type Verdict = StepState | Transfer | 'built' | 'first-miss';
 

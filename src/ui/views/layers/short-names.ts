@@ -1,5 +1,5 @@
 /** Short forms of names and paths. */
-import { shorten } from '../../kit/measure-text';
+import { shorten } from '../../kit/measure-text.ts';
 
 /** Keeps both ends, because containers of one project differ at the end of their names. */
 export function shortName(name: string, length: number): string {

@@ -1,5 +1,5 @@
 /** Text formatting for file modes, contents and instructions. */
-import { MAX_TEXT_BYTES } from '../../../model/host/image-archive';
+import { MAX_TEXT_BYTES } from '../../../model/host/image-archive.ts';
 
 /** Formats permissions, such as "rwxr-xr-x". */
 export function modeText(mode: number): string {

@@ -1,12 +1,12 @@
 /** A container's writable layer: the paths from `docker diff`, with sizes from the archive endpoint. */
-import { jsonRequest } from '../../../api';
-import { t } from '../../../i18n';
-import { decodeUtf8 } from '../../../lib/base';
-import { isEqual } from '../../../model';
-import { MAX_TEXT_BYTES, readTar } from '../../../model/host/image-archive';
-import { host } from '../../state/cluster';
-import { whiteout, type Version } from './file-tree';
-import { LookError, look, lookJson } from './images';
+import { jsonRequest } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { isEqual } from '../../../model/index.ts';
+import { MAX_TEXT_BYTES, readTar } from '../../../model/host/image-archive.ts';
+import { host } from '../../state/cluster.ts';
+import { whiteout, type Version } from './file-tree.ts';
+import { LookError, look, lookJson } from './images.ts';
 
 /** An item of `GET /containers/X/changes`. */
 export interface Change {

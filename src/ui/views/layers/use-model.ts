@@ -1,14 +1,14 @@
 /** Hooks that load images and writable layers from a node's engine. */
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { ImageSummary } from '../../../api';
-import { nodeNamed, type ContainerFacts } from '../../../model';
-import { useModel } from '../../state/cluster-store';
-import { readEach, type ById } from '../../state/look';
-import { useReading } from '../../state/use-reading';
-import type { Version } from './file-tree';
-import type { ImageModel } from './image-model';
-import { lookJson, openImage, openStoredFile } from './images';
-import { readLiveFile, readUpper, type LiveFile, type Upper } from './upper';
+import type { ImageSummary } from '../../../api/index.ts';
+import { nodeNamed, type ContainerFacts } from '../../../model/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { readEach, type ById } from '../../state/look.ts';
+import { useReading } from '../../state/use-reading.ts';
+import type { Version } from './file-tree.ts';
+import type { ImageModel } from './image-model.ts';
+import { lookJson, openImage, openStoredFile } from './images.ts';
+import { readLiveFile, readUpper, type LiveFile, type Upper } from './upper.ts';
 
 interface Loaded {
   readonly models: readonly ImageModel[];

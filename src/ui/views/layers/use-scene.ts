@@ -1,19 +1,19 @@
 /** The subject of the Layers view, and everything that the picture shows about it. */
 import { useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { ContainerSummary } from '../../../api';
-import { imageName } from '../../../model';
-import { buildsOf, type BuildView } from '../../../model/host';
-import { useCluster } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import type { Subject } from '../focus/subject';
-import { activitiesOf, imageNamed, transfersOf, withTag, type Activity } from './activity';
-import { copyUpsOf } from './copy-ups';
-import type { ImageModel } from './image-model';
-import { lookAt, RELATED, useLayers } from './layers-store';
-import { answerOf, overlayOf, resolvePath, visibleVersion, type Overlay } from './overlay';
-import { buildStack, layerRows, shareRows, type Stack } from './rows';
-import { useContainerFile, useImages, useInventory, useRelated, useUppers } from './use-model';
+import type { ContainerSummary } from '../../../api/index.ts';
+import { imageName } from '../../../model/index.ts';
+import { buildsOf, type BuildView } from '../../../model/host/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import type { Subject } from '../focus/subject.ts';
+import { activitiesOf, imageNamed, transfersOf, withTag, type Activity } from './activity.ts';
+import { copyUpsOf } from './copy-ups.ts';
+import type { ImageModel } from './image-model.ts';
+import { lookAt, RELATED, useLayers } from './layers-store.ts';
+import { answerOf, overlayOf, resolvePath, visibleVersion, type Overlay } from './overlay.ts';
+import { buildStack, layerRows, shareRows, type Stack } from './rows.ts';
+import { useContainerFile, useImages, useInventory, useRelated, useUppers } from './use-model.ts';
 
 const isNamed = (id: string, names: readonly string[], name: string) =>
   names.includes(`/${name}`) || (name.length > 2 && id.startsWith(name));

@@ -1,13 +1,13 @@
 /** The parts of the clients' bar that are about load: the slider for the rate, retries, and what is answered. */
 import { useEffect, useRef, useState } from 'react';
-import { t } from '../../../i18n';
-import { answerTimesOf } from '../../../model/cluster/answer-times';
-import { shorten } from '../../kit/measure-text';
-import { host } from '../../state/cluster';
-import { useModel } from '../../state/cluster-store';
-import { chaos } from '../../state/session';
-import { WhyButton } from '../why/WhyButton';
-import { retriesText } from './load-words';
+import { t } from '../../../i18n/index.ts';
+import { answerTimesOf } from '../../../model/cluster/answer-times.ts';
+import { shorten } from '../../kit/measure-text.ts';
+import { host } from '../../state/cluster.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { chaos } from '../../state/session.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { retriesText } from './load-words.ts';
 import './load.css';
 
 /** The rates on the slider. Most services that a learner overloads answer fewer than 20 requests per second. */

@@ -1,8 +1,8 @@
 /** The load inside a task or container: words about its queue, a bar for how busy it is, and what limits it. */
-import type { RequestLoad } from '../../../api';
-import { IDLE } from '../../../model/cluster/load';
-import { textWidth } from '../../kit/measure-text';
-import { useModel } from '../../state/cluster-store';
+import type { RequestLoad } from '../../../api/index.ts';
+import { IDLE } from '../../../model/cluster/load.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { useModel } from '../../state/cluster-store.ts';
 import {
   workTexts,
   cpuTexts,
@@ -11,7 +11,7 @@ import {
   queueOf,
   stillWaiting,
   waitText,
-} from './load-words';
+} from './load-words.ts';
 import './load.css';
 
 export interface GaugeProps {

@@ -1,8 +1,8 @@
 /** The words for load. A function that returns several texts starts with the longest. */
-import type { ContainerLoad, LoadLimit, RequestLoad } from '../../../api';
-import { form, formatNumber, plural, t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import type { AnswerTimes } from '../../../model/cluster/answer-times';
+import type { ContainerLoad, LoadLimit, RequestLoad } from '../../../api/index.ts';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { AnswerTimes } from '../../../model/cluster/answer-times.ts';
 
 const SLOW_US = SECOND_US / 2;
 

@@ -1,12 +1,12 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import type { Fork } from '../../../model';
-import { Outcome } from '../what-if/Outcome';
-import type { RequestLoad, RequestReport, RequestSecond } from '../../../api';
-import { answerTimesOf } from '../../../model/cluster/answer-times';
-import { cpuTexts, latestTime, loadText, retriesText, waitText } from './load-words';
-import { timePaths } from './shapes';
+import type { Fork } from '../../../model/index.ts';
+import { Outcome } from '../what-if/Outcome.tsx';
+import type { RequestLoad, RequestReport, RequestSecond } from '../../../api/index.ts';
+import { answerTimesOf } from '../../../model/cluster/answer-times.ts';
+import { cpuTexts, latestTime, loadText, retriesText, waitText } from './load-words.ts';
+import { timePaths } from './shapes.ts';
 
 const QUEUE: RequestLoad = {
   arriving: 12,

@@ -1,5 +1,5 @@
 /** The SVG paths of the time to answer, which the Overview and the stage share. */
-import type { AnswerTimes } from '../../../model/cluster/answer-times';
+import type { AnswerTimes } from '../../../model/cluster/answer-times.ts';
 
 const round = (value: number) => Math.round(10 * value) / 10;
 

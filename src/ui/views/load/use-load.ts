@@ -1,10 +1,10 @@
 /** The rule for drawing load: once requests wait or a CPU is short, or when a lab's step asks for it. */
 import { useCallback } from 'react';
-import { useIsPhone } from '../../kit/use-is-phone';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useModel } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
-import { useIsCalm, useScreen } from '../../state/screen-store';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { useIsCalm, useScreen } from '../../state/screen-store.ts';
 
 const useIsAsked = () =>
   useScreen((s) => s.topics.includes('load') || s.highlight.some((one) => one.startsWith('load:')));

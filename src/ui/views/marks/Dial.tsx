@@ -1,9 +1,9 @@
 /** The sign of a timer, as SVG around the origin: a ring that drains, a dot for each miss, or "never". */
-import { t } from '../../../i18n';
-import type { TimerFacts } from '../../../model';
-import { secondsLeft } from '../words/timer-words';
+import { t } from '../../../i18n/index.ts';
+import type { TimerFacts } from '../../../model/index.ts';
+import { secondsLeft } from '../words/timer-words.ts';
 import './marks.css';
-import { arcPath } from './sprites';
+import { arcPath } from './sprites.ts';
 
 /** A part of a ring, from its top. */
 export function Arc({ r, part, width }: Readonly<Record<'r' | 'part' | 'width', number>>) {

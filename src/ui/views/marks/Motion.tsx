@@ -3,19 +3,19 @@
  * worker moves the sprites in between. In a pause, a video or with reduced motion, all marks are SVG.
  */
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import { useIsStill } from '../../kit/theme/use-is-still';
-import { useSize, type Size } from '../../kit/use-size';
-import { askWhy } from '../../lab-state/why-store';
-import { useIsLate } from '../../state/pace';
-import { usePage } from '../../state/page-store';
-import { followMark } from '../../state/request-store';
-import { LifeLog } from './lives';
-import { marksAt, type Requests } from './marks';
-import type { Moment } from './moment';
-import type { View } from './painter';
-import { SpriteLayer } from './sprite-layer';
-import type { Sprite } from './sprites';
-import { StillMarks } from './StillMarks';
+import { useIsStill } from '../../kit/theme/use-is-still.ts';
+import { useSize, type Size } from '../../kit/use-size.ts';
+import { askWhy } from '../../lab-state/why-store.ts';
+import { useIsLate } from '../../state/pace.ts';
+import { usePage } from '../../state/page-store.ts';
+import { followMark } from '../../state/request-store.ts';
+import { LifeLog } from './lives.ts';
+import { marksAt, type Requests } from './marks.ts';
+import type { Moment } from './moment.ts';
+import type { View } from './painter.ts';
+import { SpriteLayer } from './sprite-layer.ts';
+import type { Sprite } from './sprites.ts';
+import { StillMarks } from './StillMarks.tsx';
 
 interface Props extends Requests {
   readonly moment: Moment;

@@ -1,11 +1,11 @@
 /** The marks of requests as part of an SVG picture: everything that doesn't move at this moment. */
 import { useId, type KeyboardEvent, type MouseEvent } from 'react';
-import { t } from '../../../i18n';
-import type { Marks } from './marks';
+import { t } from '../../../i18n/index.ts';
+import type { Marks } from './marks.ts';
 import './marks.css';
-import { figureOf, inLayers, type Sprite } from './sprites';
-import { BADGE_LEAD, TEXT_PX, type Badge } from './strips';
-import type { Ways } from './ways';
+import { figureOf, inLayers, type Sprite } from './sprites.ts';
+import { BADGE_LEAD, TEXT_PX, type Badge } from './strips.ts';
+import type { Ways } from './ways.ts';
 
 interface Props {
   readonly marks: Marks;

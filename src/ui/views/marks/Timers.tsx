@@ -1,9 +1,9 @@
 /** The running timers of an object, as lines of HTML. They follow the clock themselves. */
-import type { TimerFacts } from '../../../model';
-import { textWidth } from '../../kit/measure-text';
-import { timerWords } from '../words/timer-words';
-import { Dial, leastText } from './Dial';
-import { useTimerTime } from './moment';
+import type { TimerFacts } from '../../../model/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { timerWords } from '../words/timer-words.ts';
+import { Dial, leastText } from './Dial.tsx';
+import { useTimerTime } from './moment.ts';
 
 interface RingProps {
   readonly timer: TimerFacts;

@@ -2,9 +2,9 @@
  * The journeys of requests. A request leaves as a dot when it is sent. Its answer comes back as a check mark,
  * and a failure leaves a cross. The travel takes far less than a frame, so it is stretched. A wait never is.
  */
-import { groupBy, type RequestLife } from '../../../model';
-import type { Sprite } from './sprites';
-import type { Ways } from './ways';
+import { groupBy, type RequestLife } from '../../../model/index.ts';
+import type { Sprite } from './sprites.ts';
+import type { Ways } from './ways.ts';
 
 /** The time for one direction, at normal speed. Facts list a life for twice as long. */
 const TRIP_US = 750_000;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { BADGE_US } from '../../../api';
-import { NOTHING_IN_FLIGHT } from '../../../model';
-import type { FailureBadge, InFlightFacts, RequestLife } from '../../../model';
-import { LifeLog } from './lives';
-import { marksAt } from './marks';
-import { figureOf } from './sprites';
-import type { Ways } from './ways';
+import { BADGE_US } from '../../../api/index.ts';
+import { NOTHING_IN_FLIGHT } from '../../../model/index.ts';
+import type { FailureBadge, InFlightFacts, RequestLife } from '../../../model/index.ts';
+import { LifeLog } from './lives.ts';
+import { marksAt } from './marks.ts';
+import { figureOf } from './sprites.ts';
+import type { Ways } from './ways.ts';
 
 const MS = 1000;
 const PLACE = { key: 'node2', node: 'node2' };

@@ -1,10 +1,10 @@
 /** All marks of requests at one moment. They are a function of the facts and of virtual time. */
-import type { InFlightFacts } from '../../../model';
-import { crossingsOf, isAnswered, journeyOf, sampled } from './lives';
-import type { Moment } from './moment';
-import type { Sprite } from './sprites';
-import { badgesOf, queuesOf, type Badge, type Queue } from './strips';
-import type { Ways } from './ways';
+import type { InFlightFacts } from '../../../model/index.ts';
+import { crossingsOf, isAnswered, journeyOf, sampled } from './lives.ts';
+import type { Moment } from './moment.ts';
+import type { Sprite } from './sprites.ts';
+import { badgesOf, queuesOf, type Badge, type Queue } from './strips.ts';
+import type { Ways } from './ways.ts';
 
 export interface Marks {
   readonly sprites: readonly Sprite[];

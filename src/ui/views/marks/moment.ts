@@ -1,7 +1,7 @@
 /** The instant of virtual time that the marks are drawn for. */
 import { useShallow } from 'zustand/react/shallow';
-import { looksPaused, useCluster, type ClusterState } from '../../state/cluster-store';
-import { LAG_US } from '../../state/virtual-time';
+import { looksPaused, useCluster, type ClusterState } from '../../state/cluster-store.ts';
+import { LAG_US } from '../../state/virtual-time.ts';
 
 export interface Moment {
   readonly now: number;

@@ -2,8 +2,8 @@
  * The worker that paints the moving sprites, so that they cost the page's thread no frames. It sleeps while
  * none is under way. The page imports only its types.
  */
-import { figureOf, inLayers, type Color, type Figure, type Sprite } from './sprites';
-import type { Rect } from './ways';
+import { figureOf, inLayers, type Color, type Figure, type Sprite } from './sprites.ts';
+import type { Rect } from './ways.ts';
 
 /** The position of a drawing in its layer: the offset of its origin, and its scale. */
 export type View = readonly [x: number, y: number, scale: number];

@@ -1,9 +1,9 @@
 /** The page's side of the painter. Each moving sprite is handed to its worker once. */
-import { zoomOf } from '../../kit/zoom';
-import { useIsLate } from '../../state/pace';
-import type { Moment } from './moment';
-import type { PainterNews, Setting } from './painter';
-import { COLORS, RADIUS, type Sprite } from './sprites';
+import { zoomOf } from '../../kit/zoom.ts';
+import { useIsLate } from '../../state/pace.ts';
+import type { Moment } from './moment.ts';
+import type { PainterNews, Setting } from './painter.ts';
+import { COLORS, RADIUS, type Sprite } from './sprites.ts';
 
 /** A layer's own setting. Sprites that are under way start again when it gets another identity. */
 export type Frame = Omit<Setting, 'colors' | 'zoom'>;

@@ -2,7 +2,7 @@
  * Sprites: the marks that change with time. A sprite's strokes are a function of time, and are SVG paths, so that
  * the page and the worker that animates them (painter.ts) draw the same shapes.
  */
-import { pointAlong, svgPath, type Point, type Route } from './ways';
+import { pointAlong, svgPath, type Point, type Route } from './ways.ts';
 
 /** The names of the theme's CSS variables. */
 export const COLORS = [

@@ -1,13 +1,13 @@
 /** The strips beside a place: the requests that wait there, and the badges of those that failed. */
-import { BADGE_US, HANDFUL } from '../../../api';
-import { formatNumber } from '../../../i18n';
-import { groupBy } from '../../../model';
-import type { FailureBadge, InFlightFacts, RequestPlace } from '../../../model';
-import { textWidth } from '../../kit/measure-text';
-import { badgeSentence, badgeText, waitingSentence } from '../words/timer-words';
-import { waitsFrom } from './lives';
-import { RADIUS, type Sprite } from './sprites';
-import type { Point, Rect, Ways } from './ways';
+import { BADGE_US, HANDFUL } from '../../../api/index.ts';
+import { formatNumber } from '../../../i18n/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import type { FailureBadge, InFlightFacts, RequestPlace } from '../../../model/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { badgeSentence, badgeText, waitingSentence } from '../words/timer-words.ts';
+import { waitsFrom } from './lives.ts';
+import { RADIUS, type Sprite } from './sprites.ts';
+import type { Point, Rect, Ways } from './ways.ts';
 
 export const TEXT_PX = 13;
 const GAP = 3;

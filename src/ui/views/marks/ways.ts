@@ -1,5 +1,5 @@
 /** The geometry that a drawing supplies for the marks of requests, in its own coordinates. */
-import type { RequestLife, RequestPlace } from '../../../model';
+import type { RequestLife, RequestPlace } from '../../../model/index.ts';
 
 export type Point = Readonly<Record<'x' | 'y', number>>;
 export type Rect = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;

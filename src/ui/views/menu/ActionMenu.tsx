@@ -1,16 +1,16 @@
 /** The context menu of an object in any view. It opens by right click, long press or the menu key. */
 import { useState } from 'react';
-import type { ActiveFault } from '../../../api';
-import { t } from '../../../i18n';
-import { nodeNamed, serviceWithId, taskWithId } from '../../../model';
-import { Menu, type MenuItem } from '../../kit/controls/Menu';
-import { host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import { lookInside, select, type Selection } from '../../state/page-store';
-import { removeNode } from '../../state/session';
-import { closeMenu, type OpenMenu } from './menu-store';
-import { looksAt, otherActionsOn, referenceTo } from './object-actions';
-import { repairOf, repairsOn } from './repair';
+import type { ActiveFault } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { nodeNamed, serviceWithId, taskWithId } from '../../../model/index.ts';
+import { Menu, type MenuItem } from '../../kit/controls/Menu.tsx';
+import { host } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { lookInside, select, type Selection } from '../../state/page-store.ts';
+import { removeNode } from '../../state/session.ts';
+import { closeMenu, type OpenMenu } from './menu-store.ts';
+import { looksAt, otherActionsOn, referenceTo } from './object-actions.ts';
+import { repairOf, repairsOn } from './repair.ts';
 
 export function ActionMenu({ target, faults = [], at }: OpenMenu) {
   // The items stay as they were when the menu opened, so that none moves under the pointer.

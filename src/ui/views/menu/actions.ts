@@ -1,10 +1,10 @@
 /** The actions on the objects in the scene. Each one is a command that also works in a terminal. */
-import { localized, t } from '../../../i18n';
-import type { LinkFacts, NetworkFacts, NodeFacts } from '../../../model';
-import type { Action } from '../../kit/controls/action';
-import { allowsHelp } from '../../lab-state/allowed-help';
-import { host } from '../../state/cluster';
-import { chaos } from '../../state/session';
+import { localized, t } from '../../../i18n/index.ts';
+import type { LinkFacts, NetworkFacts, NodeFacts } from '../../../model/index.ts';
+import type { Action } from '../../kit/controls/action.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
+import { host } from '../../state/cluster.ts';
+import { chaos } from '../../state/session.ts';
 
 /** `line` has the arguments of `chaos`. */
 export const faultAction = (label: string, command: string): Action => ({
@@ -23,7 +23,9 @@ export const commandAction = (label: string, node: string, text: string): Action
   command: text,
   applies: () => host().can.change,
   run: () =>
-    void import('../../lab-state/run-command').then(({ runCommand }) => runCommand({ node, text })),
+    void import('../../lab-state/run-command.ts').then(({ runCommand }) =>
+      runCommand({ node, text }),
+    ),
 });
 
 export const CLEAR_FAULTS = localized(() => faultAction(t`Clear all faults`, 'chaos mend'));

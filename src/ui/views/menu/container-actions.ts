@@ -1,7 +1,7 @@
 /** The docker commands that act on a container. */
-import { inContext, t } from '../../../i18n';
-import type { Action } from '../../kit/controls/action';
-import { commandAction } from './actions';
+import { inContext, t } from '../../../i18n/index.ts';
+import type { Action } from '../../kit/controls/action.ts';
+import { commandAction } from './actions.ts';
 
 /** `reference` is the container's full name, which includes a task's ID. */
 export const lookActions = (node: string, reference: string, isRunning: boolean): Action[] => [

@@ -1,5 +1,5 @@
 /** The active faults that concern an object, for its menu and its inspector. */
-import type { ActiveFault, FaultPlace } from '../../../api';
+import type { ActiveFault, FaultPlace } from '../../../api/index.ts';
 import {
   faultsOnContainer,
   faultsOnLink,
@@ -8,8 +8,8 @@ import {
   taskWithId,
   type ClusterModel,
   type TaskFacts,
-} from '../../../model';
-import type { Selection } from '../../state/page-store';
+} from '../../../model/index.ts';
+import type { Selection } from '../../state/page-store.ts';
 
 /** The object's own faults come first. */
 export function faultsOn(target: Selection, model: ClusterModel): readonly ActiveFault[] {

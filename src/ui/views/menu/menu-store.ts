@@ -1,9 +1,9 @@
 /** The context menu: whether it is open, where, and for which object. */
 import { create } from 'zustand';
-import type { ActiveFault } from '../../../api';
-import { imageName, nodeNamed } from '../../../model';
-import { currentModel } from '../../state/cluster-store';
-import { select, type Selection } from '../../state/page-store';
+import type { ActiveFault } from '../../../api/index.ts';
+import { imageName, nodeNamed } from '../../../model/index.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { select, type Selection } from '../../state/page-store.ts';
 
 export interface OpenMenu {
   /** Undefined for the whole cluster. */

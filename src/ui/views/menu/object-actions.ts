@@ -1,5 +1,5 @@
 /** The actions that the context menu, the inspector and Search offer for an object. */
-import { inContext, t } from '../../../i18n';
+import { inContext, t } from '../../../i18n/index.ts';
 import {
   linkBetween,
   nodeNamed,
@@ -9,15 +9,15 @@ import {
   type ClusterModel,
   type NodeFacts,
   type ServiceFacts,
-} from '../../../model';
-import { applicable, type Action } from '../../kit/controls/action';
-import { host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
-import type { ObjectSelection, Selection } from '../../state/page-store';
-import { containerActions, lookActions } from './container-actions';
-import { clusterActions, commandAction, linkActions, nodeActions } from './actions';
-import { isSameAs, repairsOn } from './repair';
-import { containerFaults, serviceFaults, taskFaults } from './workload-faults';
+} from '../../../model/index.ts';
+import { applicable, type Action } from '../../kit/controls/action.ts';
+import { host } from '../../state/cluster.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import type { ObjectSelection, Selection } from '../../state/page-store.ts';
+import { containerActions, lookActions } from './container-actions.ts';
+import { clusterActions, commandAction, linkActions, nodeActions } from './actions.ts';
+import { isSameAs, repairsOn } from './repair.ts';
+import { containerFaults, serviceFaults, taskFaults } from './workload-faults.ts';
 
 /** The repairs of an object's faults, then its other actions. Without a target, those of the whole cluster. */
 export const actionsOn = (target: Selection): readonly Action[] => [

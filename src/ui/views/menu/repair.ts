@@ -1,14 +1,14 @@
 /** The actions that end faults. */
-import type { ActiveFault } from '../../../api';
-import { t } from '../../../i18n';
-import { serviceWithId } from '../../../model';
-import { applicable, type Action } from '../../kit/controls/action';
-import { currentModel } from '../../state/cluster-store';
-import type { Selection } from '../../state/page-store';
-import { repairText } from '../words/fault-words';
-import { CLEAR_FAULTS, faultAction, healing } from './actions';
-import { faultsOn } from './faults-on';
-import { chaosName } from './workload-faults';
+import type { ActiveFault } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { serviceWithId } from '../../../model/index.ts';
+import { applicable, type Action } from '../../kit/controls/action.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import type { Selection } from '../../state/page-store.ts';
+import { repairText } from '../words/fault-words.ts';
+import { CLEAR_FAULTS, faultAction, healing } from './actions.ts';
+import { faultsOn } from './faults-on.ts';
+import { chaosName } from './workload-faults.ts';
 
 /** More would push an object's other actions out of sight. */
 const MAX_REPAIRS = 4;

@@ -1,12 +1,17 @@
 /** The faults that the menu of a container, a task or a service offers. */
-import { inContext, t } from '../../../i18n';
-import { nodeNamed, type ClusterModel, type ServiceFacts, type TaskFacts } from '../../../model';
-import type { Action } from '../../kit/controls/action';
-import { allowsHelp } from '../../lab-state/allowed-help';
-import { host } from '../../state/cluster';
-import type { ObjectSelection, Selection } from '../../state/page-store';
-import { faultAction } from './actions';
-import { faultsOn } from './faults-on';
+import { inContext, t } from '../../../i18n/index.ts';
+import {
+  nodeNamed,
+  type ClusterModel,
+  type ServiceFacts,
+  type TaskFacts,
+} from '../../../model/index.ts';
+import type { Action } from '../../kit/controls/action.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
+import { host } from '../../state/cluster.ts';
+import type { ObjectSelection, Selection } from '../../state/page-store.ts';
+import { faultAction } from './actions.ts';
+import { faultsOn } from './faults-on.ts';
 
 /** `on` narrows the name to a node. */
 function workloadFaults(

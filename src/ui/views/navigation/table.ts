@@ -1,8 +1,8 @@
 /** The table of views. docs/extending.md lists the other entries that a new view needs. */
-import { localized, t } from '../../../i18n';
-import type { BeyondPart } from './beyond-store';
-import { watchOutages } from '../spread/outages';
-import { VIEW_KEYS, type ViewName } from '../../state/view-names';
+import { localized, t } from '../../../i18n/index.ts';
+import type { BeyondPart } from './beyond-store.ts';
+import { watchOutages } from '../spread/outages.ts';
+import { VIEW_KEYS, type ViewName } from '../../state/view-names.ts';
 
 export type { ViewName };
 

@@ -1,19 +1,19 @@
 /** Everything between the nodes: the ways of requests, the LAN with its faults, and overlay networks. */
 import { ViewportPortal } from '@xyflow/react';
-import { areLinked } from '../../../model';
-import { lazyPart } from '../../errors/lazy-part';
-import { MIN_BOX, fits } from './layout';
-import { linkHandlers } from '../menu/menu-store';
-import type { SceneModel } from '../swarm/model';
-import type { Places } from './picture';
-import { Ports } from './Ports';
-import { svgPath } from '../marks/ways';
-import { overLan } from './routes';
-import type { OuterFaults } from './troubles';
+import { areLinked } from '../../../model/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { MIN_BOX, fits } from './layout.ts';
+import { linkHandlers } from '../menu/menu-store.ts';
+import type { SceneModel } from '../swarm/model.ts';
+import type { Places } from './picture.ts';
+import { Ports } from './Ports.tsx';
+import { svgPath } from '../marks/ways.ts';
+import { overLan } from './routes.ts';
+import type { OuterFaults } from './troubles.ts';
 
-const Islands = lazyPart(() => import('./Islands').then((m) => m.Islands));
-const FaultyLinks = lazyPart(() => import('./FaultyLinks').then((m) => m.FaultyLinks));
-const NetworkLines = lazyPart(() => import('./Resource').then((m) => m.NetworkLines));
+const Islands = lazyPart(() => import('./Islands.tsx').then((m) => m.Islands));
+const FaultyLinks = lazyPart(() => import('./FaultyLinks.tsx').then((m) => m.FaultyLinks));
+const NetworkLines = lazyPart(() => import('./Resource.tsx').then((m) => m.NetworkLines));
 
 const MAX_WIRED = 12;
 

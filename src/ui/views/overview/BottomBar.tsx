@@ -1,19 +1,19 @@
 /** The row below the nodes: faults, pending tasks with their reasons, networks, secrets and configs. */
-import type { ActiveFault } from '../../../api';
-import { t } from '../../../i18n';
-import { groupBy } from '../../../model';
-import { textWidth } from '../../kit/measure-text';
-import { useHelp } from '../../lab-state/allowed-help';
-import { setView } from '../../state/page-store';
-import { pendingBecause } from '../services/pending-words';
-import { WhyButton } from '../why/WhyButton';
-import { FaultMark } from '../faults/FaultMark';
-import { faultText, placedFaultText } from '../words/fault-words';
-import type { SceneModel, ServiceModel } from '../swarm/model';
-import type { Grid } from './layout';
-import { Resource } from './Resource';
-import { labelOf } from './tile-shape';
-import { TileButton } from './TileButton';
+import type { ActiveFault } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { setView } from '../../state/page-store.ts';
+import { pendingBecause } from '../services/pending-words.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { FaultMark } from '../faults/FaultMark.tsx';
+import { faultText, placedFaultText } from '../words/fault-words.ts';
+import type { SceneModel, ServiceModel } from '../swarm/model.ts';
+import type { Grid } from './layout.ts';
+import { Resource } from './Resource.tsx';
+import { labelOf } from './tile-shape.ts';
+import { TileButton } from './TileButton.tsx';
 
 /** More faults with the same words than this share one mark. */
 const MAX_ALIKE = 4;

@@ -1,16 +1,16 @@
 /** The clients above the nodes, with their rate and the ports of the routing mesh. */
 import { Users } from 'lucide-react';
-import { t } from '../../../i18n';
-import { lazyPart } from '../../errors/lazy-part';
-import { useModel } from '../../state/cluster-store';
-import { PortLink } from '../../terminal/web/PortLink';
-import type { SceneModel } from '../swarm/model';
-import { clientsWidth, portWidth, publishedPorts, type RowContents } from './top-row';
-import { boxStyle, type Rect } from './layout';
+import { t } from '../../../i18n/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useModel } from '../../state/cluster-store.ts';
+import { PortLink } from '../../terminal/web/PortLink.tsx';
+import type { SceneModel } from '../swarm/model.ts';
+import { clientsWidth, portWidth, publishedPorts, type RowContents } from './top-row.ts';
+import { boxStyle, type Rect } from './layout.ts';
 
-const RateSlider = lazyPart(() => import('../load/Clients').then((m) => m.RateSlider));
-const Retries = lazyPart(() => import('../load/Clients').then((m) => m.Retries));
-const Shortfall = lazyPart(() => import('../load/Clients').then((m) => m.Shortfall));
+const RateSlider = lazyPart(() => import('../load/Clients.tsx').then((m) => m.RateSlider));
+const Retries = lazyPart(() => import('../load/Clients.tsx').then((m) => m.Retries));
+const Shortfall = lazyPart(() => import('../load/Clients.tsx').then((m) => m.Shortfall));
 
 /** The room that the figures of load need at least. */
 const MIN_FOR_LOAD = 150;

@@ -1,14 +1,14 @@
 /** The scene's toolbar: add a node, join all nodes, cut links, and end all faults. */
 import { ArrowLeft, Plus, Scissors, Workflow, Wrench } from 'lucide-react';
-import { t } from '../../../i18n';
-import { useHelp } from '../../lab-state/allowed-help';
-import { host } from '../../state/cluster';
-import { canJoinAll, joinAll } from '../../state/join-all';
-import { addNode, chaos } from '../../state/session';
-import { useCluster } from '../../state/cluster-store';
-import { lookInside, setCutting, usePage } from '../../state/page-store';
-import { useOffers } from '../../state/screen-store';
-import { useFaults } from '../faults/use-faults';
+import { t } from '../../../i18n/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { host } from '../../state/cluster.ts';
+import { canJoinAll, joinAll } from '../../state/join-all.ts';
+import { addNode, chaos } from '../../state/session.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { lookInside, setCutting, usePage } from '../../state/page-store.ts';
+import { useOffers } from '../../state/screen-store.ts';
+import { useFaults } from '../faults/use-faults.ts';
 
 const MANY = 5;
 

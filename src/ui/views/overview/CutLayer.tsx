@@ -1,15 +1,15 @@
 /** Cutting by drag: a line between nodes cuts all links across it, and a drag from node to node cuts one link. */
 import { useViewportStore } from '@xyflow/react';
 import { useEffect, useState } from 'react';
-import { t } from '../../../i18n';
-import { reaches } from '../../../model';
-import { shorten } from '../../kit/measure-text';
-import { currentModel } from '../../state/cluster-store';
-import { chaos } from '../../state/session';
-import { setCutting } from '../../state/page-store';
-import { pointIn } from '../../kit/zoom';
-import { crossed, cutLines, type LinkPosition } from './cut';
-import { centerOf, type Grid, type Point, type Rect } from './layout';
+import { t } from '../../../i18n/index.ts';
+import { reaches } from '../../../model/index.ts';
+import { shorten } from '../../kit/measure-text.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { chaos } from '../../state/session.ts';
+import { setCutting } from '../../state/page-store.ts';
+import { pointIn } from '../../kit/zoom.ts';
+import { crossed, cutLines, type LinkPosition } from './cut.ts';
+import { centerOf, type Grid, type Point, type Rect } from './layout.ts';
 
 interface Stroke {
   readonly from: Point;

@@ -1,11 +1,11 @@
 /** Links with a fault. Each has a line of its own with the fault's icon, and an arrow if the fault is one-way. */
-import { FAULT_LOOKS } from '../faults/fault-icons';
-import { FaultMark } from '../faults/FaultMark';
-import { svgPath } from '../marks/ways';
-import { linkHandlers } from '../menu/menu-store';
-import { linkMarks } from './link-marks';
-import type { Places } from './picture';
-import type { LinkFault } from './troubles';
+import { FAULT_LOOKS } from '../faults/fault-icons.ts';
+import { FaultMark } from '../faults/FaultMark.tsx';
+import { svgPath } from '../marks/ways.ts';
+import { linkHandlers } from '../menu/menu-store.ts';
+import { linkMarks } from './link-marks.ts';
+import type { Places } from './picture.ts';
+import type { LinkFault } from './troubles.ts';
 
 interface Props {
   readonly faults: readonly LinkFault[];

@@ -1,10 +1,10 @@
 /** The swarm's unmet goals beside its services. Their squares fill in as tasks start and nodes join. */
-import { t } from '../../../i18n';
-import type { GoalObject } from '../../../labs';
-import { shorten } from '../../kit/measure-text';
-import { useModel } from '../../state/cluster-store';
-import { Replicas } from '../swarm/Replicas';
-import { swarmGoals, type SwarmGoal } from './swarm-goals';
+import { t } from '../../../i18n/index.ts';
+import type { GoalObject } from '../../../labs/index.ts';
+import { shorten } from '../../kit/measure-text.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { Replicas } from '../swarm/Replicas.tsx';
+import { swarmGoals, type SwarmGoal } from './swarm-goals.ts';
 
 /** More would take the nodes' room. The next ones appear as these are met. */
 const MAX_CHIPS = 3;

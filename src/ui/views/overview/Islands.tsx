@@ -1,21 +1,21 @@
 /** One island for each group of nodes, with cracks between the sides of a partition. */
 import type { MouseEvent } from 'react';
-import type { ActiveFault } from '../../../api';
-import { whyWidth } from '../why/why-width';
-import { t } from '../../../i18n';
-import { textWidth } from '../../kit/measure-text';
-import { useModel } from '../../state/cluster-store';
-import { useScreen } from '../../state/screen-store';
-import { WhyButton } from '../why/WhyButton';
-import { islandsOf, storeIslandsOf, type Island } from './island-words';
+import type { ActiveFault } from '../../../api/index.ts';
+import { whyWidth } from '../why/why-width.ts';
+import { t } from '../../../i18n/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { useScreen } from '../../state/screen-store.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { islandsOf, storeIslandsOf, type Island } from './island-words.ts';
 import './islands.css';
-import { boxStyle, type Grid, type Rect } from './layout';
-import { FaultMark } from '../faults/FaultMark';
-import { markWidth } from '../faults/mark-size';
-import { openMenu } from '../menu/menu-store';
-import { faultText } from '../words/fault-words';
-import type { OuterFaults } from './troubles';
-import { svgPath } from '../marks/ways';
+import { boxStyle, type Grid, type Rect } from './layout.ts';
+import { FaultMark } from '../faults/FaultMark.tsx';
+import { markWidth } from '../faults/mark-size.ts';
+import { openMenu } from '../menu/menu-store.ts';
+import { faultText } from '../words/fault-words.ts';
+import type { OuterFaults } from './troubles.ts';
+import { svgPath } from '../marks/ways.ts';
 
 interface Props {
   readonly grid: Grid;

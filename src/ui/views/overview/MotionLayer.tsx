@@ -2,18 +2,18 @@
 import { useViewportStore } from '@xyflow/react';
 import { useImperativeHandle, useMemo, type Ref } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { Flight } from '../../../host';
-import { useCluster, useModel } from '../../state/cluster-store';
-import { lastChange } from '../../state/command-store';
-import { hasRequests, useMoment } from '../marks/moment';
-import { Motion } from '../marks/Motion';
-import { figureOf } from '../marks/sprites';
-import type { Point } from '../marks/ways';
-import { selectScene } from '../swarm/model';
-import { messageSprites, messagesUnderWay } from './messages';
-import { hasPorts, type Places } from './picture';
-import { RequestPath } from './RequestPath';
-import { waysOf } from './trips';
+import type { Flight } from '../../../host/index.ts';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
+import { lastChange } from '../../state/command-store.ts';
+import { hasRequests, useMoment } from '../marks/moment.ts';
+import { Motion } from '../marks/Motion.tsx';
+import { figureOf } from '../marks/sprites.ts';
+import type { Point } from '../marks/ways.ts';
+import { selectScene } from '../swarm/model.ts';
+import { messageSprites, messagesUnderWay } from './messages.ts';
+import { hasPorts, type Places } from './picture.ts';
+import { RequestPath } from './RequestPath.tsx';
+import { waysOf } from './trips.ts';
 
 /** The message under way that is near a point of the layer. */
 export type MessageFinder = (point: Point) => Flight | undefined;

@@ -1,26 +1,26 @@
 /** A node in the grid: a box that holds its tasks and containers. */
-import { useLanguage } from '../../kit/language';
-import { countOf, namedText } from '../words/terms';
+import { useLanguage } from '../../kit/language.ts';
+import { countOf, namedText } from '../words/terms.ts';
 import type { Node as FlowNode, NodeProps } from '@xyflow/react';
 import { Crown, Tag } from 'lucide-react';
 import { memo } from 'react';
-import { t } from '../../../i18n';
-import { SwitchOn } from '../../errors/Crash';
-import { lazyPart } from '../../errors/lazy-part';
-import { fitText } from '../../kit/measure-text';
-import { usePage } from '../../state/page-store';
-import { PortLink } from '../../terminal/web/PortLink';
+import { t } from '../../../i18n/index.ts';
+import { SwitchOn } from '../../errors/Crash.tsx';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { fitText } from '../../kit/measure-text.ts';
+import { usePage } from '../../state/page-store.ts';
+import { PortLink } from '../../terminal/web/PortLink.tsx';
 import '../parts/goal.css';
-import { WhyButton } from '../why/WhyButton';
-import { useIsSubject } from '../swarm/highlight';
-import type { Badge, Interior } from './interior';
-import { boxStyle } from './layout';
-import type { NodeModel } from '../swarm/model';
-import type { PlacedTile } from './tile-layout';
-import { TileButton } from './TileButton';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { useIsSubject } from '../swarm/highlight.ts';
+import type { Badge, Interior } from './interior.ts';
+import { boxStyle } from './layout.ts';
+import type { NodeModel } from '../swarm/model.ts';
+import type { PlacedTile } from './tile-layout.ts';
+import { TileButton } from './TileButton.tsx';
 
-const Troubles = lazyPart(() => import('./TroubleMarks').then((m) => m.Troubles));
-const FaultMark = lazyPart(() => import('../faults/FaultMark').then((m) => m.FaultMark));
+const Troubles = lazyPart(() => import('./TroubleMarks.tsx').then((m) => m.Troubles));
+const FaultMark = lazyPart(() => import('../faults/FaultMark.tsx').then((m) => m.FaultMark));
 
 interface BoxData extends Record<string, unknown> {
   readonly node: NodeModel;

@@ -1,12 +1,12 @@
 /** Each node's published port, with the ways from the clients to it, and from it to the node's tasks. */
-import { useModel } from '../../state/cluster-store';
-import { useShowsTimers } from '../parts/use-timers';
-import type { NodeModel, SceneModel } from '../swarm/model';
-import { boxStyle } from './layout';
-import type { Places } from './picture';
-import { svgPath } from '../marks/ways';
-import { useShownRequest } from './use-shown-request';
-import { fromClients, toTask } from './ways';
+import { useModel } from '../../state/cluster-store.ts';
+import { useShowsTimers } from '../parts/use-timers.ts';
+import type { NodeModel, SceneModel } from '../swarm/model.ts';
+import { boxStyle } from './layout.ts';
+import type { Places } from './picture.ts';
+import { svgPath } from '../marks/ways.ts';
+import { useShownRequest } from './use-shown-request.ts';
+import { fromClients, toTask } from './ways.ts';
 
 /** A shorter way inside a node would only blur the edge of its tiles. */
 const MIN_WAY = 14;

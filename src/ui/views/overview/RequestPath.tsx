@@ -1,14 +1,14 @@
 /** The whole route of one request: the one that is chosen in the waterfall, or that of the last command. */
 import { memo } from 'react';
-import { translated } from '../../../i18n';
-import { useModel } from '../../state/cluster-store';
-import { ClippedSprites, FailureBadge } from '../marks/StillMarks';
-import type { Sprite } from '../marks/sprites';
-import { labelBadge } from '../marks/strips';
-import type { Ways } from '../marks/ways';
-import type { Places } from './picture';
-import { chosenTrip, routeOf } from './trips';
-import { useShownRequest } from './use-shown-request';
+import { translated } from '../../../i18n/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { ClippedSprites, FailureBadge } from '../marks/StillMarks.tsx';
+import type { Sprite } from '../marks/sprites.ts';
+import { labelBadge } from '../marks/strips.ts';
+import type { Ways } from '../marks/ways.ts';
+import type { Places } from './picture.ts';
+import { chosenTrip, routeOf } from './trips.ts';
+import { useShownRequest } from './use-shown-request.ts';
 
 interface Props {
   readonly places: Places;

@@ -1,11 +1,11 @@
 /** An overlay network, a secret or a config: a region that holds the names of all its users. */
-import { kindText, namedText } from '../words/terms';
+import { kindText, namedText } from '../words/terms.ts';
 import { FileText, KeyRound, Network } from 'lucide-react';
-import { t } from '../../../i18n';
-import { select } from '../../state/page-store';
-import type { Grid, Point } from './layout';
-import type { ResourceModel, SceneModel } from '../swarm/model';
-import { tapOffset, usersOf } from './picture';
+import { t } from '../../../i18n/index.ts';
+import { select } from '../../state/page-store.ts';
+import type { Grid, Point } from './layout.ts';
+import type { ResourceModel, SceneModel } from '../swarm/model.ts';
+import { tapOffset, usersOf } from './picture.ts';
 
 const ICONS = { network: Network, secret: KeyRound, config: FileText };
 

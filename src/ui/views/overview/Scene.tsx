@@ -3,33 +3,33 @@ import '../../kit/flow.css';
 import { ReactFlow, ReactFlowProvider, useReactFlow, useViewportStore } from '@xyflow/react';
 import type { NodeTypes, ReactFlowProps } from '@xyflow/react';
 import { useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
-import type { ClusterModel } from '../../../model';
-import { lazyPart } from '../../errors/lazy-part';
-import { useSize } from '../../kit/use-size';
-import { useCluster, useModel } from '../../state/cluster-store';
-import { afterFirstPrompt } from '../../state/first-prompt';
-import { useIsLate } from '../../state/pace';
-import { lookInside, select, showTerminal, usePage } from '../../state/page-store';
-import { useNeededHeight } from '../../state/room-store';
-import { useScreen } from '../../state/screen-store';
-import { pointIn } from '../../kit/zoom';
-import { Backdrop } from './Backdrop';
-import { arrangeHost } from './layout';
-import { openMenu } from '../menu/menu-store';
-import { selectScene } from '../swarm/model';
-import type { MessageFinder } from './MotionLayer';
-import type { HostNode } from '../host/HostScene';
-import { NodeBox, type BoxNode } from './NodeBox';
+import type { ClusterModel } from '../../../model/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useSize } from '../../kit/use-size.ts';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
+import { afterFirstPrompt } from '../../state/first-prompt.ts';
+import { useIsLate } from '../../state/pace.ts';
+import { lookInside, select, showTerminal, usePage } from '../../state/page-store.ts';
+import { useNeededHeight } from '../../state/room-store.ts';
+import { useScreen } from '../../state/screen-store.ts';
+import { pointIn } from '../../kit/zoom.ts';
+import { Backdrop } from './Backdrop.tsx';
+import { arrangeHost } from './layout.ts';
+import { openMenu } from '../menu/menu-store.ts';
+import { selectScene } from '../swarm/model.ts';
+import type { MessageFinder } from './MotionLayer.tsx';
+import type { HostNode } from '../host/HostScene.tsx';
+import { NodeBox, type BoxNode } from './NodeBox.tsx';
 import './overview.css';
-import { TopBar } from './TopBar';
-import { usePicture } from './use-picture';
-import { useTopRow } from './use-top-row';
+import { TopBar } from './TopBar.tsx';
+import { usePicture } from './use-picture.ts';
+import { useTopRow } from './use-top-row.ts';
 
-const HostScene = lazyPart(() => import('../host/HostScene').then((m) => m.HostScene));
-const BottomBar = lazyPart(() => import('./BottomBar').then((m) => m.BottomBar));
-const CutLayer = lazyPart(() => import('./CutLayer').then((m) => m.CutLayer));
+const HostScene = lazyPart(() => import('../host/HostScene.tsx').then((m) => m.HostScene));
+const BottomBar = lazyPart(() => import('./BottomBar.tsx').then((m) => m.BottomBar));
+const CutLayer = lazyPart(() => import('./CutLayer.tsx').then((m) => m.CutLayer));
 const MotionLayer = lazyPart(() =>
-  afterFirstPrompt(() => import('./MotionLayer').then((m) => m.MotionLayer)),
+  afterFirstPrompt(() => import('./MotionLayer.tsx').then((m) => m.MotionLayer)),
 );
 
 const TYPES: NodeTypes = { host: HostScene, box: NodeBox };

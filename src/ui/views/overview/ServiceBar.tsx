@@ -1,25 +1,25 @@
 /** The services above the nodes: desired and running replicas, and the progress of updates. */
 import { Layers } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
-import { groupBy } from '../../../model';
-import { lazyPart } from '../../errors/lazy-part';
-import { shorten, textWidth } from '../../kit/measure-text';
-import { useCluster } from '../../state/cluster-store';
-import { select } from '../../state/page-store';
-import { imageColor, imageLabel } from '../parts/image-look';
-import { useTimers } from '../parts/use-timers';
-import { whyWidth } from '../why/why-width';
-import { WhyButton } from '../why/WhyButton';
-import { useHighlight, useIsSubject } from '../swarm/highlight';
-import { listedText, strayText } from './count-words';
-import { openMenu } from '../menu/menu-store';
-import { selectScene, type ServiceModel } from '../swarm/model';
-import { Replicas, updateText } from '../swarm/Replicas';
-import { chipWidth } from './top-row';
+import { rich } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { shorten, textWidth } from '../../kit/measure-text.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { select } from '../../state/page-store.ts';
+import { imageColor, imageLabel } from '../parts/image-look.ts';
+import { useTimers } from '../parts/use-timers.ts';
+import { whyWidth } from '../why/why-width.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { useHighlight, useIsSubject } from '../swarm/highlight.ts';
+import { listedText, strayText } from './count-words.ts';
+import { openMenu } from '../menu/menu-store.ts';
+import { selectScene, type ServiceModel } from '../swarm/model.ts';
+import { Replicas, updateText } from '../swarm/Replicas.tsx';
+import { chipWidth } from './top-row.ts';
 
-const Timers = lazyPart(() => import('../marks/Timers').then((m) => m.Timers));
+const Timers = lazyPart(() => import('../marks/Timers.tsx').then((m) => m.Timers));
 
 /** The room for a timer's words, and for its seconds alone. */
 const TIMER = 130;

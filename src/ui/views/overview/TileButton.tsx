@@ -1,23 +1,23 @@
 /** A task, a container or a group of them. A new task moves in from where it was waiting, or from its service. */
-import { namedText } from '../words/terms';
+import { namedText } from '../words/terms.ts';
 import { useLayoutEffect, useRef, type CSSProperties } from 'react';
-import { lazyPart } from '../../errors/lazy-part';
-import { useHelp } from '../../lab-state/allowed-help';
-import { lookInside, select } from '../../state/page-store';
-import { ownerOf } from '../load/use-load';
-import { imageColor, imageLabel } from '../parts/image-look';
-import { SETTING_HEIGHT, settingsText } from '../settings/setting-lines';
-import { SettingLines } from '../settings/SettingLines';
-import { WhyButton } from '../why/WhyButton';
-import { useHighlight } from '../swarm/highlight';
-import type { Rect } from './layout';
-import { openMenu } from '../menu/menu-store';
-import type { TileFace } from './tile-layout';
-import type { Tile } from '../swarm/tiles';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { lookInside, select } from '../../state/page-store.ts';
+import { ownerOf } from '../load/use-load.ts';
+import { imageColor, imageLabel } from '../parts/image-look.ts';
+import { SETTING_HEIGHT, settingsText } from '../settings/setting-lines.ts';
+import { SettingLines } from '../settings/SettingLines.tsx';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { useHighlight } from '../swarm/highlight.ts';
+import type { Rect } from './layout.ts';
+import { openMenu } from '../menu/menu-store.ts';
+import type { TileFace } from './tile-layout.ts';
+import type { Tile } from '../swarm/tiles.ts';
 import './tiles.css';
 
-const Gauge = lazyPart(() => import('../load/Gauge').then((m) => m.Gauge));
-const Timers = lazyPart(() => import('../marks/Timers').then((m) => m.Timers));
+const Gauge = lazyPart(() => import('../load/Gauge.tsx').then((m) => m.Gauge));
+const Timers = lazyPart(() => import('../marks/Timers.tsx').then((m) => m.Timers));
 
 /** The marks of waiting requests take this much of the room above a tile. It matches load.css. */
 const MARKS = 22;

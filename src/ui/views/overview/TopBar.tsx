@@ -1,16 +1,16 @@
 /** The row above the nodes: the services and a lab's goals, the clients, and the toolbar. */
 import type { CSSProperties, Ref } from 'react';
-import { lazyPart } from '../../errors/lazy-part';
-import { useIsLarge } from '../../state/cluster-store';
-import { useScreen } from '../../state/screen-store';
-import type { SceneModel } from '../swarm/model';
-import { ClientsBar } from './ClientsBar';
-import { ClusterTools } from './ClusterTools';
-import type { Point } from './layout';
-import type { useTopRow } from './use-top-row';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useIsLarge } from '../../state/cluster-store.ts';
+import { useScreen } from '../../state/screen-store.ts';
+import type { SceneModel } from '../swarm/model.ts';
+import { ClientsBar } from './ClientsBar.tsx';
+import { ClusterTools } from './ClusterTools.tsx';
+import type { Point } from './layout.ts';
+import type { useTopRow } from './use-top-row.ts';
 
-const ServiceBar = lazyPart(() => import('./ServiceBar').then((m) => m.ServiceBar));
-const GoalBar = lazyPart(() => import('./GoalBar').then((m) => m.GoalBar));
+const ServiceBar = lazyPart(() => import('./ServiceBar.tsx').then((m) => m.ServiceBar));
+const GoalBar = lazyPart(() => import('./GoalBar.tsx').then((m) => m.GoalBar));
 
 interface Props {
   readonly ref: Ref<HTMLDivElement>;

@@ -1,9 +1,9 @@
 /** The marks of faults and the timers inside a node and on its tiles. They load with the first one. */
-import { TimerRing, Timers } from '../marks/Timers';
-import { FaultMark } from '../faults/FaultMark';
-import type { NodeModel } from '../swarm/model';
-import { TIMER_LINE, type Interior } from './interior';
-import { boxStyle } from './layout';
+import { TimerRing, Timers } from '../marks/Timers.tsx';
+import { FaultMark } from '../faults/FaultMark.tsx';
+import type { NodeModel } from '../swarm/model.ts';
+import { TIMER_LINE, type Interior } from './interior.ts';
+import { boxStyle } from './layout.ts';
 
 interface Props {
   readonly node: NodeModel;

@@ -1,6 +1,6 @@
 /** The words for the tasks that a service's count of running replicas leaves out. */
-import { form, plural, t } from '../../../i18n';
-import type { ServiceModel } from '../swarm/model';
+import { form, plural, t } from '../../../i18n/index.ts';
+import type { ServiceModel } from '../swarm/model.ts';
 
 export function strayText({ stale, frozen }: ServiceModel): string {
   const running = stale - frozen;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { groupsOf } from '../../../model';
-import { crossed, cutLines } from './cut';
+import { groupsOf } from '../../../model/index.ts';
+import { crossed, cutLines } from './cut.ts';
 
 const three = ['node1', 'node2', 'node3'];
 

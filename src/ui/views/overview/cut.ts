@@ -1,6 +1,6 @@
 /** Cutting links with a drawn line: the links that it crosses, and the chaos commands that cut them. */
-import { groupsOf } from '../../../model';
-import type { Point } from './layout';
+import { groupsOf } from '../../../model/index.ts';
+import type { Point } from './layout.ts';
 
 export interface LinkPosition {
   readonly from: string;

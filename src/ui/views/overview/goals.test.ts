@@ -1,14 +1,14 @@
 /** Tests that the swarm's picture draws a goal until the cluster reaches it. */
 import { beforeAll, expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { objectsOf } from '../../../labs/lab/goal-objects';
-import { parseCheck } from '../../../labs/texts';
-import { SECOND_US } from '../../../lib/base';
-import { modelOf } from '../../../model';
-import { sample } from '../../../testing/sample';
-import { withNodeGoals } from './goals';
-import { selectScene } from '../swarm/model';
-import { swarmGoals } from './swarm-goals';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { objectsOf } from '../../../labs/lab/goal-objects.ts';
+import { parseCheck } from '../../../labs/texts.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { modelOf } from '../../../model/index.ts';
+import { sample } from '../../../testing/sample.ts';
+import { withNodeGoals } from './goals.ts';
+import { selectScene } from '../swarm/model.ts';
+import { swarmGoals } from './swarm-goals.ts';
 
 let base: InlineCluster;
 beforeAll(() => {

@@ -1,9 +1,9 @@
 /** The goals of a lab's step that belong to one node: dashed tiles and badges inside its box. */
-import { namedText, roleWord, stateWord } from '../words/terms';
-import { t } from '../../../i18n';
-import type { GoalObject } from '../../../labs';
-import type { NodeModel, SceneModel } from '../swarm/model';
-import type { Tile } from '../swarm/tiles';
+import { namedText, roleWord, stateWord } from '../words/terms.ts';
+import { t } from '../../../i18n/index.ts';
+import type { GoalObject } from '../../../labs/index.ts';
+import type { NodeModel, SceneModel } from '../swarm/model.ts';
+import type { Tile } from '../swarm/tiles.ts';
 
 /** More dashed tiles than this would crowd out the real ones. */
 const MAX_TILES = 6;

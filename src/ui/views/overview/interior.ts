@@ -1,18 +1,18 @@
 /** The layout inside a node. A node shows as much detail as its size on the screen allows. */
-import type { ActiveFault } from '../../../api';
-import { markWidth } from '../faults/mark-size';
-import { faultText } from '../words/fault-words';
-import { whyWidth } from '../why/why-width';
-import { countOf } from '../words/terms';
-import { t } from '../../../i18n';
-import { fitText, textWidth } from '../../kit/measure-text';
-import { MIN_CHIP, fits, isBox, portSize, type Rect, type Size } from './layout';
-import { loadTiles } from './load-tiles';
-import type { NodeModel } from '../swarm/model';
-import type { Condition } from '../words/node-words';
-import { dots, faultsOn, placeTiles, withMarks, type PlacedTile } from './tile-layout';
-import { holds, shapeFor, type TileShape } from './tile-shape';
-import type { VolumeCount } from './use-volumes';
+import type { ActiveFault } from '../../../api/index.ts';
+import { markWidth } from '../faults/mark-size.ts';
+import { faultText } from '../words/fault-words.ts';
+import { whyWidth } from '../why/why-width.ts';
+import { countOf } from '../words/terms.ts';
+import { t } from '../../../i18n/index.ts';
+import { fitText, textWidth } from '../../kit/measure-text.ts';
+import { MIN_CHIP, fits, isBox, portSize, type Rect, type Size } from './layout.ts';
+import { loadTiles } from './load-tiles.ts';
+import type { NodeModel } from '../swarm/model.ts';
+import type { Condition } from '../words/node-words.ts';
+import { dots, faultsOn, placeTiles, withMarks, type PlacedTile } from './tile-layout.ts';
+import { holds, shapeFor, type TileShape } from './tile-shape.ts';
+import type { VolumeCount } from './use-volumes.ts';
 
 export interface Badge {
   readonly text: string;

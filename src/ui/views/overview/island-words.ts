@@ -1,8 +1,8 @@
 /** The heading and the note of a partition's side or a separate swarm: what it can do, and what it believes. */
-import { islandGroups, type IslandModel } from '../swarm/islands';
-import { countOf } from '../words/terms';
-import { form, formatList, plural, t } from '../../../i18n';
-import { groupBy, quorumOf, type ClusterModel } from '../../../model';
+import { islandGroups, type IslandModel } from '../swarm/islands.ts';
+import { countOf } from '../words/terms.ts';
+import { form, formatList, plural, t } from '../../../i18n/index.ts';
+import { groupBy, quorumOf, type ClusterModel } from '../../../model/index.ts';
 
 export interface Island extends IslandModel {
   readonly kind: 'quorum' | 'no-quorum' | 'no-manager' | 'plain';

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../../lib/base';
-import { textWidth } from '../../kit/measure-text';
-import { interiorOf, planFor } from './interior';
-import { arrange, type Rect, type Size } from './layout';
-import type { NodeModel } from '../swarm/model';
-import type { Route } from '../marks/ways';
-import { arcBetween, overLan } from './routes';
-import type { Tile } from '../swarm/tiles';
+import { RandomStream } from '../../../lib/base/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import { interiorOf, planFor } from './interior.ts';
+import { arrange, type Rect, type Size } from './layout.ts';
+import type { NodeModel } from '../swarm/model.ts';
+import type { Route } from '../marks/ways.ts';
+import { arcBetween, overLan } from './routes.ts';
+import type { Tile } from '../swarm/tiles.ts';
 
 const LAPTOP = { x: 16, y: 38, width: 953, height: 277 };
 const PHONE = { x: 10, y: 70, width: 370, height: 480 };

@@ -1,10 +1,10 @@
 /** The lines of faulty links, and a free place on them for each fault's icon. */
-import { MARK_SIZE } from '../faults/mark-size';
-import { pointAlong, type Route } from '../marks/ways';
-import { centerOf, type Point } from './layout';
-import type { Places } from './picture';
-import { arcBetween, overLan } from './routes';
-import { pairsOf, type LinkFault } from './troubles';
+import { MARK_SIZE } from '../faults/mark-size.ts';
+import { pointAlong, type Route } from '../marks/ways.ts';
+import { centerOf, type Point } from './layout.ts';
+import type { Places } from './picture.ts';
+import { arcBetween, overLan } from './routes.ts';
+import { pairsOf, type LinkFault } from './troubles.ts';
 
 /** With more lines than this, the row below the scene tells more than they could. */
 const MAX_LINES = 40;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Tile } from '../swarm/tiles';
-import { loadTiles } from './load-tiles';
+import type { Tile } from '../swarm/tiles.ts';
+import { loadTiles } from './load-tiles.ts';
 
 const tilesOf = (count: number) =>
   Array.from(

@@ -1,8 +1,8 @@
 /** The tiles of a node that shows load: each is a card with a gauge, below the room for its queue. */
-import { fitText, textWidth } from '../../kit/measure-text';
-import type { Tile } from '../swarm/tiles';
-import { whyWidth } from '../why/why-width';
-import type { Rect } from './layout';
+import { fitText, textWidth } from '../../kit/measure-text.ts';
+import type { Tile } from '../swarm/tiles.ts';
+import { whyWidth } from '../why/why-width.ts';
+import type { Rect } from './layout.ts';
 
 /** From the largest. The sizes match tiles.css. `queue`: the least height of the queue. */
 const SHAPES = [

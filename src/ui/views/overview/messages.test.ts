@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Flight } from '../../../host';
-import { useCluster } from '../../state/cluster-store';
-import { messagesUnderWay } from './messages';
+import type { Flight } from '../../../host/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { messagesUnderWay } from './messages.ts';
 
 const isDrawn = (more: Partial<Flight>, now = 100_000) => {
   const route = { id: 1, from: 'node1', to: 'node2', label: '' };

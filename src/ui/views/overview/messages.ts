@@ -2,13 +2,13 @@
  * The protocol messages that the Overview draws: those that tell something. The Raft and Gossip views have the
  * routine ones. A message takes far less than a frame, so its journey is stretched.
  */
-import type { Flight } from '../../../host';
-import type { ClusterState } from '../../state/cluster-store';
-import { momentOf } from '../marks/moment';
-import type { Sprite } from '../marks/sprites';
-import type { Places } from './picture';
-import { overLan } from './routes';
-import { untilWall } from './trips';
+import type { Flight } from '../../../host/index.ts';
+import type { ClusterState } from '../../state/cluster-store.ts';
+import { momentOf } from '../marks/moment.ts';
+import type { Sprite } from '../marks/sprites.ts';
+import type { Places } from './picture.ts';
+import { overLan } from './routes.ts';
+import { untilWall } from './trips.ts';
 
 /** How long a message is shown at normal speed. */
 const MESSAGE_US = 600_000;

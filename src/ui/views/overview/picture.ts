@@ -1,11 +1,11 @@
 /** The scene and the layout combined: the grid, and the place of every object in it. */
-import { t } from '../../../i18n';
-import type { NetworkFacts } from '../../../model';
-import { textWidth } from '../../kit/measure-text';
-import type { Interior } from './interior';
-import { centerOf, portSize } from './layout';
-import type { Contents, Grid, Rect, Size } from './layout';
-import type { ResourceModel, SceneModel } from '../swarm/model';
+import { t } from '../../../i18n/index.ts';
+import type { NetworkFacts } from '../../../model/index.ts';
+import { textWidth } from '../../kit/measure-text.ts';
+import type { Interior } from './interior.ts';
+import { centerOf, portSize } from './layout.ts';
+import type { Contents, Grid, Rect, Size } from './layout.ts';
+import type { ResourceModel, SceneModel } from '../swarm/model.ts';
 
 export interface TilePlace extends Rect {
   /** The top of the node's first row of tiles. */

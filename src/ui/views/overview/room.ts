@@ -1,5 +1,5 @@
 /** The heights of the nodes and of the whole Overview, for a step that says what they will hold. */
-import type { Room } from '../../state/screen-store';
+import type { Room } from '../../state/screen-store.ts';
 
 /** By the number of tiles: a name alone, one large card or two flat ones, and then a row more for each. */
 const BOX_PX = [96, 160, 160, 220, 220, 220];

@@ -1,6 +1,6 @@
 /** Routes through the gaps of the grid: the LAN below the nodes, and its faulty links. */
-import type { Route } from '../marks/ways';
-import { ARC_DEPTH, type Grid, type Rect } from './layout';
+import type { Route } from '../marks/ways.ts';
+import { ARC_DEPTH, type Grid, type Rect } from './layout.ts';
 
 const middle = ({ x, width }: Rect) => x + width / 2;
 

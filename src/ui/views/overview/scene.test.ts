@@ -1,18 +1,18 @@
 import { beforeAll, expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { SECOND_US } from '../../../lib/base';
-import { commandFacts, modelOf } from '../../../model';
-import { updateMark } from '../traffic/marks';
-import { listedText, strayText } from './count-words';
-import { interiorOf, planFor } from './interior';
-import { islandsOf, storeIslandsOf } from './island-words';
-import { arrange, centerOf } from './layout';
-import { placedFaultText } from '../words/fault-words';
-import { outerFaults } from './troubles';
-import { selectScene } from '../swarm/model';
-import { contentsOf, placesOf } from './picture';
-import { subjectOf } from '../swarm/subject';
-import { waysOf } from './trips';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { commandFacts, modelOf } from '../../../model/index.ts';
+import { updateMark } from '../traffic/marks.ts';
+import { listedText, strayText } from './count-words.ts';
+import { interiorOf, planFor } from './interior.ts';
+import { islandsOf, storeIslandsOf } from './island-words.ts';
+import { arrange, centerOf } from './layout.ts';
+import { placedFaultText } from '../words/fault-words.ts';
+import { outerFaults } from './troubles.ts';
+import { selectScene } from '../swarm/model.ts';
+import { contentsOf, placesOf } from './picture.ts';
+import { subjectOf } from '../swarm/subject.ts';
+import { waysOf } from './trips.ts';
 
 const AREA = { x: 0, y: 0, width: 1330, height: 300 };
 

@@ -1,8 +1,8 @@
 /** The goals of a lab's step that belong to the whole swarm, and how much of each exists. */
-import { namedText } from '../words/terms';
-import { form, formatNumber, plural, t } from '../../../i18n';
-import type { GoalObject } from '../../../labs';
-import type { ClusterModel } from '../../../model';
+import { namedText } from '../words/terms.ts';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
+import type { GoalObject } from '../../../labs/index.ts';
+import type { ClusterModel } from '../../../model/index.ts';
 
 export interface SwarmGoal {
   /** `KIND:NAME`. */

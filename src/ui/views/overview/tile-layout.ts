@@ -1,15 +1,15 @@
 /** The tiles of one node, in the shape that all nodes share, with the words that fit on them. */
-import type { ActiveFault } from '../../../api';
-import { MARK_SIZE, markWidth } from '../faults/mark-size';
-import { faultText } from '../words/fault-words';
-import { whyWidth } from '../why/why-width';
-import { countOf } from '../words/terms';
-import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
-import { imageLabel } from '../parts/image-look';
-import type { GaugeProps } from '../load/Gauge';
-import type { Rect } from './layout';
-import type { LoadDetail } from './load-tiles';
-import type { Tile } from '../swarm/tiles';
+import type { ActiveFault } from '../../../api/index.ts';
+import { MARK_SIZE, markWidth } from '../faults/mark-size.ts';
+import { faultText } from '../words/fault-words.ts';
+import { whyWidth } from '../why/why-width.ts';
+import { countOf } from '../words/terms.ts';
+import { codeWidth, fitText, textWidth } from '../../kit/measure-text.ts';
+import { imageLabel } from '../parts/image-look.ts';
+import type { GaugeProps } from '../load/Gauge.tsx';
+import type { Rect } from './layout.ts';
+import type { LoadDetail } from './load-tiles.ts';
+import type { Tile } from '../swarm/tiles.ts';
 import {
   LOW_ROW,
   MAX_IMAGE,
@@ -19,8 +19,8 @@ import {
   labelOf,
   rowLabel,
   rowWidth,
-} from './tile-shape';
-import type { Card, Cells, TileShape } from './tile-shape';
+} from './tile-shape.ts';
+import type { Card, Cells, TileShape } from './tile-shape.ts';
 
 export interface TileFace {
   /** One tile, or those that a group stands for. */

@@ -1,9 +1,9 @@
 /** The one size of tile that all nodes use: the one with the most detail that the busiest node has room for. */
-import { groupBy } from '../../../model';
-import { codeWidth, fitText, shorten, textWidth } from '../../kit/measure-text';
-import { imageLabel } from '../parts/image-look';
-import { SETTING_HEIGHT } from '../settings/setting-lines';
-import type { Tile } from '../swarm/tiles';
+import { groupBy } from '../../../model/index.ts';
+import { codeWidth, fitText, shorten, textWidth } from '../../kit/measure-text.ts';
+import { imageLabel } from '../parts/image-look.ts';
+import { SETTING_HEIGHT } from '../settings/setting-lines.ts';
+import type { Tile } from '../swarm/tiles.ts';
 
 /** Cards, from the largest. The sizes match tiles.css. `isStacked`: the image has a line of its own. */
 const CARDS = [

@@ -2,10 +2,10 @@
  * The layout of the row above the nodes: the services, the clients and the tools. It depends on neither traffic
  * nor updates, so the clients keep their place when those start.
  */
-import { t } from '../../../i18n';
-import { shorten, textWidth } from '../../kit/measure-text';
-import { imageLabel } from '../parts/image-look';
-import type { ServiceModel } from '../swarm/model';
+import { t } from '../../../i18n/index.ts';
+import { shorten, textWidth } from '../../kit/measure-text.ts';
+import { imageLabel } from '../parts/image-look.ts';
+import type { ServiceModel } from '../swarm/model.ts';
 
 /** These match overview.css. */
 export const CLIENTS_HEIGHT = 28;

@@ -1,12 +1,12 @@
 /** The routes of requests through the Overview, put together from its ways. */
-import { CLIENT_FLOWS } from '../../../api';
-import { areLinked, type RequestLife, type RequestPlace } from '../../../model';
-import type { Route, Ways } from '../marks/ways';
-import type { ChosenRequest } from '../request/chosen';
-import { centerOf, type Grid } from './layout';
-import type { Places } from './picture';
-import { overLan, toSideOf } from './routes';
-import { acrossMesh, fromClients, toTask } from './ways';
+import { CLIENT_FLOWS } from '../../../api/index.ts';
+import { areLinked, type RequestLife, type RequestPlace } from '../../../model/index.ts';
+import type { Route, Ways } from '../marks/ways.ts';
+import type { ChosenRequest } from '../request/chosen.ts';
+import { centerOf, type Grid } from './layout.ts';
+import type { Places } from './picture.ts';
+import { overLan, toSideOf } from './routes.ts';
+import { acrossMesh, fromClients, toTask } from './ways.ts';
 
 /** A request, reduced to the places that the scene draws. */
 export interface Trip {

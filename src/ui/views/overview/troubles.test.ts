@@ -1,18 +1,18 @@
 /** Faults, timers, lost managers and separate swarms in the Overview's layout. */
 import { beforeAll, expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { SECOND_US } from '../../../lib/base';
-import { modelOf, type ClusterModel, type TimerFacts } from '../../../model';
-import { taskSettings } from '../../../model/host/settings';
-import { FAULT_LOOKS } from '../faults/fault-icons';
-import { selectScene } from '../swarm/model';
-import { interiorOf, planFor, TIMER_LINE } from './interior';
-import { islandsOf } from './island-words';
-import { arrange, type Rect } from './layout';
-import { linkMarks } from './link-marks';
-import { contentsOf, placesOf } from './picture';
-import { arrangeTop } from './top-row';
-import { outerFaults, withTroubles } from './troubles';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { modelOf, type ClusterModel, type TimerFacts } from '../../../model/index.ts';
+import { taskSettings } from '../../../model/host/settings.ts';
+import { FAULT_LOOKS } from '../faults/fault-icons.ts';
+import { selectScene } from '../swarm/model.ts';
+import { interiorOf, planFor, TIMER_LINE } from './interior.ts';
+import { islandsOf } from './island-words.ts';
+import { arrange, type Rect } from './layout.ts';
+import { linkMarks } from './link-marks.ts';
+import { contentsOf, placesOf } from './picture.ts';
+import { arrangeTop } from './top-row.ts';
+import { outerFaults, withTroubles } from './troubles.ts';
 
 const LAPTOP = { x: 16, y: 33, width: 1334, height: 276 };
 const AREAS = [LAPTOP, { ...LAPTOP, width: 600 }, { x: 10, y: 66, width: 370, height: 90 }];

@@ -1,9 +1,9 @@
 /** The scene with its faults and timers, each on the object that it belongs to. */
-import { isPartOf, type ActiveFault, type LinkPlace } from '../../../api';
-import { t } from '../../../i18n';
-import { groupBy, type TimerFacts } from '../../../model';
-import type { NodeModel, SceneModel } from '../swarm/model';
-import type { Tile } from '../swarm/tiles';
+import { isPartOf, type ActiveFault, type LinkPlace } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { groupBy, type TimerFacts } from '../../../model/index.ts';
+import type { NodeModel, SceneModel } from '../swarm/model.ts';
+import type { Tile } from '../swarm/tiles.ts';
 
 export type LinkFault = ActiveFault & { readonly place: LinkPlace };
 

@@ -1,24 +1,24 @@
 /** The laid-out scene as React Flow's nodes. */
-import { useLanguage } from '../../kit/language';
+import { useLanguage } from '../../kit/language.ts';
 import { useViewportStore } from '@xyflow/react';
 import { useMemo, useState } from 'react';
-import { taskSettings, type Setting } from '../../../model/host/settings';
-import { useModel } from '../../state/cluster-store';
-import { useRoom, useScreen } from '../../state/screen-store';
-import { useFaults } from '../faults/use-faults';
-import { useTimers } from '../parts/use-timers';
-import { useShowsLoad } from '../load/use-load';
-import { useFocus } from '../settings/use-focus';
-import { withNodeGoals } from './goals';
-import { interiorOf, planFor, type Plan } from './interior';
-import { arrange, type Contents, type Rect, type Size } from './layout';
-import type { NodeModel, SceneModel } from '../swarm/model';
-import type { BoxNode } from './NodeBox';
-import { contentsOf, hasPorts, placesOf } from './picture';
-import { boxHeight } from './room';
-import { settingLinesOf } from './tile-shape';
-import { outerFaults, withTroubles } from './troubles';
-import { useVolumes } from './use-volumes';
+import { taskSettings, type Setting } from '../../../model/host/settings.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { useRoom, useScreen } from '../../state/screen-store.ts';
+import { useFaults } from '../faults/use-faults.ts';
+import { useTimers } from '../parts/use-timers.ts';
+import { useShowsLoad } from '../load/use-load.ts';
+import { useFocus } from '../settings/use-focus.ts';
+import { withNodeGoals } from './goals.ts';
+import { interiorOf, planFor, type Plan } from './interior.ts';
+import { arrange, type Contents, type Rect, type Size } from './layout.ts';
+import type { NodeModel, SceneModel } from '../swarm/model.ts';
+import type { BoxNode } from './NodeBox.tsx';
+import { contentsOf, hasPorts, placesOf } from './picture.ts';
+import { boxHeight } from './room.ts';
+import { settingLinesOf } from './tile-shape.ts';
+import { outerFaults, withTroubles } from './troubles.ts';
+import { useVolumes } from './use-volumes.ts';
 
 /** The nodes are laid out again whenever the zoom has grown by this factor. */
 const ZOOM_STEP = 1.25;

@@ -1,11 +1,11 @@
 /** The request whose whole route the Overview draws. */
 import { useMemo } from 'react';
-import { useCluster, useModel } from '../../state/cluster-store';
-import { lastChange, useCommands } from '../../state/command-store';
-import { usePage } from '../../state/page-store';
-import { useChosenRequest } from '../request/chosen';
-import { flowsOf } from '../request/flows';
-import { pathOf } from '../request/path';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
+import { lastChange, useCommands } from '../../state/command-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { useChosenRequest } from '../request/chosen.ts';
+import { flowsOf } from '../request/flows.ts';
+import { pathOf } from '../request/path.ts';
 
 /** The followed request, or else that of the last command or of the open web page, whichever is newer. */
 export function useShownRequest() {

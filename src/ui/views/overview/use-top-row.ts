@@ -1,12 +1,12 @@
 /** The row above the nodes, laid out for the page's current state. */
 import { useMemo } from 'react';
-import { useModel } from '../../state/cluster-store';
-import { useOffer, useRoom } from '../../state/screen-store';
-import { useIsAboutLoad } from '../load/use-load';
-import type { SceneModel } from '../swarm/model';
-import type { Rect } from './layout';
-import { hasPorts } from './picture';
-import { arrangeTop, CLIENTS_HEIGHT, type RowContents } from './top-row';
+import { useModel } from '../../state/cluster-store.ts';
+import { useOffer, useRoom } from '../../state/screen-store.ts';
+import { useIsAboutLoad } from '../load/use-load.ts';
+import type { SceneModel } from '../swarm/model.ts';
+import type { Rect } from './layout.ts';
+import { hasPorts } from './picture.ts';
+import { arrangeTop, CLIENTS_HEIGHT, type RowContents } from './top-row.ts';
 
 /** The room for the toolbar in free play, and for "Heal all" in a lab. */
 const TOOLS = 160;

@@ -1,8 +1,8 @@
 /** The number of volumes on each node. Volumes aren't part of a node's reported state, so they are read. */
 import { useCallback } from 'react';
-import { afterFirstPrompt } from '../../state/first-prompt';
-import { readEach, readJson } from '../../state/look';
-import { useReading } from '../../state/use-reading';
+import { afterFirstPrompt } from '../../state/first-prompt.ts';
+import { readEach, readJson } from '../../state/look.ts';
+import { useReading } from '../../state/use-reading.ts';
 
 export type VolumeCount = number | 'unknown';
 

@@ -1,7 +1,7 @@
 /** The ways of requests: from the clients to a node's port, across the routing mesh, and from a port to a task. */
-import { curve, type Route } from '../marks/ways';
-import { centerOf, type Point, type Rect } from './layout';
-import type { Places } from './picture';
+import { curve, type Route } from '../marks/ways.ts';
+import { centerOf, type Point, type Rect } from './layout.ts';
+import type { Places } from './picture.ts';
 
 /** The ways leave the clients' bar across this part of its width. */
 const FAN = 0.4;

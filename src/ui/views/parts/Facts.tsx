@@ -1,11 +1,11 @@
 /** The inspector's building blocks: a list of facts, the command that caused something, and actions. */
-import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
-import { applicable, type Action } from '../../kit/controls/action';
-import { useCommands, commandById } from '../../state/command-store';
-import { select } from '../../state/page-store';
-import { formatClock } from '../../state/virtual-time';
-import { shortLine } from '../../state/words';
+import { rich } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
+import { applicable, type Action } from '../../kit/controls/action.ts';
+import { useCommands, commandById } from '../../state/command-store.ts';
+import { select } from '../../state/page-store.ts';
+import { formatClock } from '../../state/virtual-time.ts';
+import { shortLine } from '../../state/words.ts';
 
 /** An `id` is shown in the code font. */
 export type Fact = readonly [term: string, value: string, kind?: 'id' | 'verbatim'];

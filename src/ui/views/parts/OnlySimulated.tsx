@@ -1,7 +1,7 @@
 /** A note that real engines don't expose some data, with a button that switches to the simulator. */
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n';
-import { changeMode } from '../../state/mode';
+import { t } from '../../../i18n/index.ts';
+import { changeMode } from '../../state/mode.ts';
 
 export function OnlySimulated({ children }: { readonly children: ReactNode }) {
   return (

@@ -1,6 +1,6 @@
 /** The message of a view whose node can't be read, which doesn't mean that the node is empty. */
-import { t } from '../../../i18n';
-import type { NodeFacts } from '../../../model';
+import { t } from '../../../i18n/index.ts';
+import type { NodeFacts } from '../../../model/index.ts';
 
 export function unknownEngineText({ name, unknown }: Pick<NodeFacts, 'name' | 'unknown'>): string {
   if (unknown === 'off')

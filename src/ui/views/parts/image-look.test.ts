@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { imageColor, imageLabel } from './image-look';
+import { imageColor, imageLabel } from './image-look.ts';
 
 test.each([
   ['redis:latest@sha256:0a', 'redis'],

@@ -1,5 +1,5 @@
 /** The label and the color of an image version, which are the same in every view and across rewinds. */
-import { familiarImage, withoutDigest } from '../../../api';
+import { familiarImage, withoutDigest } from '../../../api/index.ts';
 
 /** Each `--service-N` color's family. Colors of one family are easy to confuse. */
 const FAMILIES = ['blue', 'pink', 'green', 'tan', 'blue', 'pink', 'green', 'blue'];

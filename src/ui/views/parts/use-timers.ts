@@ -1,8 +1,8 @@
 /** The timers that the page may show now. Every drawing gets its timers through this file. */
 import { useShallow } from 'zustand/react/shallow';
-import { NO_TIMERS, timersOn, type TimerFacts } from '../../../model';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useModel } from '../../state/cluster-store';
+import { NO_TIMERS, timersOn, type TimerFacts } from '../../../model/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useModel } from '../../state/cluster-store.ts';
 
 /** False while a timer would give away a prediction, or a fault that the lab hides. */
 export const useShowsTimers = (): boolean => useHelp('timers');

@@ -2,13 +2,13 @@
  * A container's processes as the host sees them and as they see themselves. Namespaces form the wall between
  * the two sides, and a namespace that is shared with the host is a gap in that wall.
  */
-import { inContext, t } from '../../../i18n';
-import type { NamespaceName, XrayProcess } from '../../../api';
-import { codeWidth, fitText, shortenByWords, textWidth } from '../../kit/measure-text';
-import { shortName } from '../layers/short-names';
-import { useSize } from '../../kit/use-size';
-import { showTab, type ProcessesTab } from './chosen';
-import { inTreeOrder, type Boundary } from './model';
+import { inContext, t } from '../../../i18n/index.ts';
+import type { NamespaceName, XrayProcess } from '../../../api/index.ts';
+import { codeWidth, fitText, shortenByWords, textWidth } from '../../kit/measure-text.ts';
+import { shortName } from '../layers/short-names.ts';
+import { useSize } from '../../kit/use-size.ts';
+import { showTab, type ProcessesTab } from './chosen.ts';
+import { inTreeOrder, type Boundary } from './model.ts';
 
 interface Props {
   readonly node: string;

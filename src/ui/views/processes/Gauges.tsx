@@ -1,6 +1,6 @@
 /** The container's cgroup: its use of memory, CPU and PIDs against its limits. */
-import { t } from '../../../i18n';
-import type { Gauge } from './model';
+import { t } from '../../../i18n/index.ts';
+import type { Gauge } from './model.ts';
 
 export function Gauges({ gauges }: { readonly gauges: readonly Gauge[] }) {
   return (

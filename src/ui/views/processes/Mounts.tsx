@@ -1,7 +1,7 @@
 /** A container's mounts: the union filesystem at /, and the mounts that cover parts of it. */
-import { localized, t } from '../../../i18n';
-import type { ContainerXray, XrayMount } from '../../../api';
-import type { ContainerRecord } from './use-container';
+import { localized, t } from '../../../i18n/index.ts';
+import type { ContainerXray, XrayMount } from '../../../api/index.ts';
+import type { ContainerRecord } from './use-container.ts';
 
 interface Props {
   readonly xray: ContainerXray;

@@ -1,8 +1,8 @@
 /** The table of a container's namespaces, next to those of its host. */
-import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
-import type { ContainerXray, NamespaceName } from '../../../api';
-import type { Boundary } from './model';
+import { rich } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
+import type { ContainerXray, NamespaceName } from '../../../api/index.ts';
+import type { Boundary } from './model.ts';
 
 interface Props {
   readonly node: string;

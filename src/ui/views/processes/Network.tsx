@@ -1,7 +1,7 @@
 /** A container's path to the network: its interface, the veth pair, the bridge and the host. */
-import { t } from '../../../i18n';
-import type { ContainerXray, PortSummary, XrayInterface } from '../../../api';
-import { portTexts, type ContainerRecord } from './use-container';
+import { t } from '../../../i18n/index.ts';
+import type { ContainerXray, PortSummary, XrayInterface } from '../../../api/index.ts';
+import { portTexts, type ContainerRecord } from './use-container.ts';
 
 interface Props {
   readonly node: string;

@@ -1,8 +1,8 @@
 /** A container's process tree, with each process's PID inside and outside. */
-import { inContext, localized, t } from '../../../i18n';
-import type { ContainerXray } from '../../../api';
-import { bytesSize } from '../../../lib/go-compat';
-import { inTreeOrder } from './model';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import type { ContainerXray } from '../../../api/index.ts';
+import { bytesSize } from '../../../lib/go-compat/index.ts';
+import { inTreeOrder } from './model.ts';
 
 interface Props {
   readonly node: string;

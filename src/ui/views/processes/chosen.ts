@@ -1,6 +1,6 @@
 /** Selection state of the Processes view. Other views use it to open a container. */
 import { create } from 'zustand';
-import { setView } from '../../state/page-store';
+import { setView } from '../../state/page-store.ts';
 
 export type ProcessesTab = 'diagram' | 'tree' | 'namespaces' | 'network' | 'mounts';
 

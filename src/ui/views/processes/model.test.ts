@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ContainerXray, NamespaceIds } from '../../../api';
-import { boundariesOf, gaugesOf, withSample } from './model';
+import type { ContainerXray, NamespaceIds } from '../../../api/index.ts';
+import { boundariesOf, gaugesOf, withSample } from './model.ts';
 
 const host = { mnt: 1, pid: 2, net: 3, uts: 4, ipc: 5, user: 6, cgroup: 7 };
 

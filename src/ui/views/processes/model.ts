@@ -1,9 +1,14 @@
 /** The facts that the Processes view draws: the process tree, namespace boundaries and cgroup gauges. */
-import { form, formatList, formatNumber, inContext, plural, t } from '../../../i18n';
-import type { ContainerSummary, ContainerXray, NamespaceName, XrayProcess } from '../../../api';
-import { bytesSize } from '../../../lib/go-compat';
-import { containerName } from '../../../model';
-import type { ContainerRecord } from './use-container';
+import { form, formatList, formatNumber, inContext, plural, t } from '../../../i18n/index.ts';
+import type {
+  ContainerSummary,
+  ContainerXray,
+  NamespaceName,
+  XrayProcess,
+} from '../../../api/index.ts';
+import { bytesSize } from '../../../lib/go-compat/index.ts';
+import { containerName } from '../../../model/index.ts';
+import type { ContainerRecord } from './use-container.ts';
 
 interface TreeEntry {
   readonly process: XrayProcess;

@@ -1,9 +1,14 @@
 /** Polling of one container's inspect data and kernel state. */
 import { useCallback } from 'react';
-import type { ContainerSummary, ContainerXray, MountPoint, PortSummary } from '../../../api';
-import { readJson } from '../../state/look';
-import { useReading } from '../../state/use-reading';
-import { withSample, type Sample } from './model';
+import type {
+  ContainerSummary,
+  ContainerXray,
+  MountPoint,
+  PortSummary,
+} from '../../../api/index.ts';
+import { readJson } from '../../state/look.ts';
+import { useReading } from '../../state/use-reading.ts';
+import { withSample, type Sample } from './model.ts';
 
 /** The fields used from `GET /containers/X/json`. */
 export interface ContainerRecord {

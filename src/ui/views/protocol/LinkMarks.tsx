@@ -1,11 +1,11 @@
 /** The marks of faulty links on a live board: on the line of a single link, and otherwise beside the caption. */
 import { useMemo } from 'react';
-import type { ActiveFault } from '../../../api';
-import type { Board, BoardMark, BoardNode, BoardSide } from '../board/board';
-import { FaultMark } from '../faults/FaultMark';
-import { useFaults } from '../faults/use-faults';
-import { faultText, placedFaultText } from '../words/fault-words';
-import { markedFaults } from './link-faults';
+import type { ActiveFault } from '../../../api/index.ts';
+import type { Board, BoardMark, BoardNode, BoardSide } from '../board/board.ts';
+import { FaultMark } from '../faults/FaultMark.tsx';
+import { useFaults } from '../faults/use-faults.ts';
+import { faultText, placedFaultText } from '../words/fault-words.ts';
+import { markedFaults } from './link-faults.ts';
 
 /** The marks beside the caption that have words. The caption needs the rest of the room. */
 const MAX_WORDED = 2;

@@ -1,15 +1,15 @@
 /** The surroundings of a live board: the nodes' context menu, and the buttons beside its caption. */
 import { Info, X } from 'lucide-react';
 import type { MouseEvent, ReactNode } from 'react';
-import type { Protocol } from '../../../api';
-import { t } from '../../../i18n';
-import { nodeNamed } from '../../../model';
-import { canMove } from '../../lab-state/swarm-moves';
-import { currentModel } from '../../state/cluster-store';
-import { select } from '../../state/page-store';
-import { stepToMessage } from '../../state/stepping';
-import { openMenu } from '../menu/menu-store';
-import { VIEWS } from '../navigation/table';
+import type { Protocol } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { nodeNamed } from '../../../model/index.ts';
+import { canMove } from '../../lab-state/swarm-moves.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { select } from '../../state/page-store.ts';
+import { stepToMessage } from '../../state/stepping.ts';
+import { openMenu } from '../menu/menu-store.ts';
+import { VIEWS } from '../navigation/table.ts';
 import './protocol.css';
 
 function openNodeMenu(event: MouseEvent): void {

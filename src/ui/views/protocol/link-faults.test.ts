@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { modelOf } from '../../../model';
-import { faultText } from '../words/fault-words';
-import { faultyLinks, markedFaults } from './link-faults';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { modelOf } from '../../../model/index.ts';
+import { faultText } from '../words/fault-words.ts';
+import { faultyLinks, markedFaults } from './link-faults.ts';
 
 /** The lines and marks of a board that has all but the last of four nodes. */
 function boardAfter(line: string) {

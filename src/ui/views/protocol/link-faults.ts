@@ -1,7 +1,7 @@
 /** The faulty links between the nodes of a live board, and the faults that get a mark. */
-import type { ActiveFault } from '../../../api';
-import { faultsOnLink, reaches, type NetworkFacts } from '../../../model';
-import type { BoardLink, BoardSide } from '../board/board';
+import type { ActiveFault } from '../../../api/index.ts';
+import { faultsOnLink, reaches, type NetworkFacts } from '../../../model/index.ts';
+import type { BoardLink, BoardSide } from '../board/board.ts';
 
 /** More lines than this would hide the messages. A fault of so many links has its mark beside the caption. */
 const MAX_LINES = 24;

@@ -1,18 +1,18 @@
 /** The parts of a board that both protocols take from the page's cluster: messages and menus. */
-import { t } from '../../../i18n';
-import type { Protocol } from '../../../api';
-import type { Flight } from '../../../host';
-import { nodeNamed } from '../../../model';
-import { messageWords } from '../../../model/messages/words';
-import { applicable, type Action } from '../../kit/controls/action';
-import { canMove, delayMessage, dropMessage } from '../../lab-state/swarm-moves';
-import { currentModel, looksPaused, useCluster } from '../../state/cluster-store';
-import { select } from '../../state/page-store';
-import type { BoardMessage } from '../board/board';
-import { flightName } from '../words/flight-words';
-import { nodeActions } from '../menu/actions';
-import { repairsOn } from '../menu/repair';
-import { isInFlight, whilePaused, whileRunning } from './shown-flights';
+import { t } from '../../../i18n/index.ts';
+import type { Protocol } from '../../../api/index.ts';
+import type { Flight } from '../../../host/index.ts';
+import { nodeNamed } from '../../../model/index.ts';
+import { messageWords } from '../../../model/messages/words.ts';
+import { applicable, type Action } from '../../kit/controls/action.ts';
+import { canMove, delayMessage, dropMessage } from '../../lab-state/swarm-moves.ts';
+import { currentModel, looksPaused, useCluster } from '../../state/cluster-store.ts';
+import { select } from '../../state/page-store.ts';
+import type { BoardMessage } from '../board/board.ts';
+import { flightName } from '../words/flight-words.ts';
+import { nodeActions } from '../menu/actions.ts';
+import { repairsOn } from '../menu/repair.ts';
+import { isInFlight, whilePaused, whileRunning } from './shown-flights.ts';
 
 /** Rumors are retransmitted so often that their labels would hide the probes. */
 const ROUTINE = ['heartbeat', 'heartbeat-answer', 'ping', 'ack', 'rumor', 'push-pull'];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Flight } from '../../../host';
-import { whilePaused, whileRunning, type Shown } from './shown-flights';
+import type { Flight } from '../../../host/index.ts';
+import { whilePaused, whileRunning, type Shown } from './shown-flights.ts';
 
 const PROBE = ['a b ping for', 'b c ping', 'c b ack', 'b a ack for'].map((hop, id): Flight => {
   const ends = { from: hop[0]!, to: hop[2]!, sentAt: 200 * id, arrivesAt: 200 * (id + 1) };

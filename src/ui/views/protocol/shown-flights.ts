@@ -2,7 +2,7 @@
  * The messages that a board shows at a virtual time. A message crosses a LAN in under a millisecond, so while
  * time runs, the drawing stretches each trip, and holds a reply back until its request has arrived.
  */
-import type { Flight } from '../../../host';
+import type { Flight } from '../../../host/index.ts';
 
 export interface Shown {
   readonly flight: Flight;

@@ -1,8 +1,8 @@
 /** Recent elections, votes and changes of leader, newest first. */
-import { t } from '../../../i18n';
-import { statementText } from '../../../model/story';
-import { useCluster } from '../../state/cluster-store';
-import { formatClock } from '../../state/virtual-time';
+import { t } from '../../../i18n/index.ts';
+import { statementText } from '../../../model/story/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { formatClock } from '../../state/virtual-time.ts';
 
 const SHOWN = 40;
 const KINDS = ['campaigns', 'votes', 'wins', 'steps-down', 'down', 'back'];

@@ -1,10 +1,10 @@
 /** The inspector's details of Raft: its safety properties, and the recent elections. */
-import { t } from '../../../i18n';
-import { rich } from '../../kit/language';
-import { currentMode, host } from '../../state/cluster';
-import { OnlySimulated } from '../parts/OnlySimulated';
-import { Events } from './Events';
-import { Safety } from './Safety';
+import { t } from '../../../i18n/index.ts';
+import { rich } from '../../kit/language.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { OnlySimulated } from '../parts/OnlySimulated.tsx';
+import { Events } from './Events.tsx';
+import { Safety } from './Safety.tsx';
 import './raft.css';
 
 export function RaftDetails() {

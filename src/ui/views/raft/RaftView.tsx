@@ -1,15 +1,15 @@
 /** The Raft view: the page's managers on the Raft board. */
 import { useMemo } from 'react';
-import { rich } from '../../kit/language';
-import { useModel, useCluster, useNodeNames } from '../../state/cluster-store';
-import { useIsLate } from '../../state/pace';
-import { RaftBoard } from '../board/RaftBoard';
-import { useFaults } from '../faults/use-faults';
-import { useLinkMarks } from '../protocol/LinkMarks';
-import { useMessages } from '../protocol/live-board';
-import { ProtocolTools, ProtocolView } from '../protocol/ProtocolView';
-import { partitionsOf, summarize } from './model';
-import { boardOf } from './raft-board';
+import { rich } from '../../kit/language.ts';
+import { useModel, useCluster, useNodeNames } from '../../state/cluster-store.ts';
+import { useIsLate } from '../../state/pace.ts';
+import { RaftBoard } from '../board/RaftBoard.tsx';
+import { useFaults } from '../faults/use-faults.ts';
+import { useLinkMarks } from '../protocol/LinkMarks.tsx';
+import { useMessages } from '../protocol/live-board.ts';
+import { ProtocolTools, ProtocolView } from '../protocol/ProtocolView.tsx';
+import { partitionsOf, summarize } from './model.ts';
+import { boardOf } from './raft-board.ts';
 
 /** Undefined without a swarm. */
 export function useRaftBoard() {

@@ -1,9 +1,9 @@
 /** An indicator for each of Raft's safety properties. A property holds until a violation is observed. */
 import { Check, X } from 'lucide-react';
-import { localized, t, translated } from '../../../i18n';
-import { currentMode } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import type { PropertyName } from '../../state/safety';
+import { localized, t, translated } from '../../../i18n/index.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import type { PropertyName } from '../../state/safety.ts';
 
 type Shown = Exclude<PropertyName, 'vote kept'>;
 

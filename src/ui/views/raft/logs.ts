@@ -1,6 +1,6 @@
 /** Comparison of the managers' logs. */
-import type { RaftLogEntry, RaftScreen } from '../../../api';
-import type { BoardEntry } from '../board/board';
+import type { RaftLogEntry, RaftScreen } from '../../../api/index.ts';
+import type { BoardEntry } from '../board/board.ts';
 
 function entryAt({ log }: RaftScreen, index: number): RaftLogEntry | undefined {
   return log[index - (log[0]?.index ?? 0)];

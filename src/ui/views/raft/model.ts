@@ -1,13 +1,13 @@
 /** The managers as the Raft view draws them: grouped by partition, each group with its quorum. */
-import { form, formatList, plural, t } from '../../../i18n';
-import type { RaftMember } from '../../../api';
+import { form, formatList, plural, t } from '../../../i18n/index.ts';
+import type { RaftMember } from '../../../api/index.ts';
 import {
   majorityOf,
   memberEntry,
   type ClusterModel,
   type ManagerFacts,
   type Side,
-} from '../../../model';
+} from '../../../model/index.ts';
 
 export type Member = ManagerFacts;
 

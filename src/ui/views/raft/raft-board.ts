@@ -1,6 +1,6 @@
 /** The managers of a live swarm, as the Raft board's nodes, sides and links. */
-import { inContext, localized, t } from '../../../i18n';
-import type { RaftMember } from '../../../api';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import type { RaftMember } from '../../../api/index.ts';
 import {
   areLinked,
   entryChange,
@@ -9,21 +9,21 @@ import {
   isRunningManager,
   majorityOf,
   type ClusterModel,
-} from '../../../model';
+} from '../../../model/index.ts';
 import {
   canMove,
   fireElectionTimer,
   fireHeartbeatTimer,
   sendWrite,
-} from '../../lab-state/swarm-moves';
-import { host } from '../../state/cluster';
-import { commandById, useCommands } from '../../state/command-store';
-import { select } from '../../state/page-store';
-import type { BoardEntry, BoardLink, BoardSide, RaftNode } from '../board/board';
-import { faultyLinks } from '../protocol/link-faults';
-import { menuOf } from '../protocol/live-board';
-import { divergesAt, stateOf } from './logs';
-import type { Member, Partition } from './model';
+} from '../../lab-state/swarm-moves.ts';
+import { host } from '../../state/cluster.ts';
+import { commandById, useCommands } from '../../state/command-store.ts';
+import { select } from '../../state/page-store.ts';
+import type { BoardEntry, BoardLink, BoardSide, RaftNode } from '../board/board.ts';
+import { faultyLinks } from '../protocol/link-faults.ts';
+import { menuOf } from '../protocol/live-board.ts';
+import { divergesAt, stateOf } from './logs.ts';
+import type { Member, Partition } from './model.ts';
 
 export function boardOf(
   partitions: readonly Partition[],

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeScreen, RaftLogEntry, RaftScreen } from '../../../api';
-import type { LinkState, NodeState } from '../../../host';
-import { modelOf } from '../../../model';
-import { divergesAt } from './logs';
-import { partitionsOf, summarize } from './model';
+import type { NodeScreen, RaftLogEntry, RaftScreen } from '../../../api/index.ts';
+import type { LinkState, NodeState } from '../../../host/index.ts';
+import { modelOf } from '../../../model/index.ts';
+import { divergesAt } from './logs.ts';
+import { partitionsOf, summarize } from './model.ts';
 
 const entry = (summary: string, index = 1, term = 1): RaftLogEntry => ({
   index,

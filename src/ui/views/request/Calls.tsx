@@ -1,7 +1,7 @@
 /** The rows of a waterfall: a bar for each call, which opens its hops. */
 import { useMemo, useState, type CSSProperties } from 'react';
-import { form, plural, t } from '../../../i18n';
-import type { CallRow, NestedRow, Waterfall } from '../../../model/waterfall';
+import { form, plural, t } from '../../../i18n/index.ts';
+import type { CallRow, NestedRow, Waterfall } from '../../../model/waterfall/index.ts';
 import {
   calleeOf,
   callerOf,
@@ -10,10 +10,10 @@ import {
   placeOf,
   resultOfCall,
   statusOfCall,
-} from './call-words';
-import { useShownPath, type ChosenRequest } from './chosen';
-import type { Way } from './follower';
-import { Hops } from './Hops';
+} from './call-words.ts';
+import { useShownPath, type ChosenRequest } from './chosen.ts';
+import type { Way } from './follower.ts';
+import { Hops } from './Hops.tsx';
 
 const MAX_ROWS = 60;
 /** The scale ends this far beyond the request, so that a call that outlasts it shows as such. */

@@ -1,9 +1,9 @@
 /** The waterfall below another view's drawing. It opens when a request is followed. */
 import { X } from 'lucide-react';
-import { t } from '../../../i18n';
-import { closeWaterfall, usePlaceForWaterfall } from '../../state/request-store';
-import { useNeededHeight } from '../../state/room-store';
-import { RequestPanel } from './RequestPanel';
+import { t } from '../../../i18n/index.ts';
+import { closeWaterfall, usePlaceForWaterfall } from '../../state/request-store.ts';
+import { useNeededHeight } from '../../state/room-store.ts';
+import { RequestPanel } from './RequestPanel.tsx';
 
 /** A drawing, and the waterfall's height in request.css. */
 const NEEDED_PX = 240 + 170;

@@ -1,13 +1,13 @@
 /** The hops of one connection, grouped by node. */
 import { useEffect, useRef, useState } from 'react';
-import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
-import { currentMode } from '../../state/cluster';
-import { commandById, useCommands } from '../../state/command-store';
-import { hopText } from '../../state/hop-words';
-import { formatTime } from './flows';
-import type { Way } from './follower';
-import { STEPS, hopValue } from './words';
+import { rich } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
+import { currentMode } from '../../state/cluster.ts';
+import { commandById, useCommands } from '../../state/command-store.ts';
+import { hopText } from '../../state/hop-words.ts';
+import { formatTime } from './flows.ts';
+import type { Way } from './follower.ts';
+import { STEPS, hopValue } from './words.ts';
 
 export function Hops({ path, lookup }: Way) {
   const command = useCommands((s) => commandById(s.commands, path.cause));

@@ -1,23 +1,23 @@
 /** The waterfall of one request, with the list of recent requests. Without records of calls, it shows hops. */
 import { ChevronDown } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
-import { CLIENT_FLOWS, flowOfCall } from '../../../api';
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { faultsAt, type Subject } from '../../../model';
-import type { CallRow, Waterfall } from '../../../model/waterfall';
-import { MenuButton, type MenuItem } from '../../kit/controls/Menu';
-import { rich } from '../../kit/language';
-import { currentMode, host } from '../../state/cluster';
-import { useCluster, useModel } from '../../state/cluster-store';
-import { followRequest, useFollow } from '../../state/request-store';
-import { useIsCalm, useOffers, useScreen } from '../../state/screen-store';
-import { seekTo } from '../../state/seek';
-import { useCallRecords } from '../../state/use-call-records';
-import { useTopic } from '../../state/use-topic';
-import { formatClock } from '../../state/virtual-time';
-import { OnlySimulated } from '../parts/OnlySimulated';
-import { WhyButton } from '../why/WhyButton';
+import { CLIENT_FLOWS, flowOfCall } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { faultsAt, type Subject } from '../../../model/index.ts';
+import type { CallRow, Waterfall } from '../../../model/waterfall/index.ts';
+import { MenuButton, type MenuItem } from '../../kit/controls/Menu.tsx';
+import { rich } from '../../kit/language.ts';
+import { currentMode, host } from '../../state/cluster.ts';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
+import { followRequest, useFollow } from '../../state/request-store.ts';
+import { useIsCalm, useOffers, useScreen } from '../../state/screen-store.ts';
+import { seekTo } from '../../state/seek.ts';
+import { useCallRecords } from '../../state/use-call-records.ts';
+import { useTopic } from '../../state/use-topic.ts';
+import { formatClock } from '../../state/virtual-time.ts';
+import { OnlySimulated } from '../parts/OnlySimulated.tsx';
+import { WhyButton } from '../why/WhyButton.tsx';
 import {
   callerOf,
   failureOf,
@@ -25,14 +25,14 @@ import {
   resultOfCall,
   sentenceOf,
   statusOfCall,
-} from './call-words';
-import { Calls } from './Calls';
-import { useShownPath, type ChosenRequest } from './chosen';
-import { targetOf } from './flows';
-import { Follower, type Followed, type Listed } from './follower';
-import { Hops } from './Hops';
-import { SendOne } from './SendOne';
-import { resultOf, statusOf, verdictOf, type Status } from './words';
+} from './call-words.ts';
+import { Calls } from './Calls.tsx';
+import { useShownPath, type ChosenRequest } from './chosen.ts';
+import { targetOf } from './flows.ts';
+import { Follower, type Followed, type Listed } from './follower.ts';
+import { Hops } from './Hops.tsx';
+import { SendOne } from './SendOne.tsx';
+import { resultOf, statusOf, verdictOf, type Status } from './words.ts';
 import './request.css';
 
 /** `children` take the place of the button that sends a request, where the view has its own. */

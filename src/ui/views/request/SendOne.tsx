@@ -1,13 +1,13 @@
 /** The button that sends one request to a published port, and follows it. */
 import { ChevronDown } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
-import { t } from '../../../i18n';
-import { isRunningNode, openPorts, type ClusterModel } from '../../../model';
-import { MenuButton } from '../../kit/controls/Menu';
-import { currentMode, host } from '../../state/cluster';
-import { currentModel, useIsLarge, useModel } from '../../state/cluster-store';
-import { followRequest, trafficPath } from '../../state/request-store';
-import { chaos } from '../../state/session';
+import { t } from '../../../i18n/index.ts';
+import { isRunningNode, openPorts, type ClusterModel } from '../../../model/index.ts';
+import { MenuButton } from '../../kit/controls/Menu.tsx';
+import { currentMode, host } from '../../state/cluster.ts';
+import { currentModel, useIsLarge, useModel } from '../../state/cluster-store.ts';
+import { followRequest, trafficPath } from '../../state/request-store.ts';
+import { chaos } from '../../state/session.ts';
 
 /** Under traffic, the request is one like the others. */
 function portsOf({ nodes, requests }: ClusterModel): number[] {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { InlineCluster } from '../../../host/inline';
-import { commandFacts, modelOf } from '../../../model';
-import { requestOf } from '../../../model/host';
-import { beatsOf, statementText } from '../../../model/story';
-import { flowsOf, outcomeText } from './flows';
-import { pathOf } from './path';
-import { resultOf } from './words';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { commandFacts, modelOf } from '../../../model/index.ts';
+import { requestOf } from '../../../model/host/index.ts';
+import { beatsOf, statementText } from '../../../model/story/index.ts';
+import { flowsOf, outcomeText } from './flows.ts';
+import { pathOf } from './path.ts';
+import { resultOf } from './words.ts';
 
 test.each([
   ['node1', 'localhost', 'reset', 56],

@@ -1,11 +1,11 @@
 /** The text of a waterfall: each call's result, and where the request's time went. */
-import { isFailedCall, type RequestOutcome } from '../../../api';
-import { english, t, translated } from '../../../i18n';
-import type { Faults } from '../../../model';
-import type { CallRow, Waterfall } from '../../../model/waterfall';
-import type { ChosenRequest } from './chosen';
-import { formatTime } from './flows';
-import { capitalize, verdictOf, type Status } from './words';
+import { isFailedCall, type RequestOutcome } from '../../../api/index.ts';
+import { english, t, translated } from '../../../i18n/index.ts';
+import type { Faults } from '../../../model/index.ts';
+import type { CallRow, Waterfall } from '../../../model/waterfall/index.ts';
+import type { ChosenRequest } from './chosen.ts';
+import { formatTime } from './flows.ts';
+import { capitalize, verdictOf, type Status } from './words.ts';
 
 /** In English, because the picture's labels are translated when they are drawn. */
 const FAILURES: Readonly<Record<RequestOutcome, string>> = {

@@ -1,7 +1,7 @@
 /** The connection that is chosen in the waterfall. The Overview's scenes highlight its path. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import type { Flow } from './flows';
+import type { Flow } from './flows.ts';
 
 /** A container on a request's path. */
 export interface PathContainer {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { HopStep } from '../../../api';
-import type { NodeFacts } from '../../../model';
-import { flowsOf, formatTime, lostOnTheWayTo, targetOf } from './flows';
-import { pathOf } from './path';
-import { verdictOf } from './words';
+import type { HopStep } from '../../../api/index.ts';
+import type { NodeFacts } from '../../../model/index.ts';
+import { flowsOf, formatTime, lostOnTheWayTo, targetOf } from './flows.ts';
+import { pathOf } from './path.ts';
+import { verdictOf } from './words.ts';
 
 function hop(at: number, node: string, step: HopStep) {
   return { at, node, cause: 7, record: { kind: 'hop', flow: 'node1/1', ...step } as const };

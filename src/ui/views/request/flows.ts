@@ -1,9 +1,9 @@
 /** Hops grouped by the connection (flow) that they belong to, newest first. */
-import { formatNumber, localized, t } from '../../../i18n';
-import { wasReset, type HopRecord } from '../../../api';
-import type { XrayEvent } from '../../../host';
-import { oncePer } from '../../../lib/base';
-import { groupBy } from '../../../model';
+import { formatNumber, localized, t } from '../../../i18n/index.ts';
+import { wasReset, type HopRecord } from '../../../api/index.ts';
+import type { XrayEvent } from '../../../host/index.ts';
+import { oncePer } from '../../../lib/base/index.ts';
+import { groupBy } from '../../../model/index.ts';
 
 export type Hop = HopRecord & { readonly at: number; readonly node: string };
 

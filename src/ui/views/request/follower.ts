@@ -1,13 +1,13 @@
 /** The list of requests, and the one that is followed with the hops of its calls. Both outlast the records. */
-import { flowOfCall } from '../../../api';
-import type { XrayEvent } from '../../../host';
-import { SECOND_US } from '../../../lib/base';
-import type { NodeFacts } from '../../../model';
-import { inOrder, waterfallOf } from '../../../model/waterfall';
-import type { CallRecords, CallRow, Waterfall } from '../../../model/waterfall';
-import type { ChosenRequest } from './chosen';
-import { SHOWN, eventsByFlow, flowAlong, flowOf, flowsOf, type Hop } from './flows';
-import { pathOf } from './path';
+import { flowOfCall } from '../../../api/index.ts';
+import type { XrayEvent } from '../../../host/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { NodeFacts } from '../../../model/index.ts';
+import { inOrder, waterfallOf } from '../../../model/waterfall/index.ts';
+import type { CallRecords, CallRow, Waterfall } from '../../../model/waterfall/index.ts';
+import type { ChosenRequest } from './chosen.ts';
+import { SHOWN, eventsByFlow, flowAlong, flowOf, flowsOf, type Hop } from './flows.ts';
+import { pathOf } from './path.ts';
 
 /** A request with a record, or a connection or lookup of which only the hops are known. */
 export type Listed = { readonly id: string; readonly startedAt: number } & (

@@ -1,9 +1,9 @@
 /** A request's path through the cluster, in terms of the objects that the scenes draw. */
-import { wasReset } from '../../../api';
-import { english } from '../../../i18n';
-import { nodeNamed, containerName, type NodeFacts } from '../../../model';
-import type { ChosenRequest, PathContainer, PathFailure } from './chosen';
-import { dropIndex, lostOnTheWayTo, type Flow, type Hop } from './flows';
+import { wasReset } from '../../../api/index.ts';
+import { english } from '../../../i18n/index.ts';
+import { nodeNamed, containerName, type NodeFacts } from '../../../model/index.ts';
+import type { ChosenRequest, PathContainer, PathFailure } from './chosen.ts';
+import { dropIndex, lostOnTheWayTo, type Flow, type Hop } from './flows.ts';
 
 type Nodes = readonly NodeFacts[];
 

@@ -1,16 +1,16 @@
 /** The waterfall on a simulated swarm, where two proxies stand before a server. */
 import { render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { click, expectText } from '../../../testing/dom';
-import { SECOND_US } from '../../../lib/base';
-import { simulated, startSession } from '../../state/cluster';
-import { currentModel, useCluster } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
-import { followMark, followRequest } from '../../state/request-store';
-import { offerAll } from '../../state/screen-store';
-import { followSeeks, seekTo } from '../../state/seek';
-import { useChosenRequest } from './chosen';
-import { RequestPanel } from './RequestPanel';
+import { click, expectText } from '../../../testing/dom.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { simulated, startSession } from '../../state/cluster.ts';
+import { currentModel, useCluster } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { followMark, followRequest } from '../../state/request-store.ts';
+import { offerAll } from '../../state/screen-store.ts';
+import { followSeeks, seekTo } from '../../state/seek.ts';
+import { useChosenRequest } from './chosen.ts';
+import { RequestPanel } from './RequestPanel.tsx';
 
 const SLOW = { tags: ['slow'] };
 const now = () => useCluster.getState().clock.now;

@@ -1,10 +1,10 @@
 /** The text about a connection: its result, and a label for each hop. */
-import { localized, t, translated } from '../../../i18n';
-import { dropText, wasReset } from '../../../api';
-import type { Faults } from '../../../model';
-import { lookupResult } from '../../state/hop-words';
-import type { ChosenRequest, PathFailure } from './chosen';
-import { targetOf, type Hop } from './flows';
+import { localized, t, translated } from '../../../i18n/index.ts';
+import { dropText, wasReset } from '../../../api/index.ts';
+import type { Faults } from '../../../model/index.ts';
+import { lookupResult } from '../../state/hop-words.ts';
+import type { ChosenRequest, PathFailure } from './chosen.ts';
+import { targetOf, type Hop } from './flows.ts';
 
 export type Status = 'ok' | 'failed' | 'pending';
 

@@ -1,8 +1,8 @@
 /** The reconciliation loop: Swarm compares the desired state with what is running, and acts on the difference. */
 import { RefreshCw } from 'lucide-react';
-import { form, formatNumber, plural, t } from '../../../i18n';
-import type { ServiceModel } from '../swarm/model';
-import { Replicas } from '../swarm/Replicas';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
+import type { ServiceModel } from '../swarm/model.ts';
+import { Replicas } from '../swarm/Replicas.tsx';
 
 export function Loop({ service }: { readonly service: ServiceModel }) {
   const { desired, running, mode, update } = service;

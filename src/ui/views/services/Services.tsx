@@ -1,15 +1,15 @@
 /** The Services panel: each service's desired and running replicas, and why its tasks are pending. */
 import { useEffect, useState, type CSSProperties } from 'react';
-import { t } from '../../../i18n';
-import { useCluster, useModel } from '../../state/cluster-store';
-import { select } from '../../state/page-store';
-import { imageColor } from '../parts/image-look';
-import { highlightService } from '../swarm/highlight';
-import { selectScene, type ServiceModel } from '../swarm/model';
-import { WhyButton } from '../why/WhyButton';
-import { Loop } from './Loop';
+import { t } from '../../../i18n/index.ts';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
+import { select } from '../../state/page-store.ts';
+import { imageColor } from '../parts/image-look.ts';
+import { highlightService } from '../swarm/highlight.ts';
+import { selectScene, type ServiceModel } from '../swarm/model.ts';
+import { WhyButton } from '../why/WhyButton.tsx';
+import { Loop } from './Loop.tsx';
 import './services.css';
-import { WhyPending } from './WhyPending';
+import { WhyPending } from './WhyPending.tsx';
 
 export function Services() {
   const services = useCluster((s) => selectScene(s).services);

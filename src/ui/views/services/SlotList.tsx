@@ -1,12 +1,12 @@
 /** A service's tasks by slot, or by node for a global service, each with its history. */
-import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
-import { groupBy, type ServiceFacts, type TaskFacts } from '../../../model';
-import { useHelp } from '../../lab-state/allowed-help';
-import { select } from '../../state/page-store';
-import { lookOf } from '../swarm/tiles';
+import { rich } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
+import { groupBy, type ServiceFacts, type TaskFacts } from '../../../model/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { select } from '../../state/page-store.ts';
+import { lookOf } from '../swarm/tiles.ts';
 import './services.css';
-import { Track } from './Track';
+import { Track } from './Track.tsx';
 
 const MAX_SLOTS = 100;
 

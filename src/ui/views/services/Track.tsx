@@ -1,6 +1,6 @@
 /** A task's progress through its states, from new to running. */
-import { stateWord } from '../words/terms';
-import { t } from '../../../i18n';
+import { stateWord } from '../words/terms.ts';
+import { t } from '../../../i18n/index.ts';
 const STATES = [
   'new',
   'pending',

@@ -1,12 +1,12 @@
 /** The reason that a task is pending: the scheduler's filters that reject each node. */
 import { useCallback } from 'react';
-import { formatList, inContext, localized, t, translated } from '../../../i18n';
-import type { Objection, FilterName, PlacementXray } from '../../../api';
-import { groupBy } from '../../../model';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useModel } from '../../state/cluster-store';
-import { readJson } from '../../state/look';
-import { useReading } from '../../state/use-reading';
+import { formatList, inContext, localized, t, translated } from '../../../i18n/index.ts';
+import type { Objection, FilterName, PlacementXray } from '../../../api/index.ts';
+import { groupBy } from '../../../model/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { readJson } from '../../state/look.ts';
+import { useReading } from '../../state/use-reading.ts';
 import './services.css';
 
 const MEANINGS: Readonly<Record<FilterName, string>> = localized(() => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pendingBecause } from './pending-words';
+import { pendingBecause } from './pending-words.ts';
 
 test("rewords the scheduler's reasons", () => {
   expect(

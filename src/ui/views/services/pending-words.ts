@@ -1,7 +1,7 @@
 /** The reasons that a task is pending, in plainer words than the scheduler's. */
-import { form, formatNumber, plural, t } from '../../../i18n';
-import { word, type Wording } from '../../../lib/base';
-import { obstaclesIn, type Obstacle } from '../../../model';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
+import { word, type Wording } from '../../../lib/base/index.ts';
+import { obstaclesIn, type Obstacle } from '../../../model/index.ts';
 
 const WORDS: Wording<Obstacle & { readonly constraints: readonly string[] }> = {
   ready: ({ nodes }) =>

@@ -1,7 +1,7 @@
 /** The settings that are the subject, inside a container or task. */
 import { Check, X } from 'lucide-react';
-import type { Setting } from '../../../model/host';
-import { linesOf } from './setting-lines';
+import type { Setting } from '../../../model/host/index.ts';
+import { linesOf } from './setting-lines.ts';
 import './settings.css';
 
 export function SettingLines({ settings }: { readonly settings: readonly Setting[] | undefined }) {

@@ -1,8 +1,8 @@
 /** The words and sizes of the settings on a container or task, one line each. */
-import { form, formatNumber, plural, t } from '../../../i18n';
-import { word, type Wording } from '../../../lib/base';
-import type { Setting } from '../../../model/host';
-import { codeWidth, textWidth } from '../../kit/measure-text';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
+import { word, type Wording } from '../../../lib/base/index.ts';
+import type { Setting } from '../../../model/host/index.ts';
+import { codeWidth, textWidth } from '../../kit/measure-text.ts';
 
 /** Matches settings.css. */
 export const SETTING_HEIGHT = 19;

@@ -1,9 +1,9 @@
 /** The settings that the lab's step and the latest commands are about, if the lab allows drawing them. */
 import { useMemo } from 'react';
-import { focusOf, type Focus } from '../../../model/host/topics';
-import { useHelp } from '../../lab-state/allowed-help';
-import { useCommands } from '../../state/command-store';
-import { useScreen } from '../../state/screen-store';
+import { focusOf, type Focus } from '../../../model/host/topics.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { useScreen } from '../../state/screen-store.ts';
 
 const NO_FOCUS: Focus = { topics: [], names: [] };
 

@@ -1,7 +1,7 @@
 /** A chart of a share that grows over time, with an optional prediction beside it. */
-import { textEms } from '../../kit/measure-text';
-import { formatNumber, t } from '../../../i18n';
-import { useSize } from '../../kit/use-size';
+import { textEms } from '../../kit/measure-text.ts';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { useSize } from '../../kit/use-size.ts';
 import './curve.css';
 
 interface Props {

@@ -2,8 +2,13 @@
  * A log of when nodes became unreachable. It is kept from the start of the page, because the Gossip view may
  * be opened only after a failure.
  */
-import { areLinked, isRunningNode, type NodeFacts, type ClusterModel } from '../../../model';
-import { useCluster } from '../../state/cluster-store';
+import {
+  areLinked,
+  isRunningNode,
+  type NodeFacts,
+  type ClusterModel,
+} from '../../../model/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 /** A node was reachable in the update at `after`, and unreachable in the next one, at `by`. */
 export interface Outage {

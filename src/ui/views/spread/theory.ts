@@ -1,5 +1,5 @@
 /** The predicted spread of a rumor, as a function of time. */
-import { predictSpread } from '../../../sim/experiments';
+import { predictSpread } from '../../../sim/experiments/index.ts';
 
 /** memberlist gossips five times a second. Rumors also ride on a node's one ping and one ack per second. */
 export const ROUNDS_PER_SECOND = 5;

@@ -1,6 +1,6 @@
 /** A service's replicas as a row of squares, and its update in words. */
-import { t } from '../../../i18n';
-import type { ServiceModel } from './model';
+import { t } from '../../../i18n/index.ts';
+import type { ServiceModel } from './model.ts';
 
 interface Props {
   readonly service: Pick<ServiceModel, 'desired' | 'running' | 'current'>;

@@ -1,9 +1,9 @@
 /** The service or task that the scene highlights. */
 import { create } from 'zustand';
-import { useModel } from '../../state/cluster-store';
-import { lastChange, useCommands } from '../../state/command-store';
-import { usePage } from '../../state/page-store';
-import { subjectOf } from './subject';
+import { useModel } from '../../state/cluster-store.ts';
+import { lastChange, useCommands } from '../../state/command-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import { subjectOf } from './subject.ts';
 
 /** The ID of the service that is selected in the Services panel, while that panel is open. */
 export const useChosenService = create<{ readonly service: string | undefined }>(() => ({

@@ -1,6 +1,6 @@
 /** The groups of nodes that are drawn apart: the sides of a partition, and separate swarms. */
-import { groupBy, type ClusterModel } from '../../../model';
-import { swarmNumber } from '../words/node-words';
+import { groupBy, type ClusterModel } from '../../../model/index.ts';
+import { swarmNumber } from '../words/node-words.ts';
 
 export interface IslandModel {
   readonly members: readonly string[];

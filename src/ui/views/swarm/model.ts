@@ -1,25 +1,25 @@
 /** The multi-node scene's objects: the cluster's facts with the words and colors that they are drawn in. */
-import type { ActiveFault } from '../../../api';
-import { language } from '../../../i18n';
-import { roleWord } from '../words/terms';
-import { resourcesOf, serviceWithId } from '../../../model';
+import type { ActiveFault } from '../../../api/index.ts';
+import { language } from '../../../i18n/index.ts';
+import { roleWord } from '../words/terms.ts';
+import { resourcesOf, serviceWithId } from '../../../model/index.ts';
 import type {
   NodeFacts,
   ResourceFacts,
   ServiceFacts,
   TimerFacts,
   UpdateFacts,
-} from '../../../model';
-import type { ClusterState } from '../../state/cluster-store';
+} from '../../../model/index.ts';
+import type { ClusterState } from '../../state/cluster-store.ts';
 import {
   conditionsOf,
   rankOf,
   swarmNumber,
   type Condition,
   type NodeRank,
-} from '../words/node-words';
-import { islandGroups, type IslandModel } from './islands';
-import { containerTile, pastTile, taskTile, type Tile } from './tiles';
+} from '../words/node-words.ts';
+import { islandGroups, type IslandModel } from './islands.ts';
+import { containerTile, pastTile, taskTile, type Tile } from './tiles.ts';
 
 export interface NodeModel {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** The one service or node that a command was about. A command about several, such as a deployment, has none. */
-import type { ClusterModel, CommandFacts } from '../../../model';
+import type { ClusterModel, CommandFacts } from '../../../model/index.ts';
 
 export function subjectOf(
   { writes, docker, apiErrors }: CommandFacts,

@@ -1,7 +1,7 @@
 /** Tiles: the look and the words of the tasks and standalone containers that the scene draws. */
-import { stateWord } from '../words/terms';
-import { workloadNames, type ActiveFault, type WorkloadNames } from '../../../api';
-import { t } from '../../../i18n';
+import { stateWord } from '../words/terms.ts';
+import { workloadNames, type ActiveFault, type WorkloadNames } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
 import type {
   ContainerFacts,
   NodeFacts,
@@ -9,9 +9,9 @@ import type {
   Subject,
   TaskFacts,
   TimerFacts,
-} from '../../../model';
-import type { Setting } from '../../../model/host';
-import type { Selection } from '../../state/page-store';
+} from '../../../model/index.ts';
+import type { Setting } from '../../../model/host/index.ts';
+import type { Selection } from '../../state/page-store.ts';
 
 /** The color and shape of a status dot. */
 type Disc = 'running' | 'pending' | 'failed' | 'stopped';

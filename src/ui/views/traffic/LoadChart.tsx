@@ -1,14 +1,14 @@
 /** The chart of a step about load: the time to answer over the last minute, up to the clients' timeout. */
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { answerTimesOf, type AnswerTimes } from '../../../model/cluster/answer-times';
-import { useModel } from '../../state/cluster-store';
-import { useCountedFrom, useScreen } from '../../state/screen-store';
-import { percentOf } from '../../state/time-range';
-import { formatTime } from '../../state/virtual-time';
-import { latestTime, secondsText } from '../load/load-words';
-import { timePaths } from '../load/shapes';
-import { ScalingChart } from './ScalingChart';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { answerTimesOf, type AnswerTimes } from '../../../model/cluster/answer-times.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { useCountedFrom, useScreen } from '../../state/screen-store.ts';
+import { percentOf } from '../../state/time-range.ts';
+import { formatTime } from '../../state/virtual-time.ts';
+import { latestTime, secondsText } from '../load/load-words.ts';
+import { timePaths } from '../load/shapes.ts';
+import { ScalingChart } from './ScalingChart.tsx';
 import './load-chart.css';
 
 const SPAN_SECONDS = 60;

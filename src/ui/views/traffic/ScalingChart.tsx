@@ -1,10 +1,10 @@
 /** The chart of a step about scaling: the answered and failed requests of each second, and the replicas. */
-import { sumOfCounts, type RequestSecond } from '../../../api';
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { useModel } from '../../state/cluster-store';
-import { formatTime } from '../../state/virtual-time';
-import { replicaHistory } from './replica-history';
+import { sumOfCounts, type RequestSecond } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { formatTime } from '../../state/virtual-time.ts';
+import { replicaHistory } from './replica-history.ts';
 import './load-chart.css';
 
 const SPAN_SECONDS = 110;

@@ -1,15 +1,15 @@
 /** The part of the request strip for when load is the subject: the time to answer, and retries. */
-import type { RequestReport } from '../../../api';
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { answerTimesOf } from '../../../model/cluster/answer-times';
-import { useModel } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
-import type { TimeRange } from '../../state/time-range';
-import { RateSlider } from '../load/Clients';
-import { latestTime, secondsText } from '../load/load-words';
-import { timePaths } from '../load/shapes';
-import { useHasChart } from '../load/use-load';
+import type { RequestReport } from '../../../api/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { answerTimesOf } from '../../../model/cluster/answer-times.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { usePage } from '../../state/page-store.ts';
+import type { TimeRange } from '../../state/time-range.ts';
+import { RateSlider } from '../load/Clients.tsx';
+import { latestTime, secondsText } from '../load/load-words.ts';
+import { timePaths } from '../load/shapes.ts';
+import { useHasChart } from '../load/use-load.ts';
 
 interface Props {
   readonly report: RequestReport;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { countedSince, legendOf } from './bars';
+import { countedSince, legendOf } from './bars.ts';
 
 test('lists the two images that answered last', () => {
   const seconds = 'abcda'

@@ -1,6 +1,6 @@
 /** The legend of the request strip. */
-import { sumOfCounts, type RequestReport, type RequestSecond } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
+import { sumOfCounts, type RequestReport, type RequestSecond } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
 
 const MAX_IMAGES = 2;
 

@@ -1,7 +1,7 @@
 /** Marks on the request strip for a failed update, which may have cost no request. */
-import { t } from '../../../i18n';
-import type { ClusterState } from '../../state/cluster-store';
-import { isAborted } from '../swarm/model';
+import { t } from '../../../i18n/index.ts';
+import type { ClusterState } from '../../state/cluster-store.ts';
+import { isAborted } from '../swarm/model.ts';
 
 export interface UpdateMark {
   /** The second in which the update's first task failed. */

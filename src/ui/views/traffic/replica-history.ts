@@ -1,6 +1,6 @@
 /** The number of a service's running replicas, second by second. The cluster keeps no such history. */
-import { SECOND_US } from '../../../lib/base';
-import { useCluster } from '../../state/cluster-store';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 export interface ReplicaCount {
   readonly second: number;

@@ -1,8 +1,8 @@
 /** One side of an experiment on builds: the latest build's instructions, each cached or with its duration. */
-import { formatNumber, localized, t } from '../../../i18n';
-import type { XrayEvent } from '../../../host';
-import { SECOND_US } from '../../../lib/base';
-import { buildsOf, stepState } from '../../../model/host';
+import { formatNumber, localized, t } from '../../../i18n/index.ts';
+import type { XrayEvent } from '../../../host/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { buildsOf, stepState } from '../../../model/host/index.ts';
 
 const STATES = localized(() => ({
   hit: t`cached`,

@@ -1,7 +1,7 @@
 /** The first screen of a what-if on the user's own cluster: one change, and one fault. */
-import { t } from '../../../i18n';
-import type { Choices } from '../../../labs/texts';
-import { changeLabel, faultLabel } from './choice-words';
+import { t } from '../../../i18n/index.ts';
+import type { Choices } from '../../../labs/texts.ts';
+import { changeLabel, faultLabel } from './choice-words.ts';
 
 export type Picked = Readonly<Record<'change' | 'fault', number>>;
 

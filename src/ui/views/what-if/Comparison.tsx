@@ -1,19 +1,19 @@
 /** Both sides of a what-if under one clock, with the parameter to drag. */
-import { demoOrLabText } from '../../../labs';
+import { demoOrLabText } from '../../../labs/index.ts';
 import { Dices } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
-import { t, translated } from '../../../i18n';
-import { FRAME_US } from '../../../host';
-import { playBoth, timelineOf, type WhatIf } from '../../../labs/texts';
-import { Outcome } from './Outcome';
-import { PlaybackControls } from './PlaybackControls';
-import { isShortOfCpu } from '../../../model/scene/fork';
-import { Side } from './Side';
-import type { Source } from './sources';
-import { SEEDS, Spread } from './Spread';
-import { useForks, type Play } from './use-forks';
-import { usePlayback } from './use-playback';
-import { shownText } from './words';
+import { t, translated } from '../../../i18n/index.ts';
+import { FRAME_US } from '../../../host/index.ts';
+import { playBoth, timelineOf, type WhatIf } from '../../../labs/texts.ts';
+import { Outcome } from './Outcome.tsx';
+import { PlaybackControls } from './PlaybackControls.tsx';
+import { isShortOfCpu } from '../../../model/scene/fork.ts';
+import { Side } from './Side.tsx';
+import type { Source } from './sources.ts';
+import { SEEDS, Spread } from './Spread.tsx';
+import { useForks, type Play } from './use-forks.ts';
+import { usePlayback } from './use-playback.ts';
+import { shownText } from './words.ts';
 
 interface Props {
   readonly source: Source;

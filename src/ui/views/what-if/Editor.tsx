@@ -1,7 +1,7 @@
 /** The editor for a what-if's script. */
-import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
-import type { LabProblem } from '../../../labs/texts';
+import { rich } from '../../kit/language.ts';
+import { t } from '../../../i18n/index.ts';
+import type { LabProblem } from '../../../labs/texts.ts';
 
 interface Props {
   readonly text: string;

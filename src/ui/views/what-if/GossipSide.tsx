@@ -1,8 +1,8 @@
 /** The strips of an experiment on gossip: a node's state over time, as gossip and the manager have it. */
-import { stateWord } from '../words/terms';
-import { inContext, localized, t } from '../../../i18n';
-import type { Fork } from '../../../model';
-import { Strips } from './Strips';
+import { stateWord } from '../words/terms.ts';
+import { inContext, localized, t } from '../../../i18n/index.ts';
+import type { Fork } from '../../../model/index.ts';
+import { Strips } from './Strips.tsx';
 
 interface Props {
   readonly beliefs: NonNullable<Fork['beliefs']>;

@@ -1,10 +1,10 @@
 /** The caption of a what-if: what happens to the two sides and, at the end, how each one did and why. */
-import { rich } from '../../kit/language';
-import { formatNumber, t, translated } from '../../../i18n';
-import { damageOf, secondsWithoutLeader, type timelineOf } from '../../../labs/texts';
-import type { Fork } from '../../../model';
-import { shorten } from '../../kit/measure-text';
-import { reasonOf } from './reason';
+import { rich } from '../../kit/language.ts';
+import { formatNumber, t, translated } from '../../../i18n/index.ts';
+import { damageOf, secondsWithoutLeader, type timelineOf } from '../../../labs/texts.ts';
+import type { Fork } from '../../../model/index.ts';
+import { shorten } from '../../kit/measure-text.ts';
+import { reasonOf } from './reason.ts';
 
 interface Props {
   readonly timeline: ReturnType<typeof timelineOf>;

@@ -1,9 +1,9 @@
 /** The play button and the time slider of a what-if. */
 import { Pause, Play } from 'lucide-react';
-import { FRAME_US } from '../../../host';
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import type { usePlayback } from './use-playback';
+import { FRAME_US } from '../../../host/index.ts';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { usePlayback } from './use-playback.ts';
 
 interface Props {
   readonly playback: ReturnType<typeof usePlayback>;

@@ -1,20 +1,20 @@
 /** The what-if that shows the learner's run beside the lab's. */
 import { X } from 'lucide-react';
 import { useCallback } from 'react';
-import { FRAME_US } from '../../../host';
-import { t, translated } from '../../../i18n';
-import { damageOf } from '../../../labs/texts';
-import { SECOND_US } from '../../../lib/base';
-import type { Fork } from '../../../model';
-import { Dialog } from '../../kit/controls/Dialog';
-import { playRuns, secondsToSettle, type Runs } from './play-runs';
-import { PlaybackControls } from './PlaybackControls';
-import { isShortOfCpu } from '../../../model/scene/fork';
-import { reasonOf } from './reason';
-import { Side } from './Side';
-import type { Source } from './sources';
-import { useForks, type Play } from './use-forks';
-import { usePlayback } from './use-playback';
+import { FRAME_US } from '../../../host/index.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { damageOf } from '../../../labs/texts.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { Fork } from '../../../model/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { playRuns, secondsToSettle, type Runs } from './play-runs.ts';
+import { PlaybackControls } from './PlaybackControls.tsx';
+import { isShortOfCpu } from '../../../model/scene/fork.ts';
+import { reasonOf } from './reason.ts';
+import { Side } from './Side.tsx';
+import type { Source } from './sources.ts';
+import { useForks, type Play } from './use-forks.ts';
+import { usePlayback } from './use-playback.ts';
 import './what-if.css';
 
 interface Props {

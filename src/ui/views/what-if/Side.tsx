@@ -1,18 +1,18 @@
 /** One side of a what-if at one instant: its picture, its strip and its totals. */
 import type { ReactNode } from 'react';
-import { formatNumber, t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { FRAME_US } from '../../../host';
-import { secondsWithoutLeader } from '../../../labs/texts';
-import type { Fork, Scene } from '../../../model';
-import { hasContainers } from '../../../model/scene/outage-cause';
-import { MovingScene } from '../diagram/LiveScene';
-import { ScenePicture } from '../diagram/ScenePicture';
-import { stateText } from '../host/host-words';
-import { stateWord } from '../words/terms';
-import { BuildSide } from './BuildSide';
-import { GossipSide } from './GossipSide';
-import { Strips } from './Strips';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { FRAME_US } from '../../../host/index.ts';
+import { secondsWithoutLeader } from '../../../labs/texts.ts';
+import type { Fork, Scene } from '../../../model/index.ts';
+import { hasContainers } from '../../../model/scene/outage-cause.ts';
+import { MovingScene } from '../diagram/LiveScene.tsx';
+import { ScenePicture } from '../diagram/ScenePicture.tsx';
+import { stateText } from '../host/host-words.ts';
+import { stateWord } from '../words/terms.ts';
+import { BuildSide } from './BuildSide.tsx';
+import { GossipSide } from './GossipSide.tsx';
+import { Strips } from './Strips.tsx';
 
 interface Props {
   readonly title: string;

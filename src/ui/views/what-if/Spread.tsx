@@ -1,8 +1,8 @@
 /** How much chance matters: the result of each side with many seeds, one dot per seed. */
 import { useEffect, useState } from 'react';
-import { t, translated } from '../../../i18n';
-import { damageOf, playBoth, type WhatIf } from '../../../labs/texts';
-import type { Source } from './sources';
+import { t, translated } from '../../../i18n/index.ts';
+import { damageOf, playBoth, type WhatIf } from '../../../labs/texts.ts';
+import type { Source } from './sources.ts';
 
 export const SEEDS = 12;
 

@@ -1,18 +1,18 @@
 /** The what-if dialog: its choices, its text, or the comparison that the text describes. */
-import { labText } from '../../../labs';
+import { labText } from '../../../labs/index.ts';
 import { Link, Pencil, X } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { english, t } from '../../../i18n';
-import { choicesFor, Problems, readWhatIf, withoutWords, withValue } from '../../../labs/texts';
-import { Dialog } from '../../kit/controls/Dialog';
-import { copyText } from '../../kit/clipboard';
-import { currentModel } from '../../state/cluster-store';
-import { faultLabel, whatIfText } from './choice-words';
-import { Chooser, type Picked } from './Chooser';
-import { Comparison } from './Comparison';
-import { Editor } from './Editor';
-import type { Source } from './sources';
-import { shownText } from './words';
+import { english, t } from '../../../i18n/index.ts';
+import { choicesFor, Problems, readWhatIf, withoutWords, withValue } from '../../../labs/texts.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { copyText } from '../../kit/clipboard.ts';
+import { currentModel } from '../../state/cluster-store.ts';
+import { faultLabel, whatIfText } from './choice-words.ts';
+import { Chooser, type Picked } from './Chooser.tsx';
+import { Comparison } from './Comparison.tsx';
+import { Editor } from './Editor.tsx';
+import type { Source } from './sources.ts';
+import { shownText } from './words.ts';
 import './what-if.css';
 
 /** For a cluster that runs nothing yet. */

@@ -1,7 +1,7 @@
 /** The cluster of a demo's what-if or a lab's experiment, set up before its dialog opens. */
-import type { Demo } from '../../../host';
-import type { Lab } from '../../../labs';
-import { demoSource, experimentSource, type Source } from './sources';
+import type { Demo } from '../../../host/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { demoSource, experimentSource, type Source } from './sources.ts';
 
 const prepared = new Map<Demo | Lab, () => Source>();
 

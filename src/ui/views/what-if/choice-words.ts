@@ -1,7 +1,12 @@
 /** The labels of a what-if's choices. */
-import { english, t } from '../../../i18n';
-import { word, type Wording } from '../../../lib/base';
-import { linesFor, type ChangeChoice, type Choices, type FaultChoice } from '../../../labs/texts';
+import { english, t } from '../../../i18n/index.ts';
+import { word, type Wording } from '../../../lib/base/index.ts';
+import {
+  linesFor,
+  type ChangeChoice,
+  type Choices,
+  type FaultChoice,
+} from '../../../labs/texts.ts';
 
 /** Parameters of the script, which the slider fills in. */
 const replicas = '{replicas}';

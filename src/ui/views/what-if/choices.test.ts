@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { parseRun, serializeRun } from '../../../host';
-import { createHost } from '../../../host/create';
-import { InlineCluster } from '../../../host/inline';
-import { choicesFor, damageOf, playSide, readWhatIf, withValue } from '../../../labs/texts';
-import { modelOf } from '../../../model';
-import { sample } from '../../../testing/sample';
-import { whatIfText } from './choice-words';
+import { parseRun, serializeRun } from '../../../host/index.ts';
+import { createHost } from '../../../host/create.ts';
+import { InlineCluster } from '../../../host/inline/index.ts';
+import { choicesFor, damageOf, playSide, readWhatIf, withValue } from '../../../labs/texts.ts';
+import { modelOf } from '../../../model/index.ts';
+import { sample } from '../../../testing/sample.ts';
+import { whatIfText } from './choice-words.ts';
 
 const INIT = 'docker swarm init';
 const WEB = `${INIT}; docker service create -q --name web -p 80:80 nginx`;

@@ -2,19 +2,19 @@
  * Opens the what-if dialog. It has a React root of its own, so every page can offer it without loading it first.
  */
 import type { ReactNode } from 'react';
-import { t } from '../../../i18n';
-import type { Demo } from '../../../host';
-import type { Lab } from '../../../labs';
-import { Boundary } from '../../errors/Boundary';
-import { currentMode } from '../../state/cluster';
-import { noteWhatIf, showError } from '../../state/page-store';
-import { sourceFor } from './ahead';
-import type { Runs } from './play-runs';
-import { remote } from './remote';
-import { RunsDialog } from './RunsDialog';
-import { pageSource, type Source } from './sources';
-import { WhatIfDialog } from './WhatIfDialog';
-import { renderRoot } from '../../kit/render';
+import { t } from '../../../i18n/index.ts';
+import type { Demo } from '../../../host/index.ts';
+import type { Lab } from '../../../labs/index.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { currentMode } from '../../state/cluster.ts';
+import { noteWhatIf, showError } from '../../state/page-store.ts';
+import { sourceFor } from './ahead.ts';
+import type { Runs } from './play-runs.ts';
+import { remote } from './remote.ts';
+import { RunsDialog } from './RunsDialog.tsx';
+import { pageSource, type Source } from './sources.ts';
+import { WhatIfDialog } from './WhatIfDialog.tsx';
+import { renderRoot } from '../../kit/render.tsx';
 
 /**
  * With a demo, forks that demo's swarm. Otherwise forks the page's cluster as it is now.

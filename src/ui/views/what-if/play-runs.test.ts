@@ -1,12 +1,12 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { NEWEST_VERSION } from '../../../api/versions';
-import type { SimulatedHost } from '../../../host';
-import { createHost } from '../../../host/create';
-import { damageOf } from '../../../labs/texts';
-import { SECOND_US } from '../../../lib/base';
-import type { Fork } from '../../../model';
-import { sample } from '../../../testing/sample';
-import { playRuns, secondsToSettle } from './play-runs';
+import { NEWEST_VERSION } from '../../../api/versions/index.ts';
+import type { SimulatedHost } from '../../../host/index.ts';
+import { createHost } from '../../../host/create.ts';
+import { damageOf } from '../../../labs/texts.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import type { Fork } from '../../../model/index.ts';
+import { sample } from '../../../testing/sample.ts';
+import { playRuns, secondsToSettle } from './play-runs.ts';
 
 let host: SimulatedHost;
 afterEach(async () => {

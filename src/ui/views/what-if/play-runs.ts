@@ -1,8 +1,8 @@
 /** The learner's commands and the lab's, played on two forks of the learner's cluster until both have settled. */
-import { FRAME_US, type ForkRequest, type SimulatedHost } from '../../../host';
-import { playTogether, trafficAt, type Watch } from '../../../labs/texts';
-import { SECOND_US } from '../../../lib/base';
-import { isEqual, type Fork, type Scene } from '../../../model';
+import { FRAME_US, type ForkRequest, type SimulatedHost } from '../../../host/index.ts';
+import { playTogether, trafficAt, type Watch } from '../../../labs/texts.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { isEqual, type Fork, type Scene } from '../../../model/index.ts';
 
 type Lines = NonNullable<ForkRequest['typed']>;
 

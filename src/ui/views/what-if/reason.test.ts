@@ -1,12 +1,12 @@
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { NEWEST_VERSION } from '../../../api/versions';
-import { demoNamed, type ForkRecording } from '../../../host';
-import { createHost } from '../../../host/create';
-import { playBoth, prepareDemo, readWhatIf } from '../../../labs/texts';
-import { SECOND_US } from '../../../lib/base';
-import { modelOf, withEvents, type ClusterEvent } from '../../../model';
-import { sample } from '../../../testing/sample';
-import { reasonOf } from './reason';
+import { NEWEST_VERSION } from '../../../api/versions/index.ts';
+import { demoNamed, type ForkRecording } from '../../../host/index.ts';
+import { createHost } from '../../../host/create.ts';
+import { playBoth, prepareDemo, readWhatIf } from '../../../labs/texts.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { modelOf, withEvents, type ClusterEvent } from '../../../model/index.ts';
+import { sample } from '../../../testing/sample.ts';
+import { reasonOf } from './reason.ts';
 
 const host = createHost('inline', {
   seed: 1,

@@ -1,8 +1,12 @@
 /** The reason for the result of a comparison whose author gave none. */
-import { t } from '../../../i18n';
-import { damageOf, secondsWithoutLeader } from '../../../labs/texts';
-import type { Fork, Scene } from '../../../model';
-import { hasContainers, outageCauses, type OutageCause } from '../../../model/scene/outage-cause';
+import { t } from '../../../i18n/index.ts';
+import { damageOf, secondsWithoutLeader } from '../../../labs/texts.ts';
+import type { Fork, Scene } from '../../../model/index.ts';
+import {
+  hasContainers,
+  outageCauses,
+  type OutageCause,
+} from '../../../model/scene/outage-cause.ts';
 
 function endedText({ kind, seconds, percent }: OutageCause, name: string, app: string): string {
   switch (kind) {

@@ -1,16 +1,16 @@
 /** The clusters that a what-if can fork: the page's own, a demo's, or that of a lab's experiment. */
-import { versionNamed } from '../../../api/versions';
-import { clusterFor, demoNamed, type Demo, type SimulatedHost } from '../../../host';
-import { createHost } from '../../../host/create';
-import type { Experiment, Lab } from '../../../labs';
-import { prepareDemo, prepareExperiment } from '../../../labs/texts';
-import { snapshotsOnly } from '../../state/registry/site-snapshots';
-import { linkTo } from '../../state/run/run-link';
-import { simulated } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { masked } from '../../state/run/mask-run';
-import { additionsText } from '../../state/run/private-additions';
-import { wholeRun } from '../../state/seek';
+import { versionNamed } from '../../../api/versions/index.ts';
+import { clusterFor, demoNamed, type Demo, type SimulatedHost } from '../../../host/index.ts';
+import { createHost } from '../../../host/create.ts';
+import type { Experiment, Lab } from '../../../labs/index.ts';
+import { prepareDemo, prepareExperiment } from '../../../labs/texts.ts';
+import { snapshotsOnly } from '../../state/registry/site-snapshots.ts';
+import { linkTo } from '../../state/run/run-link.ts';
+import { simulated } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { masked } from '../../state/run/mask-run.ts';
+import { additionsText } from '../../state/run/private-additions.ts';
+import { wholeRun } from '../../state/seek.ts';
 
 export interface Source {
   /** Runs a job on the cluster to fork. Jobs run one at a time. The page's own has only one seed. */

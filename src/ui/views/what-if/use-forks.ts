@@ -1,9 +1,9 @@
 /** Computes both sides of a what-if, and again whenever `play` changes. Nothing is interpolated. */
 import { useEffect, useRef, useState } from 'react';
-import type { SimulatedHost } from '../../../host';
-import type { Sides, Watch } from '../../../labs/texts';
-import type { Fork } from '../../../model';
-import type { Source } from './sources';
+import type { SimulatedHost } from '../../../host/index.ts';
+import type { Sides, Watch } from '../../../labs/texts.ts';
+import type { Fork } from '../../../model/index.ts';
+import type { Source } from './sources.ts';
 
 export type Play = (host: SimulatedHost, watch: Watch) => Promise<readonly Fork[]>;
 

@@ -1,8 +1,8 @@
 /** The clock of a what-if, which never runs ahead of the simulation. */
 import { useEffect, useState } from 'react';
-import { FRAME_US } from '../../../host';
-import type { Fork } from '../../../model';
-import { remote } from './remote';
+import { FRAME_US } from '../../../host/index.ts';
+import type { Fork } from '../../../model/index.ts';
+import { remote } from './remote.ts';
 
 /** Playback takes at most this long. */
 const PLAY_MS = 12_000;

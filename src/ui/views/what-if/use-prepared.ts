@@ -1,13 +1,13 @@
 /** The hook that sets up a what-if's cluster before its dialog opens. It loads that code only then. */
 import { useEffect } from 'react';
-import type { Demo } from '../../../host';
-import type { Lab } from '../../../labs';
+import type { Demo } from '../../../host/index.ts';
+import type { Lab } from '../../../labs/index.ts';
 
 export function usePreparedWhatIf(subject: Demo | Lab | undefined): void {
   useEffect(() => {
     if (!subject) return undefined;
     // If the download fails, opening the dialog reports it.
-    const prepared = import('./ahead').then(
+    const prepared = import('./ahead.ts').then(
       (m) => m.prepareWhatIf(subject),
       () => undefined,
     );

@@ -1,8 +1,8 @@
 /** The button on anything that is broken or surprising. It opens the explanation. */
-import { t } from '../../../i18n';
-import type { Subject } from '../../../model';
-import { useHelp } from '../../lab-state/allowed-help';
-import { askWhy } from '../../lab-state/why-store';
+import { t } from '../../../i18n/index.ts';
+import type { Subject } from '../../../model/index.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { askWhy } from '../../lab-state/why-store.ts';
 import './why-button.css';
 
 /** Without a subject, the button explains the latest failure. */

@@ -1,7 +1,7 @@
 /** An active fault in a few words, with its place and its repair, for every view. */
-import { faultLabel, type ActiveFault, type FaultPlace } from '../../../api';
-import { form, inContext, plural, t, translated } from '../../../i18n';
-import { containerName } from '../../../model';
+import { faultLabel, type ActiveFault, type FaultPlace } from '../../../api/index.ts';
+import { form, inContext, plural, t, translated } from '../../../i18n/index.ts';
+import { containerName } from '../../../model/index.ts';
 
 /** More nodes than this are counted instead of named. */
 const MAX_NAMED = 3;

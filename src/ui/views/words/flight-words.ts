@@ -1,6 +1,6 @@
 /** The names of messages on the LAN. The names of RPC methods are the same in every language. */
-import type { Flight } from '../../../host';
-import { form, inContext, localized, plural, t } from '../../../i18n';
+import type { Flight } from '../../../host/index.ts';
+import { form, inContext, localized, plural, t } from '../../../i18n/index.ts';
 
 const NAMES: Readonly<Record<string, string>> = localized(() => ({
   // Raft

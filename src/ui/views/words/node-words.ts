@@ -1,15 +1,15 @@
 /** A node's role and condition in words. */
-import { countOf, stateWord } from './terms';
-import { inContext, localized, t } from '../../../i18n';
+import { countOf, stateWord } from './terms.ts';
+import { inContext, localized, t } from '../../../i18n/index.ts';
 import {
   activeRole,
   managerNamed,
   nodeNamed,
   type ClusterModel,
   type NodeFacts,
-} from '../../../model';
-import type { ClusterState } from '../../state/cluster-store';
-import { formatAgo } from '../../state/virtual-time';
+} from '../../../model/index.ts';
+import type { ClusterState } from '../../state/cluster-store.ts';
+import { formatAgo } from '../../state/virtual-time.ts';
 
 type Source = Pick<ClusterState, 'model' | 'clock' | 'heartbeats'>;
 

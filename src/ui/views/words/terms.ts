@@ -1,7 +1,7 @@
 /** Words that several views share: kinds of objects, their counts, roles and states. */
-import { form, formatNumber, plural, t } from '../../../i18n';
+import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
 
-export { kindText, roleWord, stateWord } from '../../../model';
+export { kindText, roleWord, stateWord } from '../../../model/index.ts';
 
 const NAMED: Readonly<Record<string, (name: string) => string>> = {
   container: (name) => t`container ${name}`,

@@ -1,7 +1,12 @@
 /** Timers, waiting requests and failures in words, for every drawing. */
-import { form, inContext, plural, t } from '../../../i18n';
-import { SECOND_US, word, type Wording } from '../../../lib/base';
-import type { FailureBadge, RequestPlace, TimerFacts, WaitingRequests } from '../../../model';
+import { form, inContext, plural, t } from '../../../i18n/index.ts';
+import { SECOND_US, word, type Wording } from '../../../lib/base/index.ts';
+import type {
+  FailureBadge,
+  RequestPlace,
+  TimerFacts,
+  WaitingRequests,
+} from '../../../model/index.ts';
 
 export interface TimerWords {
   /** Who acts: "Leader". */

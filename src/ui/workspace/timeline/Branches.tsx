@@ -1,11 +1,11 @@
 /** The menu that switches to another branch of the run. */
 import { GitBranch } from 'lucide-react';
-import { t } from '../../../i18n';
-import { MenuButton } from '../../kit/controls/Menu';
-import { returnTo, useBranches } from '../../state/branches';
-import { useSeek } from '../../state/seek';
-import { formatTime } from '../../state/virtual-time';
-import { shortLine } from '../../state/words';
+import { t } from '../../../i18n/index.ts';
+import { MenuButton } from '../../kit/controls/Menu.tsx';
+import { returnTo, useBranches } from '../../state/branches.ts';
+import { useSeek } from '../../state/seek.ts';
+import { formatTime } from '../../state/virtual-time.ts';
+import { shortLine } from '../../state/words.ts';
 
 export function Branches() {
   const branches = useBranches((s) => s.ways);

@@ -1,12 +1,12 @@
 /** Notes that say that the page shows the past, or that the run has branched. Each has the way back. */
 import { X } from 'lucide-react';
 import type { MouseEvent } from 'react';
-import { t } from '../../../i18n';
-import { dismissBranch, returnTo, useBranches } from '../../state/branches';
-import { useCluster } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import { seekToPresent, useSeek } from '../../state/seek';
-import { formatSpan } from '../../state/virtual-time';
+import { t } from '../../../i18n/index.ts';
+import { dismissBranch, returnTo, useBranches } from '../../state/branches.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { seekToPresent, useSeek } from '../../state/seek.ts';
+import { formatSpan } from '../../state/virtual-time.ts';
 
 /** A branch is announced for this many commands. */
 const COMMANDS_SHOWN = 2;

@@ -1,13 +1,13 @@
 /** The timeline's slider. Dragging it or pressing an arrow key seeks. */
 import { useMemo, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
-import { t } from '../../../i18n';
-import { host } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
-import { seekBack, seekTo, seekToPresent, useSeek } from '../../state/seek';
-import { formatTime } from '../../state/virtual-time';
-import { percentOf, type TimeRange } from '../../state/time-range';
+import { t } from '../../../i18n/index.ts';
+import { host } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
+import { seekBack, seekTo, seekToPresent, useSeek } from '../../state/seek.ts';
+import { formatTime } from '../../state/virtual-time.ts';
+import { percentOf, type TimeRange } from '../../state/time-range.ts';
 
 const REDRAW_US = 250_000;
 /** While time runs, the slider moves in this many steps across its range, but at least once a second. */

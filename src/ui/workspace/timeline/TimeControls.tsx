@@ -1,15 +1,15 @@
 /** The timeline's controls: pause, step, and the clock with its menu. */
 import { ChevronDown, Pause, Play, StepForward } from 'lucide-react';
 import type { ButtonHTMLAttributes } from 'react';
-import { formatNumber, t } from '../../../i18n';
-import { MenuButton, type MenuItem } from '../../kit/controls/Menu';
-import { type Action } from '../../kit/controls/action';
-import { allowsHelp } from '../../lab-state/allowed-help';
-import { currentModel, useCluster } from '../../state/cluster-store';
-import { isSimulated, TIME_ACTIONS } from '../../state/page-actions';
-import { faultAction } from '../../views/menu/actions';
-import { Clock } from '../Clock';
-import { SPEEDS, runAt } from './speeds';
+import { formatNumber, t } from '../../../i18n/index.ts';
+import { MenuButton, type MenuItem } from '../../kit/controls/Menu.tsx';
+import { type Action } from '../../kit/controls/action.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
+import { currentModel, useCluster } from '../../state/cluster-store.ts';
+import { isSimulated, TIME_ACTIONS } from '../../state/page-actions.ts';
+import { faultAction } from '../../views/menu/actions.ts';
+import { Clock } from '../Clock.tsx';
+import { SPEEDS, runAt } from './speeds.ts';
 
 export function TimeControls({ canRewind }: { readonly canRewind: boolean }) {
   const ready = useCluster((s) => s.ready);

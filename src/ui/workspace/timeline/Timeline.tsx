@@ -2,33 +2,33 @@
 import { ZoomIn, ZoomOut } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { t } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
-import { Boundary } from '../../errors/Boundary';
-import { lazyPart } from '../../errors/lazy-part';
-import { observeSize, useSize } from '../../kit/use-size';
-import { useHelp } from '../../lab-state/allowed-help';
-import { isLabFault } from '../../lab-state/lab-faults';
-import { isBusy, useLab } from '../../lab-state/lab-store';
-import { useBranches } from '../../state/branches';
-import { useCluster } from '../../state/cluster-store';
-import { lastChange, useCommands } from '../../state/command-store';
-import { TIME_ACTIONS } from '../../state/page-actions';
-import { usePage } from '../../state/page-store';
-import { noteTimelineHeight } from '../../state/room-store';
-import { useCountedFrom, useHasStory, useIsCalm, useOffers } from '../../state/screen-store';
-import { useSeek } from '../../state/seek';
-import { percentOf, rangeOf, type TimeRange } from '../../state/time-range';
-import { WhatHappened } from '../WhatHappened';
-import { Branches } from './Branches';
-import { BranchNote, PastNote } from './PastNote';
-import { labelsOf } from './marks';
-import { Scrubber, useRunSoFar } from './Scrubber';
-import { IconButton, TimeControls } from './TimeControls';
+import { t } from '../../../i18n/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { Boundary } from '../../errors/Boundary.tsx';
+import { lazyPart } from '../../errors/lazy-part.tsx';
+import { observeSize, useSize } from '../../kit/use-size.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
+import { isLabFault } from '../../lab-state/lab-faults.ts';
+import { isBusy, useLab } from '../../lab-state/lab-store.ts';
+import { useBranches } from '../../state/branches.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { lastChange, useCommands } from '../../state/command-store.ts';
+import { TIME_ACTIONS } from '../../state/page-actions.ts';
+import { usePage } from '../../state/page-store.ts';
+import { noteTimelineHeight } from '../../state/room-store.ts';
+import { useCountedFrom, useHasStory, useIsCalm, useOffers } from '../../state/screen-store.ts';
+import { useSeek } from '../../state/seek.ts';
+import { percentOf, rangeOf, type TimeRange } from '../../state/time-range.ts';
+import { WhatHappened } from '../WhatHappened.tsx';
+import { Branches } from './Branches.tsx';
+import { BranchNote, PastNote } from './PastNote.tsx';
+import { labelsOf } from './marks.ts';
+import { Scrubber, useRunSoFar } from './Scrubber.tsx';
+import { IconButton, TimeControls } from './TimeControls.tsx';
 import './timeline.css';
 
 const RequestStrip = lazyPart(() =>
-  import('../../views/traffic/RequestStrip').then((m) => m.RequestStrip),
+  import('../../views/traffic/RequestStrip.tsx').then((m) => m.RequestStrip),
 );
 
 interface Props {

@@ -1,7 +1,7 @@
 /** The command labels that fit on the timeline. */
-import { codeWidth } from '../../kit/measure-text';
-import type { CommandRecord } from '../../state/command-store';
-import type { TimeRange } from '../../state/time-range';
+import { codeWidth } from '../../kit/measure-text.ts';
+import type { CommandRecord } from '../../state/command-store.ts';
+import type { TimeRange } from '../../state/time-range.ts';
 
 /** A label's padding. */
 const AROUND_PX = 16;

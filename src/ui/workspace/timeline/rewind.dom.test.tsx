@@ -1,20 +1,20 @@
 /** The timeline and My runs after a rewind and a branch, on a simulated swarm. */
 import { render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { click, expectText, textsOf } from '../../../testing/dom';
-import { SECOND_US } from '../../../lib/base';
-import { currentRun, goOn, keepRun } from '../../runs/go-on';
-import { openRunStore } from '../../runs/open-store';
-import { MyRuns } from '../../runs/MyRuns';
-import { followBranches } from '../../state/branches';
-import { simulated, startSession } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { syncState } from '../../state/cluster-waits';
-import { changeRun, saveRunNow } from '../../state/run/change-run';
-import { useRuns } from '../../state/run/runs-state';
-import { offerAll } from '../../state/screen-store';
-import { followSeeks, seekTo } from '../../state/seek';
-import { Timeline } from './Timeline';
+import { click, expectText, textsOf } from '../../../testing/dom.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
+import { currentRun, goOn, keepRun } from '../../runs/go-on.ts';
+import { openRunStore } from '../../runs/open-store.ts';
+import { MyRuns } from '../../runs/MyRuns.tsx';
+import { followBranches } from '../../state/branches.ts';
+import { simulated, startSession } from '../../state/cluster.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { changeRun, saveRunNow } from '../../state/run/change-run.ts';
+import { useRuns } from '../../state/run/runs-state.ts';
+import { offerAll } from '../../state/screen-store.ts';
+import { followSeeks, seekTo } from '../../state/seek.ts';
+import { Timeline } from './Timeline.tsx';
 
 const now = () => useCluster.getState().clock.now;
 const beats = () => [...document.querySelectorAll<HTMLElement>('.story-beats li')];

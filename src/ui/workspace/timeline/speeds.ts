@@ -1,6 +1,6 @@
 /** The simulation speeds that the timeline and Search offer. */
-import { formatNumber, localized, t } from '../../../i18n';
-import { host } from '../../state/cluster';
+import { formatNumber, localized, t } from '../../../i18n/index.ts';
+import { host } from '../../state/cluster.ts';
 
 export const SPEEDS = localized(
   () =>

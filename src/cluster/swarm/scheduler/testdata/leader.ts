@@ -1,8 +1,8 @@
 /** A leader that runs only the scheduler, over a log that commits at once unless a test holds it. */
-import { MILLISECOND_US, Runtime } from '../../../../lib/base';
-import { runFor } from '../../../../testing/run-timers';
-import type { ManagerContext } from '../../leader';
-import type { Proposer } from '../../seams';
+import { MILLISECOND_US, Runtime } from '../../../../lib/base/index.ts';
+import { runFor } from '../../../../testing/run-timers.ts';
+import type { ManagerContext } from '../../leader.ts';
+import type { Proposer } from '../../seams.ts';
 import {
   Store,
   SwarmClock,
@@ -11,9 +11,9 @@ import {
   type StoredService,
   type StoredTask,
   type WriteView,
-} from '../../store';
-import { Scheduler } from '../scheduler';
-import { nodeOf, taskOf, type TaskFields } from './records';
+} from '../../store/index.ts';
+import { Scheduler } from '../scheduler.ts';
+import { nodeOf, taskOf, type TaskFields } from './records.ts';
 
 export class Leader implements Proposer {
   commitIndex = 1;

@@ -1,6 +1,6 @@
 /** Node and task records for the scheduler's unit tests. */
-import type { NodeDescription, TaskSpec, TaskState } from '../../../../api';
-import type { StoredNode, StoredTask } from '../../store';
+import type { NodeDescription, TaskSpec, TaskState } from '../../../../api/index.ts';
+import type { StoredNode, StoredTask } from '../../store/index.ts';
 
 const META = { Version: { Index: 0 }, CreatedAt: '', UpdatedAt: '' };
 

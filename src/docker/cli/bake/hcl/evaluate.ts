@@ -1,10 +1,10 @@
 /** Evaluation of bake file expressions and the variables they reference (docker/buildx `bake/hclparser`). */
-import { Nesting, decodeGoJson } from '../../../../lib/base';
-import { compareText, goQuote, parseBoolean, splitCsv } from '../../../../lib/go-compat';
-import { CliError, notSimulated } from '../../errors';
-import { FUNCTIONS, FunctionFault, LENGTH_MAX, NOT_SIMULATED } from './functions';
-import { HclError, type Block, type Body, type Expression, type HclValue } from './syntax';
-import { asBoolean, asNumber, asText, fromJson, isEqual, isList, isMap, toJson } from './values';
+import { Nesting, decodeGoJson } from '../../../../lib/base/index.ts';
+import { compareText, goQuote, parseBoolean, splitCsv } from '../../../../lib/go-compat/index.ts';
+import { CliError, notSimulated } from '../../errors.ts';
+import { FUNCTIONS, FunctionFault, LENGTH_MAX, NOT_SIMULATED } from './functions.ts';
+import { HclError, type Block, type Body, type Expression, type HclValue } from './syntax.ts';
+import { asBoolean, asNumber, asText, fromJson, isEqual, isList, isMap, toJson } from './values.ts';
 
 export type Scope = ReadonlyMap<string, HclValue>;
 export const NO_SCOPE: Scope = new Map();

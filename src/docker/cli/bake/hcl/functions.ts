@@ -11,10 +11,10 @@ import {
   toBase64,
   toHex,
   wordTable,
-} from '../../../../lib/base';
-import { baseOf, compareText, dirOf, sprintf } from '../../../../lib/go-compat';
-import type { HclValue } from './syntax';
-import { asBoolean, asNumber, asText, fromJson, isEqual, isList, isMap, toJson } from './values';
+} from '../../../../lib/base/index.ts';
+import { baseOf, compareText, dirOf, sprintf } from '../../../../lib/go-compat/index.ts';
+import type { HclValue } from './syntax.ts';
+import { asBoolean, asNumber, asText, fromJson, isEqual, isList, isMap, toJson } from './values.ts';
 
 /** An error raised by an HCL function, carrying that function's message. */
 export class FunctionFault extends Error {}

@@ -1,8 +1,8 @@
 /** HCL's JSON syntax, in which strings are templates (hashicorp/hcl `json`). */
-import { decodeGoJson } from '../../../../lib/base';
-import { parseTemplate } from './parser';
-import { HclError, type Attribute, type Block, type Body, type Expression } from './syntax';
-import type { SourceText, Span } from './syntax';
+import { decodeGoJson } from '../../../../lib/base/index.ts';
+import { parseTemplate } from './parser.ts';
+import { HclError, type Attribute, type Block, type Body, type Expression } from './syntax.ts';
+import type { SourceText, Span } from './syntax.ts';
 
 const BLOCKS = ['group', 'target', 'variable', 'function'];
 

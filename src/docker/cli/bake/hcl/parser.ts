@@ -2,8 +2,8 @@
  * Parser for native HCL syntax (hashicorp/hcl `hclsyntax`). Template directives that begin with `%{` are not
  * supported.
  */
-import { Nesting, wordTable } from '../../../../lib/base';
-import { notSimulated } from '../../errors';
+import { Nesting, wordTable } from '../../../../lib/base/index.ts';
+import { notSimulated } from '../../errors.ts';
 import {
   HclError,
   type Attribute,
@@ -12,8 +12,8 @@ import {
   type Expression,
   type SourceText,
   type Span,
-} from './syntax';
-import { asText } from './values';
+} from './syntax.ts';
+import { asText } from './values.ts';
 
 /** Operators, from lowest to highest precedence. */
 const SIGNS: readonly (readonly string[])[] = [

@@ -1,6 +1,6 @@
 /** The syntax tree of a bake file, whether HCL or JSON. */
-import type { SourceLocation } from '../../../../api';
-import { CliError } from '../../errors';
+import type { SourceLocation } from '../../../../api/index.ts';
+import { CliError } from '../../errors.ts';
 
 export type HclValue =
   | null

@@ -1,6 +1,6 @@
 /** Type conversions between HCL values (zclconf/go-cty `convert`). */
-import { compareText, goJson } from '../../../../lib/go-compat';
-import type { HclValue } from './syntax';
+import { compareText, goJson } from '../../../../lib/go-compat/index.ts';
+import type { HclValue } from './syntax.ts';
 
 export const isList = (value: HclValue): value is readonly HclValue[] => Array.isArray(value);
 export const isMap = (value: HclValue): value is ReadonlyMap<string, HclValue> =>

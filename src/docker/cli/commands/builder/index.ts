@@ -1,10 +1,10 @@
 /** `docker builder`: an alias of `docker build`, and `prune` for the build cache. */
-import { humanSize } from '../../../../lib/go-compat';
-import { shortcut, type Command, type Group } from '../../command';
-import { noArgs } from '../../command';
-import { encodeFilters, post } from '../../client';
-import { confirm, line } from '../../invocation';
-import { imageBuild } from '../image/build';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
+import { shortcut, type Command, type Group } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { encodeFilters, post } from '../../client.ts';
+import { confirm, line } from '../../invocation.ts';
+import { imageBuild } from '../image/build.ts';
 
 const DANGLING =
   'WARNING! This will remove all dangling build cache. Are you sure you want to continue?';

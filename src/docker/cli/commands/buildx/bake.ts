@@ -1,8 +1,8 @@
 /** `docker buildx bake` (docker/buildx `commands/bake.go`). */
-import { showLocation } from '../../../../api';
-import { encodeUtf8 } from '../../../../lib/base';
-import { formatTime, goQuote, splitCsv } from '../../../../lib/go-compat';
-import { sys, type Sys } from '../../../../linux/kernel';
+import { showLocation } from '../../../../api/index.ts';
+import { encodeUtf8 } from '../../../../lib/base/index.ts';
+import { formatTime, goQuote, splitCsv } from '../../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
 import {
   HclError,
   bakingJson,
@@ -18,7 +18,7 @@ import {
   withPaths,
   type Baking,
   type Fields,
-} from '../../bake';
+} from '../../bake/index.ts';
 import {
   BuildxDisplay,
   build,
@@ -30,11 +30,11 @@ import {
   rememberContext,
   showAnswer,
   type Built,
-} from '../../buildx';
-import { anyArgs, type Flag } from '../../command';
-import { CliError, notSimulated } from '../../errors';
-import { err, line, out, type Invocation } from '../../invocation';
-import { BUILD_COMMON, buildxCommand } from './flags';
+} from '../../buildx/index.ts';
+import { anyArgs, type Flag } from '../../command.ts';
+import { CliError, notSimulated } from '../../errors.ts';
+import { err, line, out, type Invocation } from '../../invocation.ts';
+import { BUILD_COMMON, buildxCommand } from './flags.ts';
 
 const FLAGS: readonly Flag[] = [
   { name: 'allow', type: 'stringArray', help: 'Allow build to access specified resources' },

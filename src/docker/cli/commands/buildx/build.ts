@@ -1,8 +1,8 @@
 /** `docker buildx build`, of which `docker build` is an alias (docker/buildx `commands/build.go`). */
-import { encodeUtf8 } from '../../../../lib/base';
-import { NOTICES, isReferenceError, parseReference } from '../../../../api';
-import { goQuote } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import { encodeUtf8 } from '../../../../lib/base/index.ts';
+import { NOTICES, isReferenceError, parseReference } from '../../../../api/index.ts';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
 import {
   BuildxDisplay,
   NO_SPEC,
@@ -18,14 +18,14 @@ import {
   showAnswer,
   withShorthands,
   type BuildSpec,
-} from '../../buildx';
-import { exactly, type Flag } from '../../command';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { askBuildLimits, limitsText } from '../../limits';
-import { removeImageIdFile } from '../../image-id-file';
-import { line, out, warn, type Invocation } from '../../invocation';
-import { BUILD_COMMON, FLAG_WARNINGS, IGNORED, buildxCommand } from './flags';
+} from '../../buildx/index.ts';
+import { exactly, type Flag } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { askBuildLimits, limitsText } from '../../limits/index.ts';
+import { removeImageIdFile } from '../../image-id-file.ts';
+import { line, out, warn, type Invocation } from '../../invocation.ts';
+import { BUILD_COMMON, FLAG_WARNINGS, IGNORED, buildxCommand } from './flags.ts';
 
 const FLAGS: readonly Flag[] = [
   {

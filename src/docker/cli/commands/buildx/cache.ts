@@ -1,12 +1,12 @@
 /** `docker buildx du` and `prune` (docker/buildx `commands/diskusage.go`, `prune.go`). */
-import { formatTime, humanSize, tabulate } from '../../../../lib/go-compat';
-import { chooseBuilder, diskUsage, preparePrune, type CacheRecord } from '../../buildx';
-import { noArgs } from '../../command';
-import { CliError } from '../../errors';
-import { printRows, type Columns } from '../../format/formatter';
-import { ago } from '../../format/text';
-import { confirm, nowSeconds, out } from '../../invocation';
-import { buildxCommand } from './flags';
+import { formatTime, humanSize, tabulate } from '../../../../lib/go-compat/index.ts';
+import { chooseBuilder, diskUsage, preparePrune, type CacheRecord } from '../../buildx/index.ts';
+import { noArgs } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { printRows, type Columns } from '../../format/formatter.ts';
+import { ago } from '../../format/text.ts';
+import { confirm, nowSeconds, out } from '../../invocation.ts';
+import { buildxCommand } from './flags.ts';
 
 interface Row {
   readonly record: CacheRecord;

@@ -1,6 +1,6 @@
 /** Flags shared by several buildx commands. */
-import { wordTable } from '../../../../lib/base';
-import type { Command, Flag } from '../../command';
+import { wordTable } from '../../../../lib/base/index.ts';
+import type { Command, Flag } from '../../command.ts';
 
 /** Available on every buildx command. */
 const DEBUG: Flag = { name: 'debug', short: 'D', type: 'bool', help: 'Enable debug logging' };

@@ -1,6 +1,6 @@
 /** `docker buildx history` (docker/buildx `commands/history`), except for what only Docker Desktop shows. */
-import { tabulate } from '../../../../lib/go-compat';
-import { sys, type Sys } from '../../../../linux/kernel';
+import { tabulate } from '../../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
 import {
   BuildxDisplay,
   chooseBuilder,
@@ -10,15 +10,15 @@ import {
   pastBuilds,
   replay,
   type PastBuild,
-} from '../../buildx';
-import { anyArgs, atMost, cobra, noArgs, type Group } from '../../command';
-import type { Environment } from '../../config-file';
-import { CliError, notSimulated } from '../../errors';
-import { printRows, type Columns } from '../../format/formatter';
-import { ago } from '../../format/text';
-import { nowSeconds, out } from '../../invocation';
-import { GROUP_FLAGS, buildxCommand } from './flags';
-import { unsimulated } from './unsimulated';
+} from '../../buildx/index.ts';
+import { anyArgs, atMost, cobra, noArgs, type Group } from '../../command.ts';
+import type { Environment } from '../../config-file.ts';
+import { CliError, notSimulated } from '../../errors.ts';
+import { printRows, type Columns } from '../../format/formatter.ts';
+import { ago } from '../../format/text.ts';
+import { nowSeconds, out } from '../../invocation.ts';
+import { GROUP_FLAGS, buildxCommand } from './flags.ts';
+import { unsimulated } from './unsimulated.ts';
 
 interface Row {
   readonly build: PastBuild;

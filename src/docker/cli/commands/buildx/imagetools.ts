@@ -1,23 +1,23 @@
 /** `docker buildx imagetools` (docker/buildx `commands/imagetools`): works on images directly in registries. */
-import { withoutDigest } from '../../../../api';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { decodeUtf8 } from '../../../../lib/base';
-import { goQuote, tabulate } from '../../../../lib/go-compat';
+import { withoutDigest } from '../../../../api/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import { goQuote, tabulate } from '../../../../lib/go-compat/index.ts';
 import {
   combined,
   findManifest,
   pushManifest,
   type FoundManifest,
   type ManifestEntry,
-} from '../../buildx/manifests';
-import { parseTemplate } from '../../buildx/manifest-template';
-import { anyArgs, exactly, type Group } from '../../command';
-import { CliError, notSimulated } from '../../errors';
-import { errnoText } from '../../files';
-import { err, out } from '../../invocation';
-import { GROUP_FLAGS, buildxCommand } from './flags';
-import { BUILDS_INDEXES } from '../../../../api/versions';
-import { inRelease } from '../../release';
+} from '../../buildx/manifests.ts';
+import { parseTemplate } from '../../buildx/manifest-template.ts';
+import { anyArgs, exactly, type Group } from '../../command.ts';
+import { CliError, notSimulated } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { err, out } from '../../invocation.ts';
+import { GROUP_FLAGS, buildxCommand } from './flags.ts';
+import { BUILDS_INDEXES } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 const platformOf = ({ platform }: ManifestEntry) =>
   platform

@@ -1,16 +1,16 @@
 /** `docker buildx` */
-import type { Group } from '../../command';
-import { buildxBake } from './bake';
-import { buildxBuild } from './build';
-import { buildxDu, buildxPrune } from './cache';
-import { GROUP_FLAGS } from './flags';
-import { buildxHistory } from './history';
-import { buildxImagetools } from './imagetools';
-import { buildxInspect } from './inspect';
-import { buildxCreate, buildxRm, buildxStop, buildxUse } from './instances';
-import { buildxLs } from './ls';
-import { buildxDialStdio, buildxVersion } from './version';
-import { buildxDap, buildxPolicy } from './unsimulated';
+import type { Group } from '../../command.ts';
+import { buildxBake } from './bake.ts';
+import { buildxBuild } from './build.ts';
+import { buildxDu, buildxPrune } from './cache.ts';
+import { GROUP_FLAGS } from './flags.ts';
+import { buildxHistory } from './history.ts';
+import { buildxImagetools } from './imagetools.ts';
+import { buildxInspect } from './inspect.ts';
+import { buildxCreate, buildxRm, buildxStop, buildxUse } from './instances.ts';
+import { buildxLs } from './ls.ts';
+import { buildxDialStdio, buildxVersion } from './version.ts';
+import { buildxDap, buildxPolicy } from './unsimulated.ts';
 
 export const buildxGroup: Group = {
   kind: 'group',

@@ -1,10 +1,16 @@
 /** `docker buildx inspect` (docker/buildx `commands/inspect.go`). */
-import { bytesSize, formatDuration, goQuote, tabulate } from '../../../../lib/go-compat';
-import { Instances, bootBuilder, builderName, findWorker, type BuilderWorker } from '../../buildx';
-import { atMost } from '../../command';
-import { CliError } from '../../errors';
-import { out } from '../../invocation';
-import { buildxCommand } from './flags';
+import { bytesSize, formatDuration, goQuote, tabulate } from '../../../../lib/go-compat/index.ts';
+import {
+  Instances,
+  bootBuilder,
+  builderName,
+  findWorker,
+  type BuilderWorker,
+} from '../../buildx/index.ts';
+import { atMost } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { out } from '../../invocation.ts';
+import { buildxCommand } from './flags.ts';
 
 export const buildxInspect = buildxCommand({
   name: 'inspect',

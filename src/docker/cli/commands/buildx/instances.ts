@@ -1,11 +1,17 @@
 /** `docker buildx create`, `use`, `rm` and `stop`, which manage the stored builder records. */
-import { goQuote } from '../../../../lib/go-compat';
-import { sys, type Sys } from '../../../../linux/kernel';
-import { Instances, bootBuilder, builderName, type BuilderNode, type Instance } from '../../buildx';
-import { anyArgs, atMost } from '../../command';
-import { CliError, messageOf } from '../../errors';
-import { confirm, err, line, type Invocation } from '../../invocation';
-import { buildxCommand } from './flags';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import {
+  Instances,
+  bootBuilder,
+  builderName,
+  type BuilderNode,
+  type Instance,
+} from '../../buildx/index.ts';
+import { anyArgs, atMost } from '../../command.ts';
+import { CliError, messageOf } from '../../errors.ts';
+import { confirm, err, line, type Invocation } from '../../invocation.ts';
+import { buildxCommand } from './flags.ts';
 
 const DRIVERS = ['docker-container', 'kubernetes', 'remote'];
 const SOCKET = 'unix:///var/run/docker.sock';

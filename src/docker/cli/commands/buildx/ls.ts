@@ -1,9 +1,9 @@
 /** `docker buildx ls` (docker/buildx `commands/ls.go`). */
-import { Instances, findWorker } from '../../buildx';
-import { exactly } from '../../command';
-import { printRows, type Columns } from '../../format/formatter';
-import { line } from '../../invocation';
-import { buildxCommand } from './flags';
+import { Instances, findWorker } from '../../buildx/index.ts';
+import { exactly } from '../../command.ts';
+import { printRows, type Columns } from '../../format/formatter.ts';
+import { line } from '../../invocation.ts';
+import { buildxCommand } from './flags.ts';
 
 interface Row {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** buildx commands that only have help, because they need a desktop, a debugger or a policy engine. */
-import { anyArgs, type Command, type Group } from '../../command';
-import { notSimulated } from '../../errors';
-import { GROUP_FLAGS, buildxCommand } from './flags';
+import { anyArgs, type Command, type Group } from '../../command.ts';
+import { notSimulated } from '../../errors.ts';
+import { GROUP_FLAGS, buildxCommand } from './flags.ts';
 
 export function unsimulated(
   name: string,

@@ -1,10 +1,10 @@
 /** `docker buildx version` and `dial-stdio`. */
-import { BUILDX_VERSION } from '../../../../api/versions';
-import { exactly, noArgs } from '../../command';
-import { notSimulated } from '../../errors';
-import { line } from '../../invocation';
-import { inRelease } from '../../release';
-import { buildxCommand } from './flags';
+import { BUILDX_VERSION } from '../../../../api/versions/index.ts';
+import { exactly, noArgs } from '../../command.ts';
+import { notSimulated } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { inRelease } from '../../release.ts';
+import { buildxCommand } from './flags.ts';
 
 export const buildxVersion = buildxCommand(
   {

@@ -2,9 +2,9 @@
  * `docker completion`, declared so that its help is correct. Completion scripts for other shells are not
  * simulated.
  */
-import type { Command, Group } from '../../command';
-import { atMost, noArgs } from '../../command';
-import { notSimulated } from '../../errors';
+import type { Command, Group } from '../../command.ts';
+import { atMost, noArgs } from '../../command.ts';
+import { notSimulated } from '../../errors.ts';
 
 // eslint-disable-next-line require-yield
 function* refuse(): Generator<never, never> {

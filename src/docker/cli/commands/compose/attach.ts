@@ -1,9 +1,9 @@
 /** `docker compose attach` (docker/compose: cmd/compose/attach.go). */
-import { atLeast, cobra } from '../../command';
-import { oneContainer } from '../../compose/converge/containers';
-import { typed } from '../../compose/converge/typed';
-import { containerAttach } from '../container/attach';
-import { composeCommand } from './define';
+import { atLeast, cobra } from '../../command.ts';
+import { oneContainer } from '../../compose/converge/containers.ts';
+import { typed } from '../../compose/converge/typed.ts';
+import { containerAttach } from '../container/attach.ts';
+import { composeCommand } from './define.ts';
 
 export const composeAttach = composeCommand({
   name: 'attach',

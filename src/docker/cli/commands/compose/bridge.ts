@@ -2,16 +2,16 @@
  * `docker compose bridge`. In real Compose, it runs transformer images that convert a Compose file to other
  * formats, such as Kubernetes manifests.
  */
-import type { ImageSummary } from '../../../../api';
-import { humanSize } from '../../../../lib/go-compat';
-import { shortId } from '../../format/text';
-import { encodeFilters, get } from '../../client';
-import type { Command, Flag, Group } from '../../command';
-import { anyArgs } from '../../command';
-import { notSimulated } from '../../errors';
-import { out } from '../../invocation';
-import { DRY_RUN, composeCommand } from './define';
-import { printList } from './print-list';
+import type { ImageSummary } from '../../../../api/index.ts';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
+import { shortId } from '../../format/text.ts';
+import { encodeFilters, get } from '../../client.ts';
+import type { Command, Flag, Group } from '../../command.ts';
+import { anyArgs } from '../../command.ts';
+import { notSimulated } from '../../errors.ts';
+import { out } from '../../invocation.ts';
+import { DRY_RUN, composeCommand } from './define.ts';
+import { printList } from './print-list.ts';
 
 const missing = (name: string, summary: string, flags: readonly Flag[] = []): Command => ({
   kind: 'command',

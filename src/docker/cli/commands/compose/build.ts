@@ -1,11 +1,11 @@
 /** `docker compose build` (docker/compose: cmd/compose/build.go). */
-import { withPlatforms } from '../../compose';
-import { BUILD, buildServices } from '../../compose/converge/build';
-import { notSimulated } from '../../errors';
-import { err, warn } from '../../invocation';
-import { composeCommand } from './define';
-import { BUILDS_INDEXES } from '../../../../api/versions';
-import { inRelease } from '../../release';
+import { withPlatforms } from '../../compose/index.ts';
+import { BUILD, buildServices } from '../../compose/converge/build.ts';
+import { notSimulated } from '../../errors.ts';
+import { err, warn } from '../../invocation.ts';
+import { composeCommand } from './define.ts';
+import { BUILDS_INDEXES } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 export const composeBuild = composeCommand({
   name: 'build',

@@ -1,9 +1,9 @@
 /** `docker compose commit` (docker/compose: cmd/compose/commit.go). */
-import { between, cobra } from '../../command';
-import { post } from '../../client';
-import { nameOf, oneContainer } from '../../compose/converge/containers';
-import { nameQuery } from '../container/commit';
-import { composeCommand } from './define';
+import { between, cobra } from '../../command.ts';
+import { post } from '../../client.ts';
+import { nameOf, oneContainer } from '../../compose/converge/containers.ts';
+import { nameQuery } from '../container/commit.ts';
+import { composeCommand } from './define.ts';
 
 export const composeCommit = composeCommand({
   name: 'commit',

@@ -1,13 +1,18 @@
 /** `docker compose config` (docker/compose: cmd/compose/config.go). */
-import { isReferenceError, parseReference, withDefaultTag, fullName } from '../../../../api';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { get } from '../../client';
-import { CONFIG_LISTS, configText } from '../../compose';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { out } from '../../invocation';
-import { registryAuth } from '../../registry-auth';
-import { composeCommand } from './define';
+import {
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+  fullName,
+} from '../../../../api/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { get } from '../../client.ts';
+import { CONFIG_LISTS, configText } from '../../compose/index.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { out } from '../../invocation.ts';
+import { registryAuth } from '../../registry-auth.ts';
+import { composeCommand } from './define.ts';
 
 const bool = (name: string, help: string) => ({ name, type: 'bool', help }) as const;
 

@@ -1,19 +1,19 @@
 /** `docker compose cp` (docker/compose: cmd/compose/cp.go). */
-import { exactly } from '../../command';
-import { open } from '../../client';
-import { sys, type Sys } from '../../../../linux/kernel';
+import { exactly } from '../../command.ts';
+import { open } from '../../client.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
 import {
   nameOf,
   oneContainer,
   projectContainers,
   type Container,
-} from '../../compose/converge/containers';
-import type { Session } from '../../compose/converge/session';
-import { typed } from '../../compose/converge/typed';
-import { CliError, ifPossible } from '../../errors';
-import { DRY_RUN_PREFIX } from '../../progress';
-import { containerCp } from '../container/cp';
-import { composeCommand } from './define';
+} from '../../compose/converge/containers.ts';
+import type { Session } from '../../compose/converge/session.ts';
+import { typed } from '../../compose/converge/typed.ts';
+import { CliError, ifPossible } from '../../errors.ts';
+import { DRY_RUN_PREFIX } from '../../progress/index.ts';
+import { containerCp } from '../container/cp.ts';
+import { composeCommand } from './define.ts';
 
 export const composeCp = composeCommand({
   name: 'cp',

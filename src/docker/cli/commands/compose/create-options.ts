@@ -1,12 +1,12 @@
 /** Container creation options shared by `up`, `create` and `run` (docker/compose: cmd/compose/create.go). */
-import type { Sys } from '../../../../linux/kernel';
-import type { Flag } from '../../command';
-import { withPlatforms, type Project } from '../../compose';
-import { BUILD } from '../../compose/converge/build';
-import type { ConvergeOptions } from '../../compose/converge/create';
-import { mapServices, scaled, serviceNamed } from '../../compose/converge/order';
-import type { Session } from '../../compose/converge/session';
-import { CliError } from '../../errors';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Flag } from '../../command.ts';
+import { withPlatforms, type Project } from '../../compose/index.ts';
+import { BUILD } from '../../compose/converge/build.ts';
+import type { ConvergeOptions } from '../../compose/converge/create.ts';
+import { mapServices, scaled, serviceNamed } from '../../compose/converge/order.ts';
+import type { Session } from '../../compose/converge/session.ts';
+import { CliError } from '../../errors.ts';
 
 const POLICIES = ['always', 'never', 'build', 'missing', 'if_not_present'];
 

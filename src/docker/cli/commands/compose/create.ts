@@ -1,7 +1,7 @@
 /** `docker compose create` (docker/compose: cmd/compose/create.go). */
-import { converge } from '../../compose/converge/create';
-import { CREATE_FLAGS, createOptions, withCreateFlags } from './create-options';
-import { composeCommand } from './define';
+import { converge } from '../../compose/converge/create.ts';
+import { CREATE_FLAGS, createOptions, withCreateFlags } from './create-options.ts';
+import { composeCommand } from './define.ts';
 
 export const composeCreate = composeCommand({
   name: 'create',

@@ -2,10 +2,10 @@
  * Helpers for declaring `docker compose` commands (docker/compose: cmd/compose). Their help shows flag
  * defaults as pflag does, and they all take `--dry-run`.
  */
-import type { Sys } from '../../../../linux/kernel';
-import type { ArgsRule, Command, Flag } from '../../command';
-import { anyArgs } from '../../command';
-import { runCompose, type Session } from '../../compose/converge/session';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { ArgsRule, Command, Flag } from '../../command.ts';
+import { anyArgs } from '../../command.ts';
+import { runCompose, type Session } from '../../compose/converge/session.ts';
 
 const SHOWN_BARE: readonly string[] = ['bool', 'int'];
 

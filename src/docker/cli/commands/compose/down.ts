@@ -1,7 +1,7 @@
 /** `docker compose down` (docker/compose: cmd/compose/down.go). */
-import { takeDown } from '../../compose/converge/down';
-import { CliError } from '../../errors';
-import { composeCommand } from './define';
+import { takeDown } from '../../compose/converge/down.ts';
+import { CliError } from '../../errors.ts';
+import { composeCommand } from './define.ts';
 
 export const composeDown = composeCommand({
   name: 'down',

@@ -1,10 +1,10 @@
 /** `docker compose events` (docker/compose: cmd/compose/events.go). */
-import { JsonStream, encodeFilters, open } from '../../client';
-import { projectFilter } from '../../compose/converge/containers';
-import { showEvents } from '../../compose/converge/events';
-import { nowSeconds } from '../../invocation';
-import { parseTime } from '../../times';
-import { composeCommand } from './define';
+import { JsonStream, encodeFilters, open } from '../../client.ts';
+import { projectFilter } from '../../compose/converge/containers.ts';
+import { showEvents } from '../../compose/converge/events.ts';
+import { nowSeconds } from '../../invocation.ts';
+import { parseTime } from '../../times.ts';
+import { composeCommand } from './define.ts';
 
 export const composeEvents = composeCommand({
   name: 'events',

@@ -1,10 +1,10 @@
 /** `docker compose exec` (docker/compose: cmd/compose/exec.go). */
-import { atLeast, cobra } from '../../command';
-import { sys } from '../../../../linux/kernel';
-import { oneContainer } from '../../compose/converge/containers';
-import { typed } from '../../compose/converge/typed';
-import { containerExec } from '../container/exec';
-import { composeCommand } from './define';
+import { atLeast, cobra } from '../../command.ts';
+import { sys } from '../../../../linux/kernel/index.ts';
+import { oneContainer } from '../../compose/converge/containers.ts';
+import { typed } from '../../compose/converge/typed.ts';
+import { containerExec } from '../container/exec.ts';
+import { composeCommand } from './define.ts';
 
 export const composeExec = composeCommand({
   name: 'exec',

@@ -1,11 +1,11 @@
 /** `docker compose export` (docker/compose: cmd/compose/export.go). */
-import { atLeast, cobra } from '../../command';
-import { open } from '../../client';
-import { nameOf, oneContainer } from '../../compose/converge/containers';
-import { CliError } from '../../errors';
-import { toOutput } from '../../output-file';
-import { sys } from '../../../../linux/kernel';
-import { composeCommand } from './define';
+import { atLeast, cobra } from '../../command.ts';
+import { open } from '../../client.ts';
+import { nameOf, oneContainer } from '../../compose/converge/containers.ts';
+import { CliError } from '../../errors.ts';
+import { toOutput } from '../../output-file.ts';
+import { sys } from '../../../../linux/kernel/index.ts';
+import { composeCommand } from './define.ts';
 
 export const composeExport = composeCommand({
   name: 'export',

@@ -1,22 +1,27 @@
 /** `docker compose images` (docker/compose: cmd/compose/images.go). */
-import { compareText, humanDuration, humanSize } from '../../../../lib/go-compat';
-import { familiarString, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { ifPossible } from '../../errors';
-import { get } from '../../client';
+import { compareText, humanDuration, humanSize } from '../../../../lib/go-compat/index.ts';
+import {
+  familiarString,
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+} from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { ifPossible } from '../../errors.ts';
+import { get } from '../../client.ts';
 import {
   listContainers,
   nameOf,
   projectFilter,
   serviceOf,
   type Container,
-} from '../../compose/converge/containers';
-import { secondsOf, shortId } from '../../format/text';
-import { nowSeconds, out } from '../../invocation';
-import { composeCommand } from './define';
-import { printList } from './print-list';
-import { COMPOSE } from '../../../../api/versions';
-import { inRelease } from '../../release';
+} from '../../compose/converge/containers.ts';
+import { secondsOf, shortId } from '../../format/text.ts';
+import { nowSeconds, out } from '../../invocation.ts';
+import { composeCommand } from './define.ts';
+import { printList } from './print-list.ts';
+import { COMPOSE } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 export const composeImages = composeCommand({
   name: 'images',

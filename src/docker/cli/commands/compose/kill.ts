@@ -1,14 +1,14 @@
 /** `docker compose kill` (docker/compose: cmd/compose/kill.go). */
-import type { Sys } from '../../../../linux/kernel';
-import type { Project } from '../../compose';
-import type { Session } from '../../compose/converge/session';
-import { post } from '../../client';
-import { isOf, lineOf, projectContainers } from '../../compose/converge/containers';
-import { resourcesOfProject } from '../../compose/converge/resources-of-project';
-import { CliError } from '../../errors';
-import { err } from '../../invocation';
-import { done, failed, working } from '../../progress';
-import { composeCommand } from './define';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project } from '../../compose/index.ts';
+import type { Session } from '../../compose/converge/session.ts';
+import { post } from '../../client.ts';
+import { isOf, lineOf, projectContainers } from '../../compose/converge/containers.ts';
+import { resourcesOfProject } from '../../compose/converge/resources-of-project.ts';
+import { CliError } from '../../errors.ts';
+import { err } from '../../invocation.ts';
+import { done, failed, working } from '../../progress/index.ts';
+import { composeCommand } from './define.ts';
 
 export const composeKill = composeCommand({
   name: 'kill',

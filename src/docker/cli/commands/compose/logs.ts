@@ -1,18 +1,18 @@
 /** `docker compose logs` (docker/compose: cmd/compose/logs.go, pkg/compose/logs.go). */
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
 import {
   isOf,
   oneContainer,
   projectContainers,
   shortName,
-} from '../../compose/converge/containers';
-import { Follower } from '../../compose/converge/follower';
-import { LogPrinter } from '../../compose/converge/log-printer';
-import { interrupted } from '../../compose/converge/session';
-import { CliError } from '../../errors';
-import { nowSeconds } from '../../invocation';
-import { logTime } from '../../times';
-import { composeCommand } from './define';
+} from '../../compose/converge/containers.ts';
+import { Follower } from '../../compose/converge/follower.ts';
+import { LogPrinter } from '../../compose/converge/log-printer.ts';
+import { interrupted } from '../../compose/converge/session.ts';
+import { CliError } from '../../errors.ts';
+import { nowSeconds } from '../../invocation.ts';
+import { logTime } from '../../times.ts';
+import { composeCommand } from './define.ts';
 
 export const composeLogs = composeCommand({
   name: 'logs',

@@ -1,13 +1,13 @@
 /** `docker compose ls` (docker/compose: cmd/compose/list.go). */
-import { filterPattern } from '../../../../api';
-import { cobra, noArgs } from '../../command';
-import { compareText } from '../../../../lib/go-compat';
-import { listContainers, type Container } from '../../compose/converge/containers';
-import { LABEL } from '../../compose/converge/labels';
-import { CliError } from '../../errors';
-import { out, warn } from '../../invocation';
-import { composeCommand } from './define';
-import { printList } from './print-list';
+import { filterPattern } from '../../../../api/index.ts';
+import { cobra, noArgs } from '../../command.ts';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import { listContainers, type Container } from '../../compose/converge/containers.ts';
+import { LABEL } from '../../compose/converge/labels.ts';
+import { CliError } from '../../errors.ts';
+import { out, warn } from '../../invocation.ts';
+import { composeCommand } from './define.ts';
+import { printList } from './print-list.ts';
 
 export const composeLs = composeCommand({
   name: 'ls',

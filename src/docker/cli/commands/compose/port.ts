@@ -1,10 +1,10 @@
 /** `docker compose port` (docker/compose: cmd/compose/port.go). */
-import { atLeast, cobra } from '../../command';
-import { parseUnsigned } from '../../../../lib/go-compat';
-import { nameOf, oneContainer } from '../../compose/converge/containers';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { composeCommand } from './define';
+import { atLeast, cobra } from '../../command.ts';
+import { parseUnsigned } from '../../../../lib/go-compat/index.ts';
+import { nameOf, oneContainer } from '../../compose/converge/containers.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { composeCommand } from './define.ts';
 
 export const composePort = composeCommand({
   name: 'port',

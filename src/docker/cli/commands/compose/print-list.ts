@@ -1,8 +1,8 @@
 /** List output as JSON or as a table (docker/compose: cmd/formatter/formatter.go). */
-import { goQuote, tabulate } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import { line, out } from '../../invocation';
+import { goQuote, tabulate } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import { line, out } from '../../invocation.ts';
 
 /** Prints `items` as JSON, or `rows` as a table whose first row is the header. */
 export function* printList(

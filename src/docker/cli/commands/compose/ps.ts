@@ -1,11 +1,11 @@
 /** `docker compose ps` (docker/compose: cmd/compose/ps.go). */
-import { containerWords, psColumns, psRows } from '../../compose/converge/ps';
-import { listFormat } from '../../format/list-format';
-import { printRows } from '../../format/formatter';
-import { CliError } from '../../errors';
-import { line, out } from '../../invocation';
-import { composeCommand } from './define';
-import { LIST_FORMAT } from './format-help';
+import { containerWords, psColumns, psRows } from '../../compose/converge/ps.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { printRows } from '../../format/formatter.ts';
+import { CliError } from '../../errors.ts';
+import { line, out } from '../../invocation.ts';
+import { composeCommand } from './define.ts';
+import { LIST_FORMAT } from './format-help.ts';
 
 export const composePs = composeCommand({
   name: 'ps',

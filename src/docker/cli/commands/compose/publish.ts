@@ -1,7 +1,7 @@
 /** `docker compose publish` (docker/compose: cmd/compose/publish.go). */
-import { exactly } from '../../command';
-import { notSimulated } from '../../errors';
-import { composeCommand } from './define';
+import { exactly } from '../../command.ts';
+import { notSimulated } from '../../errors.ts';
+import { composeCommand } from './define.ts';
 
 export const composePublish = composeCommand({
   name: 'publish',

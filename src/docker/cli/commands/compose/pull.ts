@@ -1,7 +1,7 @@
 /** `docker compose pull` (docker/compose: cmd/compose/pull.go). */
-import { onlyServices, mapServices } from '../../compose/converge/order';
-import { pullServices } from '../../compose/converge/pull';
-import { composeCommand } from './define';
+import { onlyServices, mapServices } from '../../compose/converge/order.ts';
+import { pullServices } from '../../compose/converge/pull.ts';
+import { composeCommand } from './define.ts';
 
 export const composePull = composeCommand({
   name: 'pull',

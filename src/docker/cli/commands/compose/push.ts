@@ -1,7 +1,7 @@
 /** `docker compose push` (docker/compose: cmd/compose/push.go). */
-import { onlyServices } from '../../compose/converge/order';
-import { pushServices } from '../../compose/converge/push';
-import { composeCommand } from './define';
+import { onlyServices } from '../../compose/converge/order.ts';
+import { pushServices } from '../../compose/converge/push.ts';
+import { composeCommand } from './define.ts';
 
 export const composePush = composeCommand({
   name: 'push',

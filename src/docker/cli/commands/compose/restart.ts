@@ -1,8 +1,8 @@
 /** `docker compose restart` (docker/compose: cmd/compose/restart.go). */
-import { withServicesEnabled } from '../../compose';
-import { restartServices } from '../../compose/converge/restart';
-import { resourcesOfProject } from '../../compose/converge/resources-of-project';
-import { composeCommand } from './define';
+import { withServicesEnabled } from '../../compose/index.ts';
+import { restartServices } from '../../compose/converge/restart.ts';
+import { resourcesOfProject } from '../../compose/converge/resources-of-project.ts';
+import { composeCommand } from './define.ts';
 
 export const composeRestart = composeCommand({
   name: 'restart',

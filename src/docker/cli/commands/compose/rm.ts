@@ -1,13 +1,18 @@
 /** `docker compose rm` (docker/compose: cmd/compose/remove.go). */
-import { get } from '../../client';
-import { ask } from '../../compose/converge/ask';
-import { isOf, nameOf, projectContainers, type Container } from '../../compose/converge/containers';
-import { removeStopped } from '../../compose/converge/remove';
-import { resourcesOfProject } from '../../compose/converge/resources-of-project';
-import { stopServices } from '../../compose/converge/stop';
-import { ifPossible } from '../../errors';
-import { err, line } from '../../invocation';
-import { composeCommand } from './define';
+import { get } from '../../client.ts';
+import { ask } from '../../compose/converge/ask.ts';
+import {
+  isOf,
+  nameOf,
+  projectContainers,
+  type Container,
+} from '../../compose/converge/containers.ts';
+import { removeStopped } from '../../compose/converge/remove.ts';
+import { resourcesOfProject } from '../../compose/converge/resources-of-project.ts';
+import { stopServices } from '../../compose/converge/stop.ts';
+import { ifPossible } from '../../errors.ts';
+import { err, line } from '../../invocation.ts';
+import { composeCommand } from './define.ts';
 
 export const composeRm = composeCommand({
   name: 'rm',

@@ -1,10 +1,10 @@
 /** `docker compose scale` (docker/compose: cmd/compose/scale.go). */
-import { atLeast, cobra } from '../../command';
-import { converge, CONVERGE } from '../../compose/converge/create';
-import { onlyServices, scaled, serviceNamed } from '../../compose/converge/order';
-import { startServices } from '../../compose/converge/start';
-import { CliError } from '../../errors';
-import { composeCommand } from './define';
+import { atLeast, cobra } from '../../command.ts';
+import { converge, CONVERGE } from '../../compose/converge/create.ts';
+import { onlyServices, scaled, serviceNamed } from '../../compose/converge/order.ts';
+import { startServices } from '../../compose/converge/start.ts';
+import { CliError } from '../../errors.ts';
+import { composeCommand } from './define.ts';
 
 export const composeScale = composeCommand({
   name: 'scale',

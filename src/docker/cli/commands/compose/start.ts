@@ -1,8 +1,8 @@
 /** `docker compose start` (docker/compose: cmd/compose/start.go). */
-import { startServices } from '../../compose/converge/start';
-import { onlyServices } from '../../compose/converge/order';
-import { projectFromContainers } from '../../compose/converge/resources-of-project';
-import { composeCommand } from './define';
+import { startServices } from '../../compose/converge/start.ts';
+import { onlyServices } from '../../compose/converge/order.ts';
+import { projectFromContainers } from '../../compose/converge/resources-of-project.ts';
+import { composeCommand } from './define.ts';
 
 export const composeStart = composeCommand({
   name: 'start',

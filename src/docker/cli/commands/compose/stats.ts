@@ -1,11 +1,11 @@
 /** `docker compose stats` (docker/compose: cmd/compose/stats.go). */
-import { atMost, cobra } from '../../command';
-import { projectFilter } from '../../compose/converge/containers';
-import { LABEL } from '../../compose/converge/labels';
-import { Invocation } from '../../invocation';
-import { showStats } from '../container/stats';
-import { composeCommand } from './define';
-import { STATS_FORMAT } from './format-help';
+import { atMost, cobra } from '../../command.ts';
+import { projectFilter } from '../../compose/converge/containers.ts';
+import { LABEL } from '../../compose/converge/labels.ts';
+import { Invocation } from '../../invocation.ts';
+import { showStats } from '../container/stats.ts';
+import { composeCommand } from './define.ts';
+import { STATS_FORMAT } from './format-help.ts';
 
 export const composeStats = composeCommand({
   name: 'stats',

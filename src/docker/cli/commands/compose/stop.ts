@@ -1,7 +1,7 @@
 /** `docker compose stop` (docker/compose: cmd/compose/stop.go). */
-import { resourcesOfProject } from '../../compose/converge/resources-of-project';
-import { stopServices } from '../../compose/converge/stop';
-import { composeCommand } from './define';
+import { resourcesOfProject } from '../../compose/converge/resources-of-project.ts';
+import { stopServices } from '../../compose/converge/stop.ts';
+import { composeCommand } from './define.ts';
 
 export const composeStop = composeCommand({
   name: 'stop',

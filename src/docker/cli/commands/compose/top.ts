@@ -1,10 +1,10 @@
 /** `docker compose top` (docker/compose: cmd/compose/top.go). */
-import { tabulate } from '../../../../lib/go-compat';
-import { get } from '../../client';
-import { byName, projectContainers, serviceOf } from '../../compose/converge/containers';
-import { LABEL } from '../../compose/converge/labels';
-import { out } from '../../invocation';
-import { composeCommand } from './define';
+import { tabulate } from '../../../../lib/go-compat/index.ts';
+import { get } from '../../client.ts';
+import { byName, projectContainers, serviceOf } from '../../compose/converge/containers.ts';
+import { LABEL } from '../../compose/converge/labels.ts';
+import { out } from '../../invocation.ts';
+import { composeCommand } from './define.ts';
 
 export const composeTop = composeCommand({
   name: 'top',

@@ -1,8 +1,8 @@
 /** `docker compose unpause` (docker/compose: cmd/compose/unpause.go). */
-import { post } from '../../client';
-import { isOf, lineOf, projectContainers } from '../../compose/converge/containers';
-import { done } from '../../progress';
-import { composeCommand } from './define';
+import { post } from '../../client.ts';
+import { isOf, lineOf, projectContainers } from '../../compose/converge/containers.ts';
+import { done } from '../../progress/index.ts';
+import { composeCommand } from './define.ts';
 
 export const composeUnpause = composeCommand({
   name: 'unpause',

@@ -1,14 +1,19 @@
 /** `docker compose up` (docker/compose: cmd/compose/up.go). */
-import { sys } from '../../../../linux/kernel';
-import { runAttached } from '../../compose/converge/attached';
-import { converge } from '../../compose/converge/create';
-import { onlyServices, serviceNamed } from '../../compose/converge/order';
-import type { Session } from '../../compose/converge/session';
-import { startServices } from '../../compose/converge/start';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { CREATE_FLAGS, checkCreateFlags, createOptions, withCreateFlags } from './create-options';
-import { composeCommand } from './define';
+import { sys } from '../../../../linux/kernel/index.ts';
+import { runAttached } from '../../compose/converge/attached.ts';
+import { converge } from '../../compose/converge/create.ts';
+import { onlyServices, serviceNamed } from '../../compose/converge/order.ts';
+import type { Session } from '../../compose/converge/session.ts';
+import { startServices } from '../../compose/converge/start.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import {
+  CREATE_FLAGS,
+  checkCreateFlags,
+  createOptions,
+  withCreateFlags,
+} from './create-options.ts';
+import { composeCommand } from './define.ts';
 
 export const composeUp = composeCommand({
   name: 'up',

@@ -1,7 +1,7 @@
 /** `docker compose version` (docker/compose: cmd/compose/version.go). */
-import { cobra, noArgs } from '../../command';
-import { line } from '../../invocation';
-import { composeCommand } from './define';
+import { cobra, noArgs } from '../../command.ts';
+import { line } from '../../invocation.ts';
+import { composeCommand } from './define.ts';
 
 export const composeVersion = composeCommand({
   name: 'version',

@@ -1,12 +1,12 @@
 /** `docker compose volumes` (docker/compose: cmd/compose/volumes.go). */
-import { encodeFilters, get } from '../../client';
-import { projectContainers, projectFilter } from '../../compose/converge/containers';
-import { CliError } from '../../errors';
-import { listFormat } from '../../format/list-format';
-import { printRows } from '../../format/formatter';
-import { VOLUME_FORMATS, volumeColumns, type VolumeRow } from '../volume/ls';
-import { composeCommand } from './define';
-import { LIST_FORMAT } from './format-help';
+import { encodeFilters, get } from '../../client.ts';
+import { projectContainers, projectFilter } from '../../compose/converge/containers.ts';
+import { CliError } from '../../errors.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { printRows } from '../../format/formatter.ts';
+import { VOLUME_FORMATS, volumeColumns, type VolumeRow } from '../volume/ls.ts';
+import { composeCommand } from './define.ts';
+import { LIST_FORMAT } from './format-help.ts';
 
 export const composeVolumes = composeCommand({
   name: 'volumes',

@@ -1,11 +1,11 @@
 /** `docker compose wait` (docker/compose: cmd/compose/wait.go). */
-import { atLeast } from '../../command';
-import { fetchJson } from '../../client';
-import { projectContainers } from '../../compose/converge/containers';
-import { takeDown } from '../../compose/converge/down';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { composeCommand } from './define';
+import { atLeast } from '../../command.ts';
+import { fetchJson } from '../../client.ts';
+import { projectContainers } from '../../compose/converge/containers.ts';
+import { takeDown } from '../../compose/converge/down.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { composeCommand } from './define.ts';
 
 export const composeWait = composeCommand({
   name: 'wait',

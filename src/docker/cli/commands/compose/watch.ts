@@ -1,16 +1,16 @@
 /** `docker compose watch` (docker/compose: cmd/compose/watch.go). */
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import type { Project } from '../../compose';
-import { BUILD } from '../../compose/converge/build';
-import { CONVERGE, converge } from '../../compose/converge/create';
-import { LogPrinter } from '../../compose/converge/log-printer';
-import { mapServices } from '../../compose/converge/order';
-import { interrupted, type Session } from '../../compose/converge/session';
-import { startServices } from '../../compose/converge/start';
-import { Watcher } from '../../compose/converge/watch';
-import { doBatch } from '../../compose/converge/watch-actions';
-import { CliError } from '../../errors';
-import { composeCommand } from './define';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Project } from '../../compose/index.ts';
+import { BUILD } from '../../compose/converge/build.ts';
+import { CONVERGE, converge } from '../../compose/converge/create.ts';
+import { LogPrinter } from '../../compose/converge/log-printer.ts';
+import { mapServices } from '../../compose/converge/order.ts';
+import { interrupted, type Session } from '../../compose/converge/session.ts';
+import { startServices } from '../../compose/converge/start.ts';
+import { Watcher } from '../../compose/converge/watch.ts';
+import { doBatch } from '../../compose/converge/watch-actions.ts';
+import { CliError } from '../../errors.ts';
+import { composeCommand } from './define.ts';
 
 export const composeWatch = composeCommand({
   name: 'watch',

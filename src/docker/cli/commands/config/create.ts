@@ -1,10 +1,10 @@
 /** `docker config create`. */
-import { toBase64 } from '../../../../lib/base';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { post } from '../../client';
-import { line } from '../../invocation';
-import { readContent } from '../payloads';
+import { toBase64 } from '../../../../lib/base/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { post } from '../../client.ts';
+import { line } from '../../invocation.ts';
+import { readContent } from '../payloads.ts';
 
 export const configCreate: Command = {
   kind: 'command',

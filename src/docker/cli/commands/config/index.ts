@@ -1,10 +1,10 @@
 /** `docker config`. */
-import type { Config } from '../../../../api';
-import { NO_BYTES, decodeUtf8, fromBase64 } from '../../../../lib/base';
-import type { Group } from '../../command';
-import { lowerTime } from '../node/format';
-import { labelLines, payloadInspect, payloadLs, payloadRm, type PayloadKind } from '../payloads';
-import { configCreate } from './create';
+import type { Config } from '../../../../api/index.ts';
+import { NO_BYTES, decodeUtf8, fromBase64 } from '../../../../lib/base/index.ts';
+import type { Group } from '../../command.ts';
+import { lowerTime } from '../node/format.ts';
+import { labelLines, payloadInspect, payloadLs, payloadRm, type PayloadKind } from '../payloads.ts';
+import { configCreate } from './create.ts';
 
 function pretty({ ID, Spec, CreatedAt, UpdatedAt }: Config): string {
   const lines = [

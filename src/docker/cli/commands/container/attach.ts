@@ -1,12 +1,12 @@
 /** `docker attach`. */
-import { rejection } from '../../../../api';
-import { sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { CliError } from '../../errors';
-import { inspectContainer } from './find';
-import { attachTo, detachedError, openWait, waitedCode } from './session';
-import { checkDetachKeys } from './detach-keys';
+import { rejection } from '../../../../api/index.ts';
+import { sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { inspectContainer } from './find.ts';
+import { attachTo, detachedError, openWait, waitedCode } from './session.ts';
+import { checkDetachKeys } from './detach-keys.ts';
 
 export const containerAttach: Command = {
   kind: 'command',

@@ -2,13 +2,13 @@
  * Client-side validation of the flags of `run` and `create`, with the client's error messages (docker/cli:
  * cli/command/container/opts.go: parse). If a check fails, no request is sent to the engine.
  */
-import { BAD_PULL } from '../../../../api/versions';
-import { goQuote, decodeWholeJson, isJsonFailure } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import { readUserFile } from '../../files';
-import type { FlagSet } from '../../flags';
-import { inRelease } from '../../release';
+import { BAD_PULL } from '../../../../api/versions/index.ts';
+import { goQuote, decodeWholeJson, isJsonFailure } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import { readUserFile } from '../../files.ts';
+import type { FlagSet } from '../../flags.ts';
+import { inRelease } from '../../release.ts';
 
 /** Throws on the first invalid flag, checking in the same order as the real client. */
 export function checkFlags(flags: FlagSet): void {

@@ -1,13 +1,18 @@
 /** `docker container commit` (docker/cli: cli/command/container/commit.go). */
-import type { Command } from '../../command';
-import { between } from '../../command';
-import { familiarString, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { checkedName } from '../../object-path';
-import { referenceError } from '../image/names';
-import { inRelease } from '../../release';
+import type { Command } from '../../command.ts';
+import { between } from '../../command.ts';
+import {
+  familiarString,
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+} from '../../../../api/index.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { checkedName } from '../../object-path.ts';
+import { referenceError } from '../image/names.ts';
+import { inRelease } from '../../release.ts';
 
 export const containerCommit: Command = {
   kind: 'command',

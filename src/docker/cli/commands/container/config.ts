@@ -2,7 +2,7 @@
  * The body of `POST /containers/create` from the flags of `run` and `create` (docker/cli:
  * cli/command/container/opts.go). Every field is sent, in the order of the Go structs.
  */
-import { inRelease } from '../../release';
+import { inRelease } from '../../release.ts';
 import {
   BINDS_RELATIVE_PATHS,
   NAMES_DEFAULT_NETWORK,
@@ -11,15 +11,15 @@ import {
   NAMES_FILE_FLAG,
   PARSES_ADDRESSES,
   portProblem,
-} from '../../../../api/versions';
-import { goQuote, joinPath, parseUnsigned, addrError } from '../../../../lib/go-compat';
-import { sys, type Sys } from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
-import type { Invocation } from '../../invocation';
-import { ValueError } from '../../value-error';
-import { plainNetwork, type NetworkFlag } from '../../values/network';
-import { parsePortSpec } from '../../values/port';
+} from '../../../../api/versions/index.ts';
+import { goQuote, joinPath, parseUnsigned, addrError } from '../../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import type { Invocation } from '../../invocation.ts';
+import { ValueError } from '../../value-error.ts';
+import { plainNetwork, type NetworkFlag } from '../../values/network.ts';
+import { parsePortSpec } from '../../values/port.ts';
 import {
   checkFlags,
   checkLogOptions,
@@ -27,9 +27,9 @@ import {
   checkStorageOptions,
   isMac,
   securityOptions,
-} from './checks';
-import { readEnvironment, readLabels } from './environment';
-import { hostConfig, restartPolicy } from './host-config';
+} from './checks.ts';
+import { readEnvironment, readLabels } from './environment.ts';
+import { hostConfig, restartPolicy } from './host-config.ts';
 
 export interface CreateBody {
   readonly [field: string]: unknown;

@@ -2,7 +2,7 @@
  * Client-side packing and unpacking for `docker cp` (moby: pkg/archive/copy.go). Archive entries are renamed
  * so that they unpack under the requested name. Devices and sockets are skipped.
  */
-import { NO_BYTES } from '../../../../lib/base';
+import { NO_BYTES } from '../../../../lib/base/index.ts';
 import {
   SysError,
   deeper,
@@ -10,13 +10,19 @@ import {
   sys,
   type FileStat,
   type Sys,
-} from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { readEntries, type ListedEntry } from '../../read-entries';
-import { statOf } from '../../output-file';
-import { assertsDirectory, splitEntry } from '../../paths';
-import { type ReadEntry, type TarEntry, dirOf, goQuote, joinPath } from '../../../../lib/go-compat';
+} from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { readEntries, type ListedEntry } from '../../read-entries.ts';
+import { statOf } from '../../output-file.ts';
+import { assertsDirectory, splitEntry } from '../../paths.ts';
+import {
+  type ReadEntry,
+  type TarEntry,
+  dirOf,
+  goQuote,
+  joinPath,
+} from '../../../../lib/go-compat/index.ts';
 
 export interface CopyInfo {
   readonly path: string;

@@ -1,17 +1,17 @@
 /** `docker container cp` (docker/cli: cli/command/container/cp.go). */
-import { REPORTS_COPIED_SIZE } from '../../../../api/versions';
-import { readJson } from '../../json';
-import { readArchive } from '../../archive';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { decodeUtf8, fromBase64 } from '../../../../lib/base';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { open } from '../../client';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { out, err } from '../../invocation';
-import { checkOutputPath, statOf } from '../../output-file';
-import { meansContent, splitEntry, withEndOf } from '../../paths';
+import { REPORTS_COPIED_SIZE } from '../../../../api/versions/index.ts';
+import { readJson } from '../../json.ts';
+import { readArchive } from '../../archive.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { decodeUtf8, fromBase64 } from '../../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { open } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { out, err } from '../../invocation.ts';
+import { checkOutputPath, statOf } from '../../output-file.ts';
+import { meansContent, splitEntry, withEndOf } from '../../paths.ts';
 import {
   type TarEntry,
   baseOf,
@@ -20,9 +20,9 @@ import {
   joinPath,
   writeTar,
   humanSize,
-} from '../../../../lib/go-compat';
-import { pack, placeCopy, rebase, unpack, type CopyInfo } from './copy-archive';
-import { inRelease } from '../../release';
+} from '../../../../lib/go-compat/index.ts';
+import { pack, placeCopy, rebase, unpack, type CopyInfo } from './copy-archive.ts';
+import { inRelease } from '../../release.ts';
 
 export const containerCp: Command = {
   kind: 'command',

@@ -1,21 +1,21 @@
 /** `docker create`, and the container creation it shares with `run`. Pulls the image if it is missing. */
-import { CREATE_WARNINGS, NOT_RUN } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { rejection, isReferenceError, parseReference } from '../../../../api';
-import { sys, SysError, type Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { post } from '../../client';
-import { requireTrust } from '../../content-trust';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { err, line, type Invocation } from '../../invocation';
-import { MessageDisplay } from '../../message-display';
-import { pullTo } from '../image/pulling';
-import { withTag } from '../service/image';
-import { createBody, type CreateBody } from './config';
-import { CONTAINER_FLAGS } from './flags';
-import { checkPlatform, platformError } from '../../values/platform';
+import { CREATE_WARNINGS, NOT_RUN } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { rejection, isReferenceError, parseReference } from '../../../../api/index.ts';
+import { sys, SysError, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { post } from '../../client.ts';
+import { requireTrust } from '../../content-trust.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { err, line, type Invocation } from '../../invocation.ts';
+import { MessageDisplay } from '../../message-display.ts';
+import { pullTo } from '../image/pulling.ts';
+import { withTag } from '../service/image.ts';
+import { createBody, type CreateBody } from './config.ts';
+import { CONTAINER_FLAGS } from './flags.ts';
+import { checkPlatform, platformError } from '../../values/platform.ts';
 
 export interface Created {
   readonly Id: string;

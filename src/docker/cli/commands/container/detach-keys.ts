@@ -1,7 +1,7 @@
 /** Detach keys, which disconnect from a container and leave it running: ^P ^Q by default (moby: pkg/term). */
-import { CHECKS_DETACH_KEYS } from '../../../../api/versions';
-import { CliError, messageOf } from '../../errors';
-import { inRelease } from '../../release';
+import { CHECKS_DETACH_KEYS } from '../../../../api/versions/index.ts';
+import { CliError, messageOf } from '../../errors.ts';
+import { inRelease } from '../../release.ts';
 
 const DEFAULT = [0x10, 0x11];
 

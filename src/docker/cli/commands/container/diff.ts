@@ -1,8 +1,8 @@
 /** `docker diff`. */
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { get } from '../../client';
-import { out } from '../../invocation';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { get } from '../../client.ts';
+import { out } from '../../invocation.ts';
 
 export const containerDiff: Command = {
   kind: 'command',

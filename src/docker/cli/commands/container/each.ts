@@ -2,11 +2,11 @@
  * Helpers that run one call for each of several containers. Names go to stdout, and errors are reported
  * together at the end.
  */
-import { type FlagSet } from '../../flags';
-import type { Sys } from '../../../../linux/kernel';
-import { orderAll, type Order, type Query } from '../../client';
-import { CliError, failAll, messageOf } from '../../errors';
-import { err, line } from '../../invocation';
+import { type FlagSet } from '../../flags.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { orderAll, type Order, type Query } from '../../client.ts';
+import { CliError, failAll, messageOf } from '../../errors.ts';
+import { err, line } from '../../invocation.ts';
 
 export function* forEach(names: readonly string[], call: (name: string) => Sys<void>): Sys<void> {
   const failures: string[] = [];

@@ -2,12 +2,12 @@
  * `--env` and `--env-file` (docker/cli: opts/file.go). A name without a value takes its value from the
  * client's environment.
  */
-import type { Sys } from '../../../../linux/kernel';
-import { BAD_ENV_FILE } from '../../../../api/versions';
-import { envLines, valueOf } from '../../env-file';
-import { CliError } from '../../errors';
-import { readUserBytes } from '../../files';
-import { inRelease } from '../../release';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { BAD_ENV_FILE } from '../../../../api/versions/index.ts';
+import { envLines, valueOf } from '../../env-file.ts';
+import { CliError } from '../../errors.ts';
+import { readUserBytes } from '../../files.ts';
+import { inRelease } from '../../release.ts';
 
 export function* readEnvironment(
   files: readonly string[],

@@ -1,14 +1,14 @@
 /** `docker exec`. */
-import { rejection } from '../../../../api';
-import { sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import { readEnvironment } from './environment';
-import { inspectContainer } from './find';
-import { detachedError, execCode, startExec } from './session';
-import { checkDetachKeys } from './detach-keys';
+import { rejection } from '../../../../api/index.ts';
+import { sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { readEnvironment } from './environment.ts';
+import { inspectContainer } from './find.ts';
+import { detachedError, execCode, startExec } from './session.ts';
+import { checkDetachKeys } from './detach-keys.ts';
 
 export const containerExec: Command = {
   kind: 'command',

@@ -1,8 +1,8 @@
 /** `docker container export` (docker/cli: cli/command/container/export.go). */
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { open } from '../../client';
-import { toOutput } from '../../output-file';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { open } from '../../client.ts';
+import { toOutput } from '../../output-file.ts';
 
 export const containerExport: Command = {
   kind: 'command',

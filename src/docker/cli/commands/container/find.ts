@@ -1,8 +1,8 @@
 /** Container lookup through the Engine API's inspect endpoint. */
-import type { Sys } from '../../../../linux/kernel';
-import { get } from '../../client';
-import type { Inspected } from '../../inspect';
-import { engineObject } from '../../engine-shapes';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { get } from '../../client.ts';
+import type { Inspected } from '../../inspect.ts';
+import { engineObject } from '../../engine-shapes.ts';
 
 /** The fields of `GET /containers/NAME/json` that the client uses. */
 export interface ContainerDetails {

@@ -1,5 +1,5 @@
 /** Flags that `run` and `create` share. */
-import type { Flag } from '../../command';
+import type { Flag } from '../../command.ts';
 
 export const CONTAINER_FLAGS: readonly Flag[] = [
   {

@@ -1,18 +1,18 @@
 /** The table of containers (docker/cli: cli/command/formatter/container.go). */
-import { HOST_PORT } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { ListFormats } from '../../format/list-format';
+import { HOST_PORT } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { ListFormats } from '../../format/list-format.ts';
 import {
   familiarString,
   isReferenceError,
   parseReference,
   type ContainerSummary,
   type PortSummary,
-} from '../../../../api';
-import { GoTime, compareText, humanSize, goQuote } from '../../../../lib/go-compat';
-import type { Columns } from '../../format/formatter';
-import { ago, ellipsis, shortId } from '../../format/text';
-import { printedPlatform } from '../../platform-shape';
+} from '../../../../api/index.ts';
+import { GoTime, compareText, humanSize, goQuote } from '../../../../lib/go-compat/index.ts';
+import type { Columns } from '../../format/formatter.ts';
+import { ago, ellipsis, shortId } from '../../format/text.ts';
+import { printedPlatform } from '../../platform-shape.ts';
 
 export interface ContainerRow {
   readonly container: ContainerSummary & { readonly Health?: { readonly Status: string } };

@@ -1,24 +1,24 @@
 /** The HostConfig part of a new container, and restart policies. */
-import type { Mount } from '../../../../api';
+import type { Mount } from '../../../../api/index.ts';
 import {
   BAD_RESTART_POLICY,
   UNSET_LIST,
   SENDS_KERNEL_MEMORY,
   PARSES_ADDRESSES,
-} from '../../../../api/versions';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
-import { inRelease } from '../../release';
+} from '../../../../api/versions/index.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import { inRelease } from '../../release.ts';
 import {
   parseDeviceBytes,
   parseDeviceOperations,
   parseDeviceWeight,
-} from '../../values/device-rate';
-import { API_SOCKET } from '../../values/mount';
-import type { NetworkFlag } from '../../values/network';
-import type { UlimitFlag } from '../../values/ulimit';
-import { parseDevice, type SecurityOptions } from './checks';
-import type { Ports, Volumes } from './config';
+} from '../../values/device-rate.ts';
+import { API_SOCKET } from '../../values/mount.ts';
+import type { NetworkFlag } from '../../values/network.ts';
+import type { UlimitFlag } from '../../values/ulimit.ts';
+import { parseDevice, type SecurityOptions } from './checks.ts';
+import type { Ports, Volumes } from './config.ts';
 
 export interface RestartPolicyConfig {
   readonly Name: string;

@@ -1,30 +1,30 @@
 /** `docker container`. */
-import type { Group } from '../../command';
-import { containerAttach } from './attach';
-import { containerCommit } from './commit';
-import { containerCp } from './cp';
-import { containerCreate } from './create';
-import { containerDiff } from './diff';
-import { containerExec } from './exec';
-import { containerExport } from './export';
-import { containerInspect } from './inspect';
-import { containerKill } from './kill';
-import { containerLogs } from './logs';
-import { containerLs } from './ls';
-import { containerPause } from './pause';
-import { containerPort } from './port';
-import { containerPrune } from './prune';
-import { containerRename } from './rename';
-import { containerRestart } from './restart';
-import { containerRm } from './rm';
-import { containerRun } from './run';
-import { containerStart } from './start';
-import { containerStats } from './stats';
-import { containerStop } from './stop';
-import { containerTop } from './top';
-import { containerUnpause } from './unpause';
-import { containerUpdate } from './update';
-import { containerWait } from './wait';
+import type { Group } from '../../command.ts';
+import { containerAttach } from './attach.ts';
+import { containerCommit } from './commit.ts';
+import { containerCp } from './cp.ts';
+import { containerCreate } from './create.ts';
+import { containerDiff } from './diff.ts';
+import { containerExec } from './exec.ts';
+import { containerExport } from './export.ts';
+import { containerInspect } from './inspect.ts';
+import { containerKill } from './kill.ts';
+import { containerLogs } from './logs.ts';
+import { containerLs } from './ls.ts';
+import { containerPause } from './pause.ts';
+import { containerPort } from './port.ts';
+import { containerPrune } from './prune.ts';
+import { containerRename } from './rename.ts';
+import { containerRestart } from './restart.ts';
+import { containerRm } from './rm.ts';
+import { containerRun } from './run.ts';
+import { containerStart } from './start.ts';
+import { containerStats } from './stats.ts';
+import { containerStop } from './stop.ts';
+import { containerTop } from './top.ts';
+import { containerUnpause } from './unpause.ts';
+import { containerUpdate } from './update.ts';
+import { containerWait } from './wait.ts';
 
 export const containerGroup: Group = {
   kind: 'group',

@@ -1,8 +1,8 @@
 /** `docker container inspect`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { inspectAll } from '../../inspect';
-import { findContainer } from './find';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { inspectAll } from '../../inspect.ts';
+import { findContainer } from './find.ts';
 
 export const containerInspect: Command = {
   kind: 'command',

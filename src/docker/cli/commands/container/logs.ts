@@ -1,12 +1,12 @@
 /** `docker logs`. */
-import { sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { open } from '../../client';
-import { nowSeconds, out } from '../../invocation';
-import { FrameReader, show } from '../../streams';
-import { logTime } from '../../times';
-import { inspectContainer } from './find';
+import { sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { open } from '../../client.ts';
+import { nowSeconds, out } from '../../invocation.ts';
+import { FrameReader, show } from '../../streams.ts';
+import { logTime } from '../../times.ts';
+import { inspectContainer } from './find.ts';
 
 export const containerLogs: Command = {
   kind: 'command',

@@ -1,17 +1,22 @@
 /** `docker ps`. */
-import { type ContainerSummary } from '../../../../api';
-import { type GoObject, NO_FIELD, type Template, TemplateError } from '../../../../lib/go-compat';
-import { CHECKS_PS_FORMAT, QUIET_IGNORES_FORMAT } from '../../../../api/versions';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { CliError } from '../../errors';
-import { printRows, columnsHere } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { err, nowSeconds } from '../../invocation';
-import { inRelease } from '../../release';
-import { containerColumns, containerFormats } from './format';
-import { clientTemplate } from '../../format/template';
+import { type ContainerSummary } from '../../../../api/index.ts';
+import {
+  type GoObject,
+  NO_FIELD,
+  type Template,
+  TemplateError,
+} from '../../../../lib/go-compat/index.ts';
+import { CHECKS_PS_FORMAT, QUIET_IGNORES_FORMAT } from '../../../../api/versions/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { printRows, columnsHere } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { err, nowSeconds } from '../../invocation.ts';
+import { inRelease } from '../../release.ts';
+import { containerColumns, containerFormats } from './format.ts';
+import { clientTemplate } from '../../format/template.ts';
 
 /**
  * Runs the template once on an empty row to see whether it uses sizes, which are expensive for the engine to

@@ -1,7 +1,7 @@
 /** `docker pause`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { together } from './each';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { together } from './each.ts';
 
 export const containerPause: Command = {
   kind: 'command',

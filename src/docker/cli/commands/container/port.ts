@@ -1,12 +1,17 @@
 /** `docker port`. */
-import { BAD_PORT, HOST_PORT, UNPUBLISHED_PORT, PARSES_ADDRESSES } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { compareText, parseUnsigned } from '../../../../lib/go-compat';
-import type { Command } from '../../command';
-import { between } from '../../command';
-import { get } from '../../client';
-import { CliError } from '../../errors';
-import { out } from '../../invocation';
+import {
+  BAD_PORT,
+  HOST_PORT,
+  UNPUBLISHED_PORT,
+  PARSES_ADDRESSES,
+} from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { compareText, parseUnsigned } from '../../../../lib/go-compat/index.ts';
+import type { Command } from '../../command.ts';
+import { between } from '../../command.ts';
+import { get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { out } from '../../invocation.ts';
 
 type Bindings = Record<string, { HostIp: string; HostPort: string }[] | null>;
 

@@ -1,12 +1,12 @@
 /** `docker container prune`. */
-import { PRUNE_SUMS_UP_NOTHING } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { humanSize } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { encodeFilters, post } from '../../client';
-import { confirm, out } from '../../invocation';
+import { PRUNE_SUMS_UP_NOTHING } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { encodeFilters, post } from '../../client.ts';
+import { confirm, out } from '../../invocation.ts';
 
 const WARNING =
   'WARNING! This will remove all stopped containers.\nAre you sure you want to continue?';

@@ -1,11 +1,11 @@
 /** `docker rename`. */
-import { RENAME_FAILS_TWICE } from '../../../../api/versions';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { post } from '../../client';
-import { CliError, messageOf } from '../../errors';
-import { report } from './each';
-import { inRelease } from '../../release';
+import { RENAME_FAILS_TWICE } from '../../../../api/versions/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError, messageOf } from '../../errors.ts';
+import { report } from './each.ts';
+import { inRelease } from '../../release.ts';
 
 export const containerRename: Command = {
   kind: 'command',

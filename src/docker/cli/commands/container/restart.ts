@@ -1,8 +1,8 @@
 /** `docker restart`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { post } from '../../client';
-import { forEach, stopQuery } from './each';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { post } from '../../client.ts';
+import { forEach, stopQuery } from './each.ts';
 
 export const containerRestart: Command = {
   kind: 'command',

@@ -1,11 +1,11 @@
 /** `docker rm`. */
-import { FORCE_REPORTS_MISSING } from '../../../../api/versions';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { orderAll } from '../../client';
-import { CliError, failAll } from '../../errors';
-import { err, line } from '../../invocation';
-import { inRelease } from '../../release';
+import { FORCE_REPORTS_MISSING } from '../../../../api/versions/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { orderAll } from '../../client.ts';
+import { CliError, failAll } from '../../errors.ts';
+import { err, line } from '../../invocation.ts';
+import { inRelease } from '../../release.ts';
 
 const EMPTY_NAME = new CliError('Container name cannot be empty');
 

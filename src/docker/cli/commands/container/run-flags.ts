@@ -1,7 +1,7 @@
 /** The flags of `docker run`. Explanations read them without loading the rest of the client. */
-import type { Flag } from '../../command';
-import { FlagError, parseFlags, type ParsedLine } from '../../flags';
-import { CONTAINER_FLAGS } from './flags';
+import type { Flag } from '../../command.ts';
+import { FlagError, parseFlags, type ParsedLine } from '../../flags.ts';
+import { CONTAINER_FLAGS } from './flags.ts';
 
 export const RUN_FLAGS: readonly Flag[] = [
   ...CONTAINER_FLAGS,

@@ -1,18 +1,18 @@
 /** `docker run`. */
-import { rejection } from '../../../../api';
-import { sys, type Sys } from '../../../../linux/kernel';
-import { IS_ATTACHED_BY_STDIN, EXPLAINS_CONNECTION } from '../../../../api/versions';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { post } from '../../client';
-import { CliError, ConnectionError } from '../../errors';
-import { line, type Invocation } from '../../invocation';
-import { inRelease } from '../../release';
-import { createBody, type CreateBody } from './config';
-import { createContainer, runError, type Created } from './create';
-import { RUN_FLAGS } from './run-flags';
-import { attachTo, openWait, waitedCode, type Session } from './session';
-import { checkDetachKeys } from './detach-keys';
+import { rejection } from '../../../../api/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { IS_ATTACHED_BY_STDIN, EXPLAINS_CONNECTION } from '../../../../api/versions/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError, ConnectionError } from '../../errors.ts';
+import { line, type Invocation } from '../../invocation.ts';
+import { inRelease } from '../../release.ts';
+import { createBody, type CreateBody } from './config.ts';
+import { createContainer, runError, type Created } from './create.ts';
+import { RUN_FLAGS } from './run-flags.ts';
+import { attachTo, openWait, waitedCode, type Session } from './session.ts';
+import { checkDetachKeys } from './detach-keys.ts';
 
 export const containerRun: Command = {
   kind: 'command',

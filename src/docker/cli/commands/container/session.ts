@@ -3,13 +3,19 @@
  * stdin to the connection and the output to stdout and stderr. It also handles raw terminal mode, terminal
  * resizing, detach keys and signal forwarding.
  */
-import { readJson } from '../../json';
-import { SysError, sys, type Signal, type Sys, type Termios } from '../../../../linux/kernel';
-import { fetchJson, open, post } from '../../client';
-import { CliError } from '../../errors';
-import { err, out } from '../../invocation';
-import { FrameReader, show } from '../../streams';
-import { DetachKeys } from './detach-keys';
+import { readJson } from '../../json.ts';
+import {
+  SysError,
+  sys,
+  type Signal,
+  type Sys,
+  type Termios,
+} from '../../../../linux/kernel/index.ts';
+import { fetchJson, open, post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { err, out } from '../../invocation.ts';
+import { FrameReader, show } from '../../streams.ts';
+import { DetachKeys } from './detach-keys.ts';
 
 export interface SessionOptions {
   readonly tty: boolean;

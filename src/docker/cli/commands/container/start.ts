@@ -1,13 +1,13 @@
 /** `docker start`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { report } from './each';
-import { inspectContainer } from './find';
-import { openWait, attachTo, waitedCode } from './session';
-import { checkDetachKeys } from './detach-keys';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { report } from './each.ts';
+import { inspectContainer } from './find.ts';
+import { openWait, attachTo, waitedCode } from './session.ts';
+import { checkDetachKeys } from './detach-keys.ts';
 
 export const containerStart: Command = {
   kind: 'command',

@@ -1,16 +1,16 @@
 /** `docker stats`: one line per container, redrawn every half second. */
-import { type ContainerSummary } from '../../../../api';
-import { bytesSize, humanSize } from '../../../../lib/go-compat';
-import { sys, type Sys } from '../../../../linux/kernel';
-import { STATS_SCREEN, PRINTS_EMPTY_STATS } from '../../../../api/versions';
-import type { Command } from '../../command';
-import { anyArgs } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { CliError } from '../../errors';
-import { renderRows, type Columns } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { out, type Invocation } from '../../invocation';
-import { inRelease } from '../../release';
+import { type ContainerSummary } from '../../../../api/index.ts';
+import { bytesSize, humanSize } from '../../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { STATS_SCREEN, PRINTS_EMPTY_STATS } from '../../../../api/versions/index.ts';
+import type { Command } from '../../command.ts';
+import { anyArgs } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { renderRows, type Columns } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { out, type Invocation } from '../../invocation.ts';
+import { inRelease } from '../../release.ts';
 
 const REFRESH_US = 500_000;
 const TABLE =

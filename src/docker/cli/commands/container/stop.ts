@@ -1,7 +1,7 @@
 /** `docker stop`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { together, stopQuery } from './each';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { together, stopQuery } from './each.ts';
 
 export const containerStop: Command = {
   kind: 'command',

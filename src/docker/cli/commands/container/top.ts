@@ -1,9 +1,9 @@
 /** `docker top`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { get } from '../../client';
-import { tabulate } from '../../../../lib/go-compat';
-import { out } from '../../invocation';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { get } from '../../client.ts';
+import { tabulate } from '../../../../lib/go-compat/index.ts';
+import { out } from '../../invocation.ts';
 
 /** The client's process table has wide columns (tabwriter with a minimum width of 20). */
 const WIDTH_MIN = 20;

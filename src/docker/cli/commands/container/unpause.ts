@@ -1,7 +1,7 @@
 /** `docker unpause`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { together } from './each';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { together } from './each.ts';
 
 export const containerUnpause: Command = {
   kind: 'command',

@@ -1,12 +1,12 @@
 /** `docker update`. */
-import { SENDS_KERNEL_MEMORY } from '../../../../api/versions';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { post } from '../../client';
-import { CliError, failAll, messageOf } from '../../errors';
-import { line, out } from '../../invocation';
-import { restartPolicy } from './host-config';
-import { inRelease } from '../../release';
+import { SENDS_KERNEL_MEMORY } from '../../../../api/versions/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError, failAll, messageOf } from '../../errors.ts';
+import { line, out } from '../../invocation.ts';
+import { restartPolicy } from './host-config.ts';
+import { inRelease } from '../../release.ts';
 
 export const containerUpdate: Command = {
   kind: 'command',

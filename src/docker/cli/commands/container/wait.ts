@@ -1,9 +1,9 @@
 /** `docker wait`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { post } from '../../client';
-import { CliError, failAll, messageOf } from '../../errors';
-import { line } from '../../invocation';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError, failAll, messageOf } from '../../errors.ts';
+import { line } from '../../invocation.ts';
 
 export const containerWait: Command = {
   kind: 'command',

@@ -3,23 +3,23 @@
  * cli/context/store/store.go). Like the real client, export omits the archive's trailer (the last file's
  * padding and the two empty blocks), which makes tar complain.
  */
-import { readArchive, withoutEnd } from '../../archive';
-import { compareText, goQuote, writeTar, type TarEntry } from '../../../../lib/go-compat';
-import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../../../lib/base';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { between, exactly } from '../../command';
-import { CliError } from '../../errors';
-import { errnoText, readUserBytes } from '../../files';
-import { err, line, out } from '../../invocation';
+import { readArchive, withoutEnd } from '../../archive.ts';
+import { compareText, goQuote, writeTar, type TarEntry } from '../../../../lib/go-compat/index.ts';
+import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { between, exactly } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText, readUserBytes } from '../../files.ts';
+import { err, line, out } from '../../invocation.ts';
 import {
   checkContextName,
   ContextStore,
   parseMeta,
   type ContextMeta,
   type TlsMaterial,
-} from '../../remote/context-store';
-import { checkNewName, contextNamed } from './create';
+} from '../../remote/context-store.ts';
+import { checkNewName, contextNamed } from './create.ts';
 
 function entry(name: string, mode: number, data: Uint8Array | undefined): TarEntry {
   const type = data ? 'file' : 'dir';

@@ -1,14 +1,14 @@
 /** `docker context create` (docker/cli: cli/command/context/create.go). */
-import { inRelease } from '../../release';
-import { DEFAULT_CONTEXT, DEFAULT_CONTEXT_COPY } from '../../../../api/versions';
-import { goQuote } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { CliError } from '../../errors';
-import { err, line, type Invocation } from '../../invocation';
-import { checkContextName, ContextStore, type ContextMeta } from '../../remote/context-store';
-import { defaultEndpoint } from '../../remote/endpoint';
+import { inRelease } from '../../release.ts';
+import { DEFAULT_CONTEXT, DEFAULT_CONTEXT_COPY } from '../../../../api/versions/index.ts';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { err, line, type Invocation } from '../../invocation.ts';
+import { checkContextName, ContextStore, type ContextMeta } from '../../remote/context-store.ts';
+import { defaultEndpoint } from '../../remote/endpoint.ts';
 import {
   checkOrchestrator,
   DESCRIPTION_FLAGS,
@@ -17,7 +17,7 @@ import {
   longHelp,
   orchestratorOf,
   refuseKubernetes,
-} from './options';
+} from './options.ts';
 
 export const contextCreate: Command = {
   kind: 'command',

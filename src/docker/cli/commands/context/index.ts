@@ -1,13 +1,13 @@
 /** `docker context`. */
-import type { Group } from '../../command';
-import { contextCreate } from './create';
-import { contextExport, contextImport } from './archive';
-import { contextInspect } from './inspect';
-import { contextLs } from './ls';
-import { contextRm } from './rm';
-import { contextShow } from './show';
-import { contextUpdate } from './update';
-import { contextUse } from './use';
+import type { Group } from '../../command.ts';
+import { contextCreate } from './create.ts';
+import { contextExport, contextImport } from './archive.ts';
+import { contextInspect } from './inspect.ts';
+import { contextLs } from './ls.ts';
+import { contextRm } from './rm.ts';
+import { contextShow } from './show.ts';
+import { contextUpdate } from './update.ts';
+import { contextUse } from './use.ts';
 
 export const contextGroup: Group = {
   kind: 'group',

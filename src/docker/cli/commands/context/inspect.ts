@@ -1,11 +1,11 @@
 /** `docker context inspect` (docker/cli: cli/command/context/inspect.go). */
-import type { Command } from '../../command';
-import { anyArgs } from '../../command';
-import { inspectAll } from '../../inspect';
-import type { Invocation } from '../../invocation';
-import { ContextStore, type ContextMeta, type TlsMaterial } from '../../remote/context-store';
-import { TypedStruct, type Shapes } from '../../typed';
-import { contextNamed } from './create';
+import type { Command } from '../../command.ts';
+import { anyArgs } from '../../command.ts';
+import { inspectAll } from '../../inspect.ts';
+import type { Invocation } from '../../invocation.ts';
+import { ContextStore, type ContextMeta, type TlsMaterial } from '../../remote/context-store.ts';
+import { TypedStruct, type Shapes } from '../../typed.ts';
+import { contextNamed } from './create.ts';
 
 /**
  * The Go fields that a `--format` template can access. As in the real client, `.Metadata` is an embedded struct,

@@ -1,14 +1,14 @@
 /** `docker context ls` (docker/cli: cli/command/context/list.go, formatter/context.go). */
-import { CONTEXT_TABLE, CONTEXT_COLUMNS } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { printRows, type Columns } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { naturalCompare } from '../../format/text';
-import { err } from '../../invocation';
-import { ContextStore, type ContextMeta } from '../../remote/context-store';
-import { contextNamed } from './create';
+import { CONTEXT_TABLE, CONTEXT_COLUMNS } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { printRows, type Columns } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { naturalCompare } from '../../format/text.ts';
+import { err } from '../../invocation.ts';
+import { ContextStore, type ContextMeta } from '../../remote/context-store.ts';
+import { contextNamed } from './create.ts';
 
 interface Row {
   readonly meta: ContextMeta;

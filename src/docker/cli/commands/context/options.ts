@@ -2,17 +2,17 @@
  * Code shared by `context create` and `context update`: their help, and endpoints from `--docker
  * KEY=VALUE,...` (docker/cli: cli/command/context/options.go). Kubernetes endpoints are not simulated.
  */
-import { goQuote } from '../../../../lib/go-compat';
-import { parseBool } from '../../flag-values';
-import { ValueError } from '../../value-error';
-import type { Flag } from '../../command';
-import { CliError, notSimulated } from '../../errors';
-import type { FlagSet } from '../../flags';
-import type { Invocation } from '../../invocation';
-import type { Sys } from '../../../../linux/kernel';
-import { ContextStore, type EndpointMeta, type TlsMaterial } from '../../remote/context-store';
-import { defaultEndpoint, tlsOfFiles } from '../../remote/endpoint';
-import { parseSsh } from '../../remote/host';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import { parseBool } from '../../flag-values.ts';
+import { ValueError } from '../../value-error.ts';
+import type { Flag } from '../../command.ts';
+import { CliError, notSimulated } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import type { Invocation } from '../../invocation.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { ContextStore, type EndpointMeta, type TlsMaterial } from '../../remote/context-store.ts';
+import { defaultEndpoint, tlsOfFiles } from '../../remote/endpoint.ts';
+import { parseSsh } from '../../remote/host.ts';
 
 export const longHelp = (verb: 'create' | 'update', summary: string) =>
   `${summary}\n\nDocker endpoint config:\n\nNAME                DESCRIPTION\n` +

@@ -1,18 +1,18 @@
 /** `docker context rm` (docker/cli: cli/command/context/remove.go). */
-import { inRelease } from '../../release';
+import { inRelease } from '../../release.ts';
 import {
   CONTEXT_IN_USE,
   CONTEXT_NOT_REMOVED,
   FORCE_REMOVES_NO_CONTEXT,
-} from '../../../../api/versions';
-import { goQuote } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { readConfig, writeConfig } from '../../config-file';
-import { CliError, failAll } from '../../errors';
-import { line, type Invocation } from '../../invocation';
-import { ContextStore } from '../../remote/context-store';
+} from '../../../../api/versions/index.ts';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { readConfig, writeConfig } from '../../config-file.ts';
+import { CliError, failAll } from '../../errors.ts';
+import { line, type Invocation } from '../../invocation.ts';
+import { ContextStore } from '../../remote/context-store.ts';
 
 export const contextRm: Command = {
   kind: 'command',

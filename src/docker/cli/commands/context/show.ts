@@ -1,7 +1,7 @@
 /** `docker context show`. */
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { line } from '../../invocation';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { line } from '../../invocation.ts';
 
 export const contextShow: Command = {
   kind: 'command',

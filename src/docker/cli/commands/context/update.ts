@@ -1,9 +1,9 @@
 /** `docker context update` (docker/cli: cli/command/context/update.go). */
-import { goQuote } from '../../../../lib/go-compat';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { err, line } from '../../invocation';
-import { checkContextName, ContextStore } from '../../remote/context-store';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { err, line } from '../../invocation.ts';
+import { checkContextName, ContextStore } from '../../remote/context-store.ts';
 import {
   checkOrchestrator,
   DESCRIPTION_FLAGS,
@@ -12,7 +12,7 @@ import {
   longHelp,
   orchestratorOf,
   refuseKubernetes,
-} from './options';
+} from './options.ts';
 
 export const contextUpdate: Command = {
   kind: 'command',

@@ -1,11 +1,11 @@
 /** `docker context use` (docker/cli: cli/command/context/use.go). */
-import { goQuote } from '../../../../lib/go-compat';
-import type { Command } from '../../command';
-import { anyArgs } from '../../command';
-import { readConfig, writeConfig } from '../../config-file';
-import { CliError } from '../../errors';
-import { err, line } from '../../invocation';
-import { checkContextName, ContextStore } from '../../remote/context-store';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import type { Command } from '../../command.ts';
+import { anyArgs } from '../../command.ts';
+import { readConfig, writeConfig } from '../../config-file.ts';
+import { CliError } from '../../errors.ts';
+import { err, line } from '../../invocation.ts';
+import { checkContextName, ContextStore } from '../../remote/context-store.ts';
 
 export const contextUse: Command = {
   kind: 'command',

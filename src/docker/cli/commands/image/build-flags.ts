@@ -1,5 +1,5 @@
 /** Flags of `docker build` and `docker builder build`. BuildKit-only flags are accepted and ignored. */
-import type { Flag } from '../../command';
+import type { Flag } from '../../command.ts';
 
 export const BUILD_FLAGS: readonly Flag[] = [
   {

@@ -2,37 +2,37 @@
  * `docker image build` (docker/cli: cli/command/image/build.go). This is the classic builder's client;
  * BuildKit's is in cli/buildkit.
  */
-import { isArchive, withoutEnd } from '../../archive';
+import { isArchive, withoutEnd } from '../../archive.ts';
 import { gzipSync } from 'fflate';
-import { NO_BYTES, concatBytes, encodeUtf8, toBase64, toHex } from '../../../../lib/base';
-import { NOTES_HEADER, refuseGitFetch, NOTICES } from '../../../../api';
+import { NO_BYTES, concatBytes, encodeUtf8, toBase64, toHex } from '../../../../lib/base/index.ts';
+import { NOTES_HEADER, refuseGitFetch, NOTICES } from '../../../../api/index.ts';
 import {
   type TarEntry,
   goQuote,
   humanSize,
   parseBoolean,
   writeTar,
-} from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { runBuildKit } from '../../buildkit';
-import { open, pingDaemon, type Query } from '../../client';
-import { exactly, type Command } from '../../command';
-import { CliError } from '../../errors';
-import { isTrustAsked } from '../../content-trust';
-import { fetchUrl, type Fetched } from '../../remote/fetch';
-import { errnoText } from '../../files';
-import type { FlagSet } from '../../flags';
-import { removeImageIdFile, writeImageIdFile } from '../../image-id-file';
-import { err, out, type Invocation } from '../../invocation';
+} from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { runBuildKit } from '../../buildkit/index.ts';
+import { open, pingDaemon, type Query } from '../../client.ts';
+import { exactly, type Command } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { isTrustAsked } from '../../content-trust.ts';
+import { fetchUrl, type Fetched } from '../../remote/fetch.ts';
+import { errnoText } from '../../files.ts';
+import type { FlagSet } from '../../flags.ts';
+import { removeImageIdFile, writeImageIdFile } from '../../image-id-file.ts';
+import { err, out, type Invocation } from '../../invocation.ts';
 import {
   MessageDisplay,
   progressText,
   showMessages,
   type Message,
   type MessageSink,
-} from '../../message-display';
-import { BUILD_FLAGS } from './build-flags';
-import { collectEntries, findFolder, readIgnored } from './context-folder';
+} from '../../message-display.ts';
+import { BUILD_FLAGS } from './build-flags.ts';
+import { collectEntries, findFolder, readIgnored } from './context-folder.ts';
 
 export const imageBuild: Command = {
   kind: 'command',

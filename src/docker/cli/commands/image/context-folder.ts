@@ -2,15 +2,15 @@
  * A directory as the build context (docker/cli `command/image/build/context.go`, `dockerignore.go`): locating
  * the Dockerfile, applying `.dockerignore`, and collecting the files to send.
  */
-import { type TarEntry, cleanPath } from '../../../../lib/go-compat';
-import { decodeUtf8, NO_BYTES } from '../../../../lib/base';
+import { type TarEntry, cleanPath } from '../../../../lib/go-compat/index.ts';
+import { decodeUtf8, NO_BYTES } from '../../../../lib/base/index.ts';
 import {
   ignoreRules,
   isPatternFailure,
   readIgnoreFile,
   type IgnoreRules,
   type PatternFailure,
-} from '../../../../api';
+} from '../../../../api/index.ts';
 import {
   SysError,
   deeper,
@@ -18,10 +18,10 @@ import {
   sys,
   type FileStat,
   type Sys,
-} from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { readEntries, type ListedEntry } from '../../read-entries';
+} from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { readEntries, type ListedEntry } from '../../read-entries.ts';
 
 export interface FolderContext {
   readonly folder: string;

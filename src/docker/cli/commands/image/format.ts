@@ -1,9 +1,9 @@
 /** The table of images (docker/cli: cli/command/formatter/image.go): a row for each tag. */
-import type { ListFormats } from '../../format/list-format';
-import { familiarImage, type ImageSummary } from '../../../../api';
-import { GoTime, humanSize } from '../../../../lib/go-compat';
-import type { Columns } from '../../format/formatter';
-import { ago, shortId } from '../../format/text';
+import type { ListFormats } from '../../format/list-format.ts';
+import { familiarImage, type ImageSummary } from '../../../../api/index.ts';
+import { GoTime, humanSize } from '../../../../lib/go-compat/index.ts';
+import type { Columns } from '../../format/formatter.ts';
+import { ago, shortId } from '../../format/text.ts';
 
 export interface ImageRow {
   readonly image: ImageSummary;

@@ -1,13 +1,13 @@
 /** `docker history`. */
-import { humanSize } from '../../../../lib/go-compat';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { get } from '../../client';
-import { printRows, type Columns } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { ago, ellipsis, shortId } from '../../format/text';
-import { nowSeconds } from '../../invocation';
-import { platformQuery } from '../../values/platform';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { get } from '../../client.ts';
+import { printRows, type Columns } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { ago, ellipsis, shortId } from '../../format/text.ts';
+import { nowSeconds } from '../../invocation.ts';
+import { platformQuery } from '../../values/platform.ts';
 
 const CREATED_BY_WIDTH = 45;
 

@@ -1,12 +1,12 @@
 /** `docker image import` (docker/cli: cli/command/image/import.go). */
-import { NO_BYTES } from '../../../../lib/base';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { sys } from '../../../../linux/kernel';
-import { open } from '../../client';
-import { readUserBytes } from '../../files';
-import { MessageDisplay, showMessages } from '../../message-display';
-import { checkReference } from './names';
+import { NO_BYTES } from '../../../../lib/base/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { sys } from '../../../../linux/kernel/index.ts';
+import { open } from '../../client.ts';
+import { readUserBytes } from '../../files.ts';
+import { MessageDisplay, showMessages } from '../../message-display.ts';
+import { checkReference } from './names.ts';
 
 export const imageImport: Command = {
   kind: 'command',

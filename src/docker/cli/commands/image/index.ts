@@ -1,17 +1,17 @@
 /** `docker image`. */
-import type { Group } from '../../command';
-import { imageBuild } from './build';
-import { imageHistory } from './history';
-import { imageImport } from './import';
-import { imageInspect } from './inspect';
-import { imageLoad } from './load';
-import { imageLs } from './ls';
-import { imagePrune } from './prune';
-import { imagePull } from './pull';
-import { imagePush } from './push';
-import { imageRm } from './rm';
-import { imageSave } from './save';
-import { imageTag } from './tag';
+import type { Group } from '../../command.ts';
+import { imageBuild } from './build.ts';
+import { imageHistory } from './history.ts';
+import { imageImport } from './import.ts';
+import { imageInspect } from './inspect.ts';
+import { imageLoad } from './load.ts';
+import { imageLs } from './ls.ts';
+import { imagePrune } from './prune.ts';
+import { imagePull } from './pull.ts';
+import { imagePush } from './push.ts';
+import { imageRm } from './rm.ts';
+import { imageSave } from './save.ts';
+import { imageTag } from './tag.ts';
 
 export const imageGroup: Group = {
   kind: 'group',

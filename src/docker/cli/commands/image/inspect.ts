@@ -1,11 +1,11 @@
 /** `docker image inspect`. */
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { get } from '../../client';
-import { inspectAll, type Inspected } from '../../inspect';
-import { engineObject } from '../../engine-shapes';
-import { platformQuery } from '../../values/platform';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { get } from '../../client.ts';
+import { inspectAll, type Inspected } from '../../inspect.ts';
+import { engineObject } from '../../engine-shapes.ts';
+import { platformQuery } from '../../values/platform.ts';
 
 export function* findImage(name: string, platform: readonly string[] = []): Sys<Inspected> {
   const raw = yield* get<Record<string, unknown>>(`/images/${name}/json`, {

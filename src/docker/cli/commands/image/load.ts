@@ -1,12 +1,12 @@
 /** `docker image load` (docker/cli: cli/command/image/load.go). */
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { sys } from '../../../../linux/kernel';
-import { open } from '../../client';
-import { CliError } from '../../errors';
-import { readUserBytes } from '../../files';
-import { MessageDisplay, showMessages } from '../../message-display';
-import { platformQuery } from '../../values/platform';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { sys } from '../../../../linux/kernel/index.ts';
+import { open } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { readUserBytes } from '../../files.ts';
+import { MessageDisplay, showMessages } from '../../message-display.ts';
+import { platformQuery } from '../../values/platform.ts';
 
 export const imageLoad: Command = {
   kind: 'command',

@@ -1,19 +1,19 @@
 /** `docker images`. */
-import type { ImageSummary } from '../../../../api';
-import { IMAGE_TREE_IS_DEFAULT } from '../../../../api/versions';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atMost } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { readConfig } from '../../config-file';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
-import { printRows } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { err, nowSeconds, type Invocation } from '../../invocation';
-import { inRelease } from '../../release';
-import { isUntagged, printImageTree } from './tree';
-import { imageColumns, imageFormats, imageRows } from './format';
+import type { ImageSummary } from '../../../../api/index.ts';
+import { IMAGE_TREE_IS_DEFAULT } from '../../../../api/versions/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atMost } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { readConfig } from '../../config-file.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import { printRows } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { err, nowSeconds, type Invocation } from '../../invocation.ts';
+import { inRelease } from '../../release.ts';
+import { isUntagged, printImageTree } from './tree.ts';
+import { imageColumns, imageFormats, imageRows } from './format.ts';
 
 /** Subcommands of `docker image`, which people often type after `docker images`. */
 const SUBCOMMAND = /^(build|history|import|inspect|list|load|ls|prune|pull|push|rm|save|tag)$/;

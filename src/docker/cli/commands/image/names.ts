@@ -1,7 +1,7 @@
 /** Client-side validation of image references, done before the engine is called (docker/distribution). */
-import { fullName as fullNameOf, isReferenceError, parseReference } from '../../../../api';
-import { CliError } from '../../errors';
-import { inRelease } from '../../release';
+import { fullName as fullNameOf, isReferenceError, parseReference } from '../../../../api/index.ts';
+import { CliError } from '../../errors.ts';
+import { inRelease } from '../../release.ts';
 
 /** Returns the error message for an invalid image reference, or undefined for a valid one. */
 export function referenceError(name: string): string | undefined {

@@ -1,13 +1,13 @@
 /** `docker pull`. */
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { requireTrust } from '../../content-trust';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { MessageDisplay } from '../../message-display';
-import { checkReference, fullName, hasTag } from './names';
-import { pullTo } from './pulling';
-import { checkPlatform } from '../../values/platform';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { requireTrust } from '../../content-trust.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { MessageDisplay } from '../../message-display.ts';
+import { checkReference, fullName, hasTag } from './names.ts';
+import { pullTo } from './pulling.ts';
+import { checkPlatform } from '../../values/platform.ts';
 
 export const imagePull: Command = {
   kind: 'command',

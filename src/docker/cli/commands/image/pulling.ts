@@ -1,8 +1,8 @@
 /** `POST /images/create` with live progress (docker/cli: cli/command/image/trust.go imagePullPrivileged). */
-import { sys, type Sys } from '../../../../linux/kernel';
-import { open } from '../../client';
-import { showMessages, type MessageDisplay } from '../../message-display';
-import { registryAuth } from '../../registry-auth';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { open } from '../../client.ts';
+import { showMessages, type MessageDisplay } from '../../message-display.ts';
+import { registryAuth } from '../../registry-auth.ts';
 
 /**
  * Pulls `NAME:TAG` or `NAME@DIGEST`, or all tags if the image is a bare `NAME`. If `display` is undefined, no

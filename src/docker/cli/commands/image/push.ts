@@ -1,16 +1,16 @@
 /** `docker push`. */
-import { sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { open } from '../../client';
-import { isTrustAsked, notaryFailure } from '../../content-trust';
-import { CliError } from '../../errors';
-import { line, out } from '../../invocation';
-import { MessageDisplay, showMessages } from '../../message-display';
-import { registryAuth } from '../../registry-auth';
-import { checkReference, hasTag } from './names';
-import { noteText, style } from '../../format/tui';
-import { platformQuery } from '../../values/platform';
+import { sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { open } from '../../client.ts';
+import { isTrustAsked, notaryFailure } from '../../content-trust.ts';
+import { CliError } from '../../errors.ts';
+import { line, out } from '../../invocation.ts';
+import { MessageDisplay, showMessages } from '../../message-display.ts';
+import { registryAuth } from '../../registry-auth.ts';
+import { checkReference, hasTag } from './names.ts';
+import { noteText, style } from '../../format/tui.ts';
+import { platformQuery } from '../../values/platform.ts';
 
 const PLATFORM_NOTE = [
   'Using --platform pushes only the specified platform manifest of a multi-platform image index.',

@@ -1,10 +1,10 @@
 /** `docker rmi`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { remove } from '../../client';
-import { CliError } from '../../errors';
-import { err, out } from '../../invocation';
-import { platformQuery } from '../../values/platform';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { remove } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { err, out } from '../../invocation.ts';
+import { platformQuery } from '../../values/platform.ts';
 
 interface Deleted {
   readonly Untagged?: string;

@@ -1,9 +1,9 @@
 /** `docker image save` (docker/cli: cli/command/image/save.go). */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { open } from '../../client';
-import { toOutput } from '../../output-file';
-import { platformQuery } from '../../values/platform';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { open } from '../../client.ts';
+import { toOutput } from '../../output-file.ts';
+import { platformQuery } from '../../values/platform.ts';
 
 export const imageSave: Command = {
   kind: 'command',

@@ -1,10 +1,10 @@
 /** `docker tag`. */
-import { goQuote } from '../../../../lib/go-compat';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import { referenceError } from './names';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { referenceError } from './names.ts';
 
 export const imageTag: Command = {
   kind: 'command',

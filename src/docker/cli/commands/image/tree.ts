@@ -2,14 +2,14 @@
  * `docker image ls --tree`, and the default table of Docker 29 (docker/cli:
  * cli/command/image/tree.go, internal/tui).
  */
-import type { ImageSummary } from '../../../../api';
-import { IMAGE_TREE_IS_DEFAULT } from '../../../../api/versions';
-import { compareText, humanSize } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { ellipsis, shortId } from '../../format/text';
-import { out, type Invocation } from '../../invocation';
-import { inRelease } from '../../release';
-import { infoMark, style } from '../../format/tui';
+import type { ImageSummary } from '../../../../api/index.ts';
+import { IMAGE_TREE_IS_DEFAULT } from '../../../../api/versions/index.ts';
+import { compareText, humanSize } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { ellipsis, shortId } from '../../format/text.ts';
+import { out, type Invocation } from '../../invocation.ts';
+import { inRelease } from '../../release.ts';
+import { infoMark, style } from '../../format/tui.ts';
 
 /** Per-platform information from an engine that uses the containerd image store. */
 interface Manifest {

@@ -1,7 +1,7 @@
 /** `docker manifest`: manifest lists for multi-platform images. */
-import type { Command, Group } from '../../command';
-import { atLeast, between, exactly } from '../../command';
-import { annotate, create, inspect, push, remove } from './run';
+import type { Command, Group } from '../../command.ts';
+import { atLeast, between, exactly } from '../../command.ts';
+import { annotate, create, inspect, push, remove } from './run.ts';
 
 const manifestAnnotate: Command = {
   kind: 'command',

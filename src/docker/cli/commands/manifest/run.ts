@@ -1,15 +1,15 @@
 /** Implementation of the `docker manifest` commands (docker/cli cli/command/manifest). */
-import { readJson } from '../../json';
-import type { ImageReference } from '../../../../api';
-import { encodeUtf8, toHex, wordTable } from '../../../../lib/base';
+import { readJson } from '../../json.ts';
+import type { ImageReference } from '../../../../api/index.ts';
+import { encodeUtf8, toHex, wordTable } from '../../../../lib/base/index.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { Sys } from '../../../../linux/kernel';
-import { get, post } from '../../client';
-import type { Environment } from '../../config-file';
-import { CliError, failAll, messageOf } from '../../errors';
-import { line, type Invocation } from '../../invocation';
-import { registryAuth } from '../../registry-auth';
-import { ManifestStore, nameOf, parseName, type ImageManifest, type Platform } from './store';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { get, post } from '../../client.ts';
+import type { Environment } from '../../config-file.ts';
+import { CliError, failAll, messageOf } from '../../errors.ts';
+import { line, type Invocation } from '../../invocation.ts';
+import { registryAuth } from '../../registry-auth.ts';
+import { ManifestStore, nameOf, parseName, type ImageManifest, type Platform } from './store.ts';
 
 interface Fetched {
   readonly message?: string;

@@ -2,13 +2,18 @@
  * Local storage for manifest lists under construction: `~/.docker/manifests/LIST/IMAGE` (docker/cli
  * cli/manifest/store).
  */
-import { readJson } from '../../json';
-import { fullName, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
-import type { ImageReference } from '../../../../api';
-import { encodeUtf8 } from '../../../../lib/base';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { configFolder, type Environment } from '../../config-file';
-import { CliError } from '../../errors';
+import { readJson } from '../../json.ts';
+import {
+  fullName,
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+} from '../../../../api/index.ts';
+import type { ImageReference } from '../../../../api/index.ts';
+import { encodeUtf8 } from '../../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { configFolder, type Environment } from '../../config-file.ts';
+import { CliError } from '../../errors.ts';
 
 export interface Platform {
   architecture: string;

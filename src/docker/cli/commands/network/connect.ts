@@ -1,9 +1,9 @@
 /** `docker network connect`. */
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import { checkedName } from '../../object-path';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { checkedName } from '../../object-path.ts';
 
 export const networkConnect: Command = {
   kind: 'command',

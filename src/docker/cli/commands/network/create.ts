@@ -1,14 +1,14 @@
 /** `docker network create`. */
-import { addrError, prefixError } from '../../../../lib/go-compat';
-import { cidrHas, subnetOf } from '../../../../linux/kernel';
-import { RANGE_HAS_LENGTH, PARSES_ADDRESSES } from '../../../../api/versions';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
-import { line } from '../../invocation';
-import { inRelease } from '../../release';
+import { addrError, prefixError } from '../../../../lib/go-compat/index.ts';
+import { cidrHas, subnetOf } from '../../../../linux/kernel/index.ts';
+import { RANGE_HAS_LENGTH, PARSES_ADDRESSES } from '../../../../api/versions/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import { line } from '../../invocation.ts';
+import { inRelease } from '../../release.ts';
 
 interface IpamEntry {
   Subnet: string;

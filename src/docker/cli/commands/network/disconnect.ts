@@ -1,8 +1,8 @@
 /** `docker network disconnect`. */
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { post } from '../../client';
-import { checkedName } from '../../object-path';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { post } from '../../client.ts';
+import { checkedName } from '../../object-path.ts';
 
 export const networkDisconnect: Command = {
   kind: 'command',

@@ -1,9 +1,9 @@
 /** The table of networks. */
-import type { ListFormats } from '../../format/list-format';
-import { type NetworkResource } from '../../../../api';
-import { GoTime, compareText } from '../../../../lib/go-compat';
-import type { Columns } from '../../format/formatter';
-import { shortId } from '../../format/text';
+import type { ListFormats } from '../../format/list-format.ts';
+import { type NetworkResource } from '../../../../api/index.ts';
+import { GoTime, compareText } from '../../../../lib/go-compat/index.ts';
+import type { Columns } from '../../format/formatter.ts';
+import { shortId } from '../../format/text.ts';
 
 export interface NetworkRow {
   readonly network: NetworkResource;

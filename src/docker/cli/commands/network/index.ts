@@ -1,12 +1,12 @@
 /** `docker network`. */
-import type { Group } from '../../command';
-import { networkConnect } from './connect';
-import { networkCreate } from './create';
-import { networkDisconnect } from './disconnect';
-import { networkInspect } from './inspect';
-import { networkLs } from './ls';
-import { networkPrune } from './prune';
-import { networkRm } from './rm';
+import type { Group } from '../../command.ts';
+import { networkConnect } from './connect.ts';
+import { networkCreate } from './create.ts';
+import { networkDisconnect } from './disconnect.ts';
+import { networkInspect } from './inspect.ts';
+import { networkLs } from './ls.ts';
+import { networkPrune } from './prune.ts';
+import { networkRm } from './rm.ts';
 
 export const networkGroup: Group = {
   kind: 'group',

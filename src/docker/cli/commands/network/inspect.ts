@@ -1,10 +1,10 @@
 /** `docker network inspect`. */
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { get } from '../../client';
-import { inspectAll, type Inspected } from '../../inspect';
-import { engineObject } from '../../engine-shapes';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { get } from '../../client.ts';
+import { inspectAll, type Inspected } from '../../inspect.ts';
+import { engineObject } from '../../engine-shapes.ts';
 
 export function* findNetwork(name: string, verbose = false): Sys<Inspected> {
   const raw = yield* get<Record<string, unknown>>(`/networks/${name}`, {

@@ -1,12 +1,12 @@
 /** `docker network ls`. */
-import type { NetworkResource } from '../../../../api';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { printRows } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { naturalCompare } from '../../format/text';
-import { NETWORK_FORMATS, networkColumns } from './format';
+import type { NetworkResource } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { printRows } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { naturalCompare } from '../../format/text.ts';
+import { NETWORK_FORMATS, networkColumns } from './format.ts';
 
 export const networkLs: Command = {
   kind: 'command',

@@ -1,10 +1,10 @@
 /** `docker network prune`. */
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { encodeFilters, post } from '../../client';
-import { confirm, out } from '../../invocation';
-import type { Pruned } from '../container/prune';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { encodeFilters, post } from '../../client.ts';
+import { confirm, out } from '../../invocation.ts';
+import type { Pruned } from '../container/prune.ts';
 
 const WARNING =
   'WARNING! This will remove all custom networks not used by at least one container.\n' +

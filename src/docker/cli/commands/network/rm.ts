@@ -1,12 +1,12 @@
 /** `docker network rm`. */
-import { NETWORKS_NOT_REMOVED } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { NetworkResource } from '../../../../api';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { get, remove } from '../../client';
-import { CliError, ifPossible } from '../../errors';
-import { confirm, err, line } from '../../invocation';
+import { NETWORKS_NOT_REMOVED } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { NetworkResource } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { get, remove } from '../../client.ts';
+import { CliError, ifPossible } from '../../errors.ts';
+import { confirm, err, line } from '../../invocation.ts';
 
 const INGRESS_WARNING =
   'WARNING! Before removing the routing-mesh network, make sure all the nodes in your swarm ' +

@@ -1,8 +1,8 @@
 /** Sequential updates of node specs (docker/cli: cli/command/node/update.go). */
-import type { Node, NodeSpec } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { post } from '../../client';
-import { inspectNode } from './reference';
+import type { Node, NodeSpec } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { post } from '../../client.ts';
+import { inspectNode } from './reference.ts';
 
 /**
  * Applies `change` to each node's spec. `change` returns false if the node needs no update. `done` is called

@@ -1,9 +1,9 @@
 /** Table and pretty output for nodes (docker/cli: cli/command/node/formatter.go). */
-import type { ListFormats } from '../../format/list-format';
-import { type Node, type TlsInfo } from '../../../../api';
-import { bytesSize, goTimeText } from '../../../../lib/go-compat';
-import type { Columns } from '../../format/formatter';
-import { titleWord } from '../../format/text';
+import type { ListFormats } from '../../format/list-format.ts';
+import { type Node, type TlsInfo } from '../../../../api/index.ts';
+import { bytesSize, goTimeText } from '../../../../lib/go-compat/index.ts';
+import type { Columns } from '../../format/formatter.ts';
+import { titleWord } from '../../format/text.ts';
 
 export interface NodeRow {
   readonly node: Node;

@@ -1,11 +1,11 @@
 /** `docker node`. */
-import type { Group } from '../../command';
-import { nodeInspect } from './inspect';
-import { nodeLs } from './ls';
-import { nodeDemote, nodePromote } from './role';
-import { nodePs } from './ps';
-import { nodeRm } from './rm';
-import { nodeUpdate } from './update';
+import type { Group } from '../../command.ts';
+import { nodeInspect } from './inspect.ts';
+import { nodeLs } from './ls.ts';
+import { nodeDemote, nodePromote } from './role.ts';
+import { nodePs } from './ps.ts';
+import { nodeRm } from './rm.ts';
+import { nodeUpdate } from './update.ts';
 
 export const nodeGroup: Group = {
   kind: 'group',

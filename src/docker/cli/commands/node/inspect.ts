@@ -1,14 +1,14 @@
 /** `docker node inspect`. */
-import { NOT_INSPECTED, KEEPS_ALL_RAW } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { CliError } from '../../errors';
-import { inspectAll, wantsPretty } from '../../inspect';
-import { out } from '../../invocation';
-import { swarmObject } from '../../swarm-shapes';
-import { prettyNode } from './format';
-import { inspectNode, nodeReference } from './reference';
+import { NOT_INSPECTED, KEEPS_ALL_RAW } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { inspectAll, wantsPretty } from '../../inspect.ts';
+import { out } from '../../invocation.ts';
+import { swarmObject } from '../../swarm-shapes.ts';
+import { prettyNode } from './format.ts';
+import { inspectNode, nodeReference } from './reference.ts';
 
 export const nodeInspect: Command = {
   kind: 'command',

@@ -1,12 +1,12 @@
 /** `docker node ls`. */
-import type { Node, SwarmStatus } from '../../../../api';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { printRows } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { naturalCompare } from '../../format/text';
-import { hostnameOf, NODE_FORMATS, nodeColumns } from './format';
+import type { Node, SwarmStatus } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { printRows } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { naturalCompare } from '../../format/text.ts';
+import { hostnameOf, NODE_FORMATS, nodeColumns } from './format.ts';
 
 export const nodeLs: Command = {
   kind: 'command',

@@ -1,11 +1,11 @@
 /** `docker node ps`. */
-import type { Task } from '../../../../api';
-import type { Command } from '../../command';
-import { anyArgs } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { failAll, messageOf } from '../../errors';
-import { printTasks } from '../../tasks';
-import { inspectNode, nodeReference } from './reference';
+import type { Task } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { anyArgs } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { failAll, messageOf } from '../../errors.ts';
+import { printTasks } from '../../tasks.ts';
+import { inspectNode, nodeReference } from './reference.ts';
 
 export const nodePs: Command = {
   kind: 'command',

@@ -1,8 +1,8 @@
 /** Node references: "self" and the empty string mean the current node (docker/cli: cli/command/node/cmd.go). */
-import type { Node, SwarmStatus } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { get } from '../../client';
-import { CliError } from '../../errors';
+import type { Node, SwarmStatus } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
 
 export function* nodeReference(name: string): Sys<string> {
   if (name !== 'self') return name;

@@ -1,8 +1,8 @@
 /** `docker node promote` and `docker node demote`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { line } from '../../invocation';
-import { changeNodes } from './change';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { line } from '../../invocation.ts';
+import { changeNodes } from './change.ts';
 
 function roleCommand(
   name: string,

@@ -1,10 +1,10 @@
 /** `docker node update`. */
-import type { NodeAvailability, NodeRole } from '../../../../api';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { changeNodes } from './change';
+import type { NodeAvailability, NodeRole } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { changeNodes } from './change.ts';
 
 export const nodeUpdate: Command = {
   kind: 'command',

@@ -1,15 +1,15 @@
 /** `docker plugin` (docker/cli: cli/command/plugin). */
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { get, post, remove } from '../../client';
-import type { Command, Group } from '../../command';
-import { atLeast, between, exactly, noArgs } from '../../command';
-import { CliError, failAll, messageOf, notSimulated } from '../../errors';
-import { errnoText } from '../../files';
-import { inspectAll } from '../../inspect';
-import { line, type Invocation } from '../../invocation';
-import { LooseStruct } from '../../typed';
-import { installPlugin } from './install';
-import { listPlugins } from './ls';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { get, post, remove } from '../../client.ts';
+import type { Command, Group } from '../../command.ts';
+import { atLeast, between, exactly, noArgs } from '../../command.ts';
+import { CliError, failAll, messageOf, notSimulated } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { inspectAll } from '../../inspect.ts';
+import { line, type Invocation } from '../../invocation.ts';
+import { LooseStruct } from '../../typed.ts';
+import { installPlugin } from './install.ts';
+import { listPlugins } from './ls.ts';
 
 /** Sends one request about a plugin. Daemon errors are printed verbatim. */
 function asking(action: string) {

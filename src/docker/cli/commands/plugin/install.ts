@@ -1,13 +1,13 @@
 /** `docker plugin install` (docker/cli: cli/command/plugin/install.go, moby client/plugin_install.go). */
-import { goQuote } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import { sys } from '../../../../linux/kernel';
-import { get, open, post, remove } from '../../client';
-import { requireTrust } from '../../content-trust';
-import { CliError } from '../../errors';
-import { confirm, line, type Invocation } from '../../invocation';
-import { MessageDisplay, showMessages } from '../../message-display';
-import { checkReference, fullName } from '../image/names';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { sys } from '../../../../linux/kernel/index.ts';
+import { get, open, post, remove } from '../../client.ts';
+import { requireTrust } from '../../content-trust.ts';
+import { CliError } from '../../errors.ts';
+import { confirm, line, type Invocation } from '../../invocation.ts';
+import { MessageDisplay, showMessages } from '../../message-display.ts';
+import { checkReference, fullName } from '../image/names.ts';
 
 interface Privilege {
   readonly Name: string;

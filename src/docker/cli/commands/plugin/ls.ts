@@ -1,10 +1,10 @@
 /** `docker plugin ls` (docker/cli: cli/command/plugin/formatter.go). */
-import type { Sys } from '../../../../linux/kernel';
-import { encodeFilters, get } from '../../client';
-import { printRows, type Columns } from '../../format/formatter';
-import { listFormat, type ListFormats } from '../../format/list-format';
-import { ellipsis, naturalCompare, shortId } from '../../format/text';
-import type { Invocation } from '../../invocation';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { printRows, type Columns } from '../../format/formatter.ts';
+import { listFormat, type ListFormats } from '../../format/list-format.ts';
+import { ellipsis, naturalCompare, shortId } from '../../format/text.ts';
+import type { Invocation } from '../../invocation.ts';
 
 interface PluginSummary {
   readonly Id: string;

@@ -1,13 +1,13 @@
 /** `docker secret create`. */
-import { SECRET_NEEDS_FILE } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { toBase64 } from '../../../../lib/base';
-import type { Command } from '../../command';
-import { between } from '../../command';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { readContent } from '../payloads';
+import { SECRET_NEEDS_FILE } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { toBase64 } from '../../../../lib/base/index.ts';
+import type { Command } from '../../command.ts';
+import { between } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { readContent } from '../payloads.ts';
 
 export const secretCreate: Command = {
   kind: 'command',

@@ -1,9 +1,9 @@
 /** `docker secret`. */
-import type { Secret } from '../../../../api';
-import type { Group } from '../../command';
-import { lowerTime } from '../node/format';
-import { labelLines, payloadInspect, payloadLs, payloadRm, type PayloadKind } from '../payloads';
-import { secretCreate } from './create';
+import type { Secret } from '../../../../api/index.ts';
+import type { Group } from '../../command.ts';
+import { lowerTime } from '../node/format.ts';
+import { labelLines, payloadInspect, payloadLs, payloadRm, type PayloadKind } from '../payloads.ts';
+import { secretCreate } from './create.ts';
 
 function pretty({ ID, Spec, CreatedAt, UpdatedAt }: Secret): string {
   const lines = [

@@ -2,9 +2,9 @@
  * The single-value flags of `service create` and `service update`, which both commands apply to a service spec
  * in the same way (docker/cli: cli/command/service/opts.go and update.go). List flags are in lists.ts.
  */
-import type { HealthConfig, ServiceSpec, TaskSpec, UpdateConfig } from '../../../../api';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
+import type { HealthConfig, ServiceSpec, TaskSpec, UpdateConfig } from '../../../../api/index.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
 
 const SECOND_NS = 1e9;
 

@@ -1,20 +1,20 @@
 /** `docker service create`. */
-import type { ServiceMode, ServiceSpec } from '../../../../api';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { post } from '../../client';
-import { registryAuth } from '../../registry-auth';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
-import { err, line } from '../../invocation';
-import { applyValues } from './apply';
-import { applyCredentialSpec } from './credential-spec';
-import { CREATE_FLAGS } from './flags';
-import { resolveImage } from './image';
-import { applyLists } from './lists';
-import { orderSpec } from './order';
-import { waitOnService } from './progress';
-import { applyFiles, applyNetworks } from './references';
+import type { ServiceMode, ServiceSpec } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { post } from '../../client.ts';
+import { registryAuth } from '../../registry-auth.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import { err, line } from '../../invocation.ts';
+import { applyValues } from './apply.ts';
+import { applyCredentialSpec } from './credential-spec.ts';
+import { CREATE_FLAGS } from './flags.ts';
+import { resolveImage } from './image.ts';
+import { applyLists } from './lists.ts';
+import { orderSpec } from './order.ts';
+import { waitOnService } from './progress.ts';
+import { applyFiles, applyNetworks } from './references.ts';
 
 export const serviceCreate: Command = {
   kind: 'command',

@@ -1,9 +1,9 @@
 /** `--credential-spec`, which only Windows nodes use (docker/cli: setConfigs, updateCredSpecConfig). */
-import type { Config, ServiceSpec } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { encodeFilters, get } from '../../client';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
+import type { Config, ServiceSpec } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
 
 export function* applyCredentialSpec(spec: ServiceSpec, flags: FlagSet): Sys<void> {
   if (!flags.changed('credential-spec')) return;

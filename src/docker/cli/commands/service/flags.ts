@@ -1,7 +1,7 @@
 /**
  * The flags of `service create` and `service update`, each declared once. apply.ts defines what they change.
  */
-import type { Flag } from '../../command';
+import type { Flag } from '../../command.ts';
 
 /** Flags that have the same meaning for `service create` and `service update`. */
 const SHARED: readonly Flag[] = [

@@ -1,9 +1,9 @@
 /** The table of services (docker/cli: cli/command/service/formatter.go). */
-import type { ListFormats } from '../../format/list-format';
-import { type PortConfig, type Service } from '../../../../api';
-import { compareText } from '../../../../lib/go-compat';
-import type { Columns } from '../../format/formatter';
-import { imageWithoutDigest } from '../../format/text';
+import type { ListFormats } from '../../format/list-format.ts';
+import { type PortConfig, type Service } from '../../../../api/index.ts';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import type { Columns } from '../../format/formatter.ts';
+import { imageWithoutDigest } from '../../format/text.ts';
 
 export const SERVICE_FORMATS: ListFormats = {
   table: 'table {{.ID}}\t{{.Name}}\t{{.Mode}}\t{{.Replicas}}\t{{.Image}}\t{{.Ports}}',

@@ -2,10 +2,10 @@
  * Digest pinning for a service's image before the spec is sent (moby: client/service_create.go). The client
  * queries the registry through the engine. If that fails, the spec keeps the tag and the user gets a warning.
  */
-import { familiarImage, type Placement, type TaskSpec } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { get } from '../../client';
-import { CliError } from '../../errors';
+import { familiarImage, type Placement, type TaskSpec } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
 
 interface Distribution {
   readonly Descriptor: { readonly digest: string };

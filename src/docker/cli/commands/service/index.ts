@@ -1,14 +1,14 @@
 /** `docker service`. */
-import type { Group } from '../../command';
-import { serviceCreate } from './create';
-import { serviceInspect } from './inspect';
-import { serviceLogs } from './logs';
-import { serviceLs } from './ls';
-import { servicePs } from './ps';
-import { serviceRm } from './rm';
-import { serviceRollback } from './rollback';
-import { serviceScale } from './scale';
-import { serviceUpdate } from './update';
+import type { Group } from '../../command.ts';
+import { serviceCreate } from './create.ts';
+import { serviceInspect } from './inspect.ts';
+import { serviceLogs } from './logs.ts';
+import { serviceLs } from './ls.ts';
+import { servicePs } from './ps.ts';
+import { serviceRm } from './rm.ts';
+import { serviceRollback } from './rollback.ts';
+import { serviceScale } from './scale.ts';
+import { serviceUpdate } from './update.ts';
 
 export const serviceGroup: Group = {
   kind: 'group',

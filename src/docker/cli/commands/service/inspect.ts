@@ -1,16 +1,16 @@
 /** `docker service inspect`. */
-import { NOT_INSPECTED, KEEPS_ALL_RAW } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { Service } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { get } from '../../client';
-import { CliError } from '../../errors';
-import { inspectAll, wantsPretty } from '../../inspect';
-import { nowSeconds, out } from '../../invocation';
-import { swarmObject } from '../../swarm-shapes';
-import { prettyService } from './pretty';
+import { NOT_INSPECTED, KEEPS_ALL_RAW } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { Service } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { inspectAll, wantsPretty } from '../../inspect.ts';
+import { nowSeconds, out } from '../../invocation.ts';
+import { swarmObject } from '../../swarm-shapes.ts';
+import { prettyService } from './pretty.ts';
 
 export const serviceInspect: Command = {
   kind: 'command',

@@ -2,14 +2,14 @@
  * Flags that add to and remove from the lists and maps of a service spec (docker/cli: update.go). `create`
  * has `--env`, and `update` has `--env-add` and `--env-rm`; they share the logic and differ only in name.
  */
-import type { ContainerSpec, Mount, PortConfig, ServiceSpec } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
-import { changeCapabilities } from '../../values/capabilities';
-import type { UlimitFlag } from '../../values/ulimit';
-import { compareText } from '../../../../lib/go-compat';
-import { readEnvironment } from '../container/environment';
+import type { ContainerSpec, Mount, PortConfig, ServiceSpec } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import { changeCapabilities } from '../../values/capabilities.ts';
+import type { UlimitFlag } from '../../values/ulimit.ts';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import { readEnvironment } from '../container/environment.ts';
 
 /**
  * Yields the values that a list flag adds: from a flag such as `--env` on create, or from `--env-add` on

@@ -1,17 +1,17 @@
 /** `docker service logs`: prefixes each line with its task and node. */
-import { type Service, type Task } from '../../../../api';
-import { compareText } from '../../../../lib/go-compat';
-import { decodeUtf8 } from '../../../../lib/base';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { get, open } from '../../client';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
-import { err, nowSeconds, out } from '../../invocation';
-import { FrameReader } from '../../streams';
-import { logTime } from '../../times';
-import { NameResolver } from '../../tasks';
+import { type Service, type Task } from '../../../../api/index.ts';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { get, open } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import { err, nowSeconds, out } from '../../invocation.ts';
+import { FrameReader } from '../../streams.ts';
+import { logTime } from '../../times.ts';
+import { NameResolver } from '../../tasks.ts';
 
 export const serviceLogs: Command = {
   kind: 'command',

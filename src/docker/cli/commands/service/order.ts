@@ -1,9 +1,9 @@
 /**
  * Field ordering for specs, following the Go structs, so that the JSON sent and stored matches real Docker's.
  */
-import { type ServiceSpec } from '../../../../api';
-import { isMap } from '../../../../lib/go-compat';
-import { SWARM_SHAPES } from '../../swarm-shapes';
+import { type ServiceSpec } from '../../../../api/index.ts';
+import { isMap } from '../../../../lib/go-compat/index.ts';
+import { SWARM_SHAPES } from '../../swarm-shapes.ts';
 
 /** Whether the field's value is empty and is therefore left out of Go's JSON (`omitempty`). */
 function isEmpty(shape: string, key: string, value: unknown): boolean {

@@ -1,7 +1,12 @@
 /** `docker service inspect --pretty` (docker/cli: cli/command/service/formatter.go). */
-import { type Resources, type Service, type UpdateConfig } from '../../../../api';
-import { bytesSize, formatDuration, humanDuration, sortedKeys } from '../../../../lib/go-compat';
-import { secondsOf } from '../../format/text';
+import { type Resources, type Service, type UpdateConfig } from '../../../../api/index.ts';
+import {
+  bytesSize,
+  formatDuration,
+  humanDuration,
+  sortedKeys,
+} from '../../../../lib/go-compat/index.ts';
+import { secondsOf } from '../../format/text.ts';
 
 /** Formats a service for `inspect --pretty`. `networks` holds the names for the network IDs in the spec. */
 export function prettyService(

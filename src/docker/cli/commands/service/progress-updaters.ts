@@ -2,12 +2,12 @@
  * Service progress rendering for each service mode (progress.go: the progressUpdater types). Each task's bar
  * shows how far its state has advanced toward running. In 20.10, the bars run backward during a rollback.
  */
-import { ROLLBACK_BARS_EMPTY } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { Service, Task, TaskState } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import type { Message } from '../../message-display';
+import { ROLLBACK_BARS_EMPTY } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { Service, Task, TaskState } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import type { Message } from '../../message-display.ts';
 
 /** The destination of progress messages: a `MessageDisplay`, or a sink that discards them. */
 export interface Screen {

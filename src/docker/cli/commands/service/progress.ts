@@ -2,14 +2,14 @@
  * Service convergence watcher (docker/cli: cli/command/service/progress/progress.go). Polls every 200 ms,
  * draws a line per task, then waits for the monitor period to verify that the service is stable.
  */
-import { CONVERGED } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Node, Service, Task } from '../../../../api';
-import { encodeFilters, getFrozen } from '../../client';
-import { CliError } from '../../errors';
-import { MessageDisplay, type Message } from '../../message-display';
-import { newUpdater, type Screen, type Updater } from './progress-updaters';
+import { CONVERGED } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Node, Service, Task } from '../../../../api/index.ts';
+import { encodeFilters, getFrozen } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { MessageDisplay, type Message } from '../../message-display.ts';
+import { newUpdater, type Screen, type Updater } from './progress-updaters.ts';
 
 const POLL_US = 200_000;
 const MONITOR_DEFAULT_NS = 5e9;

@@ -1,12 +1,12 @@
 /** `docker service ps`. */
-import type { Service, Task } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { CliError, failAll } from '../../errors';
-import { printTasks } from '../../tasks';
-import { nodeReference } from '../node/reference';
+import type { Service, Task } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { CliError, failAll } from '../../errors.ts';
+import { printTasks } from '../../tasks.ts';
+import { nodeReference } from '../node/reference.ts';
 
 export const servicePs: Command = {
   kind: 'command',

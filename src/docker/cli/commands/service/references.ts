@@ -8,14 +8,14 @@ import type {
   NetworkAttachmentConfig,
   Secret,
   ServiceSpec,
-} from '../../../../api';
-import { compareText } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import { encodeFilters, get } from '../../client';
-import { refused, CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
-import type { FileFlag } from '../../values/file-reference';
-import type { NetworkFlag } from '../../values/network';
+} from '../../../../api/index.ts';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { refused, CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import type { FileFlag } from '../../values/file-reference.ts';
+import type { NetworkFlag } from '../../values/network.ts';
 
 function* networkId(name: string): Sys<string> {
   const query = { scope: 'swarm' };

@@ -1,9 +1,9 @@
 /** `docker service rm`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { remove } from '../../client';
-import { failAll, messageOf } from '../../errors';
-import { line } from '../../invocation';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { remove } from '../../client.ts';
+import { failAll, messageOf } from '../../errors.ts';
+import { line } from '../../invocation.ts';
 
 export const serviceRm: Command = {
   kind: 'command',

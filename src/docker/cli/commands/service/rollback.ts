@@ -1,9 +1,9 @@
 /** `docker service rollback`. */
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { line } from '../../invocation';
-import { waitOnService } from './progress';
-import { inspectService, sendSpec } from './update';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { line } from '../../invocation.ts';
+import { waitOnService } from './progress.ts';
+import { inspectService, sendSpec } from './update.ts';
 
 export const serviceRollback: Command = {
   kind: 'command',

@@ -1,15 +1,15 @@
 /** `docker service scale`. */
-import { NO_SCALE, SCALE_SPECIFIER } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { parseUnsigned } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { refused, CliError, failAll, messageOf } from '../../errors';
-import { line } from '../../invocation';
-import { called } from '../../usage';
-import { waitOnService } from './progress';
-import { inspectService, sendSpec } from './update';
+import { NO_SCALE, SCALE_SPECIFIER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { parseUnsigned } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { refused, CliError, failAll, messageOf } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { called } from '../../usage.ts';
+import { waitOnService } from './progress.ts';
+import { inspectService, sendSpec } from './update.ts';
 
 export const serviceScale: Command = {
   kind: 'command',

@@ -1,20 +1,20 @@
 /** `docker service update`, and the code that it shares with `service rollback` and `service scale`. */
-import type { Service, ServiceSpec } from '../../../../api';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { get, post, type Query } from '../../client';
-import { refused } from '../../errors';
-import type { Sys } from '../../../../linux/kernel';
-import { err, line } from '../../invocation';
-import { applyValues } from './apply';
-import { applyCredentialSpec } from './credential-spec';
-import { UPDATE_FLAGS } from './flags';
-import { registryAuth } from '../../registry-auth';
-import { resolveImage } from './image';
-import { applyLists } from './lists';
-import { orderSpec } from './order';
-import { waitOnService } from './progress';
-import { applyFiles, applyNetworks } from './references';
+import type { Service, ServiceSpec } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { get, post, type Query } from '../../client.ts';
+import { refused } from '../../errors.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { err, line } from '../../invocation.ts';
+import { applyValues } from './apply.ts';
+import { applyCredentialSpec } from './credential-spec.ts';
+import { UPDATE_FLAGS } from './flags.ts';
+import { registryAuth } from '../../registry-auth.ts';
+import { resolveImage } from './image.ts';
+import { applyLists } from './lists.ts';
+import { orderSpec } from './order.ts';
+import { waitOnService } from './progress.ts';
+import { applyFiles, applyNetworks } from './references.ts';
 
 export function* inspectService(name: string, insertDefaults = false): Sys<Service> {
   return yield* get<Service>(`/services/${name}`, {

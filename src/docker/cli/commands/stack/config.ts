@@ -1,11 +1,11 @@
 /** `docker stack config` (docker/cli: cli/command/stack/config.go). */
-import { inRelease } from '../../release';
-import { NO_COMPOSE_FILE } from '../../../../api/versions';
-import { noArgs, type Command } from '../../command';
-import { loadCompose, stackConfigText, versionOf } from '../../stack';
-import { CliError } from '../../errors';
-import { out } from '../../invocation';
-import { readEnvFiles, readFiles } from './files';
+import { inRelease } from '../../release.ts';
+import { NO_COMPOSE_FILE } from '../../../../api/versions/index.ts';
+import { noArgs, type Command } from '../../command.ts';
+import { loadCompose, stackConfigText, versionOf } from '../../stack/index.ts';
+import { CliError } from '../../errors.ts';
+import { out } from '../../invocation.ts';
+import { readEnvFiles, readFiles } from './files.ts';
 
 export const stackConfig: Command = {
   kind: 'command',

@@ -1,19 +1,24 @@
 /** `docker stack deploy` (docker/cli: cli/command/stack/swarm/deploy_composefile.go). */
-import { waitOnService } from '../service/progress';
+import { waitOnService } from '../service/progress.ts';
 import {
   HAS_ORCHESTRATORS,
   NO_COMPOSE_FILE,
   STACK_DEPLOY_HINT,
   SERVICE_NEEDS_IMAGE,
-} from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { rejection, type Service, type ServiceSpec, type SwarmStatus } from '../../../../api';
-import { compareText, goQuote } from '../../../../lib/go-compat';
-import { toBase64 } from '../../../../lib/base';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { get, post, remove } from '../../client';
+} from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import {
+  rejection,
+  type Service,
+  type ServiceSpec,
+  type SwarmStatus,
+} from '../../../../api/index.ts';
+import { compareText, goQuote } from '../../../../lib/go-compat/index.ts';
+import { toBase64 } from '../../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { get, post, remove } from '../../client.ts';
 import {
   Namespace,
   LABEL_IMAGE,
@@ -30,17 +35,17 @@ import {
   type ComposeFile,
   type Dict,
   type ServiceContext,
-} from '../../stack';
-import { refused, RefusalError, CliError, failAll, messageOf } from '../../errors';
-import { ValueError } from '../../value-error';
-import type { FlagSet } from '../../flags';
-import { err, line, warn } from '../../invocation';
-import { registryAuth } from '../../registry-auth';
-import { resolveImage } from '../service/image';
-import { orderSpec } from '../service/order';
-import { sendSpec } from '../service/update';
-import { asInvalid, readBytes, readEnvFiles, readFiles } from './files';
-import { checkStackName, stackNetworks, stackServices } from './find';
+} from '../../stack/index.ts';
+import { refused, RefusalError, CliError, failAll, messageOf } from '../../errors.ts';
+import { ValueError } from '../../value-error.ts';
+import type { FlagSet } from '../../flags.ts';
+import { err, line, warn } from '../../invocation.ts';
+import { registryAuth } from '../../registry-auth.ts';
+import { resolveImage } from '../service/image.ts';
+import { orderSpec } from '../service/order.ts';
+import { sendSpec } from '../service/update.ts';
+import { asInvalid, readBytes, readEnvFiles, readFiles } from './files.ts';
+import { checkStackName, stackNetworks, stackServices } from './find.ts';
 
 type Env = Readonly<Record<string, string>>;
 type EnvFiles = ServiceContext['envFiles'];

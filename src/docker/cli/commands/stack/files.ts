@@ -1,8 +1,8 @@
 /** Loading of a stack's Compose files and the files they reference. */
-import { rejection } from '../../../../api';
-import { dirOf } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { yamlText } from '../../compose';
+import { rejection } from '../../../../api/index.ts';
+import { dirOf } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { yamlText } from '../../compose/index.ts';
 import {
   absolute,
   parseCompose,
@@ -10,10 +10,10 @@ import {
   type Compose,
   type ComposeFile,
   type ServiceContext,
-} from '../../stack';
-import { linesOf } from '../container/environment';
-import { CliError } from '../../errors';
-import { errnoText, readUserBytes } from '../../files';
+} from '../../stack/index.ts';
+import { linesOf } from '../container/environment.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText, readUserBytes } from '../../files.ts';
 
 type Env = Readonly<Record<string, string>>;
 type EnvFiles = ServiceContext['envFiles'];

@@ -1,9 +1,9 @@
 /** The objects of a stack, found by their label (docker/cli: cli/command/stack/swarm). */
-import { goQuote } from '../../../../lib/go-compat';
-import type { Config, NetworkResource, Secret, Service } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { encodeFilters, get } from '../../client';
-import { CliError } from '../../errors';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import type { Config, NetworkResource, Secret, Service } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
 
 export const NAMESPACE = 'com.docker.stack.namespace';
 

@@ -1,14 +1,14 @@
 /** `docker stack`. */
-import { HAS_ORCHESTRATORS } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { Command, Group } from '../../command';
-import { CliError } from '../../errors';
-import { stackConfig } from './config';
-import { checkOrchestrator, stackDeploy } from './deploy';
-import { stackLs } from './ls';
-import { stackPs } from './ps';
-import { stackRm } from './rm';
-import { stackServicesCommand } from './services';
+import { HAS_ORCHESTRATORS } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { Command, Group } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { stackConfig } from './config.ts';
+import { checkOrchestrator, stackDeploy } from './deploy.ts';
+import { stackLs } from './ls.ts';
+import { stackPs } from './ps.ts';
+import { stackRm } from './rm.ts';
+import { stackServicesCommand } from './services.ts';
 
 /**
  * Wraps a stack command so that it first validates `--orchestrator`, in the Docker releases that have that flag.

@@ -1,15 +1,15 @@
 /** `docker stack ls`. */
-import { STACK_TABLE } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { Service } from '../../../../api';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { CliError } from '../../errors';
-import { printRows, type Columns } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { naturalCompare } from '../../format/text';
-import { NAMESPACE } from './find';
+import { STACK_TABLE } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { Service } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { printRows, type Columns } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { naturalCompare } from '../../format/text.ts';
+import { NAMESPACE } from './find.ts';
 
 interface StackRow {
   readonly name: string;

@@ -1,11 +1,11 @@
 /** `docker stack ps`. */
-import type { Task } from '../../../../api';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { CliError } from '../../errors';
-import { printTasks } from '../../tasks';
-import { checkStackName, stackFilter } from './find';
+import type { Task } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { printTasks } from '../../tasks.ts';
+import { checkStackName, stackFilter } from './find.ts';
 
 export const stackPs: Command = {
   kind: 'command',

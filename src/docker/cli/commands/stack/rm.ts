@@ -1,12 +1,12 @@
 /** `docker stack rm`. */
-import type { Task } from '../../../../api';
-import { compareText } from '../../../../lib/go-compat';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { encodeFilters, get, remove } from '../../client';
-import { CliError, failAll } from '../../errors';
-import { err, line } from '../../invocation';
+import type { Task } from '../../../../api/index.ts';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { encodeFilters, get, remove } from '../../client.ts';
+import { CliError, failAll } from '../../errors.ts';
+import { err, line } from '../../invocation.ts';
 import {
   checkStackName,
   stackConfigs,
@@ -14,7 +14,7 @@ import {
   stackNetworks,
   stackSecrets,
   stackServices,
-} from './find';
+} from './find.ts';
 
 interface Part {
   readonly kind: string;

@@ -1,14 +1,14 @@
 /** `docker stack services`. */
-import type { Service } from '../../../../api';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { printRows } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { naturalCompare } from '../../format/text';
-import { err } from '../../invocation';
-import { SERVICE_FORMATS, serviceColumns } from '../service/format';
-import { checkStackName, stackFilter } from './find';
+import type { Service } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { printRows } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { naturalCompare } from '../../format/text.ts';
+import { err } from '../../invocation.ts';
+import { SERVICE_FORMATS, serviceColumns } from '../service/format.ts';
+import { checkStackName, stackFilter } from './find.ts';
 
 export const stackServicesCommand: Command = {
   kind: 'command',

@@ -3,18 +3,18 @@
  * nodes.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { Node, SwarmInfo } from '../../../../api';
-import { encodeUtf8, toHex } from '../../../../lib/base';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { anyArgs, noArgs } from '../../command';
-import { get, post } from '../../client';
-import { CliError, notSimulated } from '../../errors';
-import { line } from '../../invocation';
-import { MessageDisplay } from '../../message-display';
-import { checkArguments } from '../../usage';
-import { readPemFile } from '../../values/pem-file';
-import { applyCaFlags, updateQuery } from './spec';
+import type { Node, SwarmInfo } from '../../../../api/index.ts';
+import { encodeUtf8, toHex } from '../../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { anyArgs, noArgs } from '../../command.ts';
+import { get, post } from '../../client.ts';
+import { CliError, notSimulated } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { MessageDisplay } from '../../message-display.ts';
+import { checkArguments } from '../../usage.ts';
+import { readPemFile } from '../../values/pem-file.ts';
+import { applyCaFlags, updateQuery } from './spec.ts';
 
 export const swarmCa: Command = {
   kind: 'command',

@@ -1,13 +1,13 @@
 /** `docker swarm`. */
-import type { Group } from '../../command';
-import { swarmCa } from './ca';
-import { swarmInit } from './init';
-import { swarmJoin } from './join';
-import { swarmJoinToken } from './join-token';
-import { swarmLeave } from './leave';
-import { swarmUnlock } from './unlock';
-import { swarmUnlockKey } from './unlock-key';
-import { swarmUpdate } from './update';
+import type { Group } from '../../command.ts';
+import { swarmCa } from './ca.ts';
+import { swarmInit } from './init.ts';
+import { swarmJoin } from './join.ts';
+import { swarmJoinToken } from './join-token.ts';
+import { swarmLeave } from './leave.ts';
+import { swarmUnlock } from './unlock.ts';
+import { swarmUnlockKey } from './unlock-key.ts';
+import { swarmUpdate } from './update.ts';
 
 export const swarmGroup: Group = {
   kind: 'group',

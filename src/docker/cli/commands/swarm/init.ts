@@ -1,13 +1,13 @@
 /** `docker swarm init`. */
-import { AFTER_SWARM_INIT, UNSET_LIST } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { get, post } from '../../client';
-import { CliError } from '../../errors';
-import { out } from '../../invocation';
-import { printJoinCommand, printUnlockCommand } from './join-command';
-import { applySwarmFlags, emptySpec } from './spec';
+import { AFTER_SWARM_INIT, UNSET_LIST } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { get, post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { out } from '../../invocation.ts';
+import { printJoinCommand, printUnlockCommand } from './join-command.ts';
+import { applySwarmFlags, emptySpec } from './spec.ts';
 
 export const swarmInit: Command = {
   kind: 'command',

@@ -1,10 +1,10 @@
 /** The messages that explain how to join and unlock a swarm (docker/cli: cli/command/swarm). */
-import { REMEMBER_KEY } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { Node, SwarmInfo } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { get } from '../../client';
-import { out } from '../../invocation';
+import { REMEMBER_KEY } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { Node, SwarmInfo } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { get } from '../../client.ts';
+import { out } from '../../invocation.ts';
 
 export function* printJoinCommand(nodeId: string, worker: boolean, manager: boolean): Sys<void> {
   const node = yield* get<Node>(`/nodes/${nodeId}`, { missing: ['node', nodeId] });

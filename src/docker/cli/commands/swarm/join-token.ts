@@ -1,12 +1,12 @@
 /** `docker swarm join-token`. */
-import type { SwarmInfo, SwarmStatus } from '../../../../api';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { get, post } from '../../client';
-import { CliError } from '../../errors';
-import { line, out } from '../../invocation';
-import { printJoinCommand } from './join-command';
-import { updateQuery } from './spec';
+import type { SwarmInfo, SwarmStatus } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { get, post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { line, out } from '../../invocation.ts';
+import { printJoinCommand } from './join-command.ts';
+import { updateQuery } from './spec.ts';
 
 export const swarmJoinToken: Command = {
   kind: 'command',

@@ -1,10 +1,10 @@
 /** `docker swarm join`. */
-import type { SwarmStatus } from '../../../../api';
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { get, post } from '../../client';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
+import type { SwarmStatus } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { get, post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
 
 export const swarmJoin: Command = {
   kind: 'command',

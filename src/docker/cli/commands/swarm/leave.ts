@@ -1,8 +1,8 @@
 /** `docker swarm leave`. */
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { post } from '../../client';
-import { line } from '../../invocation';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { post } from '../../client.ts';
+import { line } from '../../invocation.ts';
 
 export const swarmLeave: Command = {
   kind: 'command',

@@ -1,6 +1,6 @@
 /** Flags shared by `swarm init`, `update` and `ca`, and their effect on the swarm spec. */
-import type { SwarmSpec } from '../../../../api';
-import type { FlagSet } from '../../flags';
+import type { SwarmSpec } from '../../../../api/index.ts';
+import type { FlagSet } from '../../flags.ts';
 
 type ExternalCa = NonNullable<SwarmSpec['CAConfig']['ExternalCAs']>[number];
 

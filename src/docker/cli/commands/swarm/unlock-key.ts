@@ -1,14 +1,14 @@
 /** `docker swarm unlock-key`. */
-import { AFTER_KEY_ROTATION } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { SwarmInfo } from '../../../../api';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { get, post } from '../../client';
-import { CliError, messageOf } from '../../errors';
-import { line, out } from '../../invocation';
-import { printUnlockCommand } from './join-command';
-import { updateQuery } from './spec';
+import { AFTER_KEY_ROTATION } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { SwarmInfo } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { get, post } from '../../client.ts';
+import { CliError, messageOf } from '../../errors.ts';
+import { line, out } from '../../invocation.ts';
+import { printUnlockCommand } from './join-command.ts';
+import { updateQuery } from './spec.ts';
 
 export const swarmUnlockKey: Command = {
   kind: 'command',

@@ -1,11 +1,11 @@
 /** `docker swarm unlock`: the key comes from stdin, without echo on a terminal. */
-import type { SwarmStatus } from '../../../../api';
-import { sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { get, post } from '../../client';
-import { refused } from '../../errors';
-import { out, readLine } from '../../invocation';
+import type { SwarmStatus } from '../../../../api/index.ts';
+import { sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { get, post } from '../../client.ts';
+import { refused } from '../../errors.ts';
+import { out, readLine } from '../../invocation.ts';
 
 export const swarmUnlock: Command = {
   kind: 'command',

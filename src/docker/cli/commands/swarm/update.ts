@@ -1,15 +1,15 @@
 /** `docker swarm update`: without flags it shows its help. */
-import { HELP_LAYOUT } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { SwarmInfo } from '../../../../api';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { get, post } from '../../client';
-import { messageOf, CliError } from '../../errors';
-import { commandUsage } from '../../help';
-import { line, out } from '../../invocation';
-import { printUnlockCommand } from './join-command';
-import { applySwarmFlags, updateQuery } from './spec';
+import { HELP_LAYOUT } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { SwarmInfo } from '../../../../api/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { get, post } from '../../client.ts';
+import { messageOf, CliError } from '../../errors.ts';
+import { commandUsage } from '../../help.ts';
+import { line, out } from '../../invocation.ts';
+import { printUnlockCommand } from './join-command.ts';
+import { applySwarmFlags, updateQuery } from './spec.ts';
 
 export const swarmUpdate: Command = {
   kind: 'command',

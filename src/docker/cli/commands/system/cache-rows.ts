@@ -1,8 +1,8 @@
 /** Rows of BuildKit's cache in `docker system df -v` (docker/cli: formatter/buildcache.go). */
-import { parseDate } from '../../../../lib/base';
-import { humanSize } from '../../../../lib/go-compat';
-import type { Columns } from '../../format/formatter';
-import { ago } from '../../format/text';
+import { parseDate } from '../../../../lib/base/index.ts';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
+import type { Columns } from '../../format/formatter.ts';
+import { ago } from '../../format/text.ts';
 
 export interface CacheRow {
   readonly ID: string;

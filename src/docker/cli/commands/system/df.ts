@@ -1,19 +1,23 @@
 /** `docker system df` (docker/cli: cli/command/formatter/disk_usage.go). */
-import { type ContainerSummary, type ImageSummary, compareVersions } from '../../../../api';
-import { DISK_USAGE_IMAGE_SIZE, API } from '../../../../api/versions';
-import { type GoObject, NO_FIELD, humanSize } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { get } from '../../client';
-import { goRows, renderOne, renderRows, type Columns } from '../../format/formatter';
-import { listFormat, templateOf } from '../../format/list-format';
-import { nowSeconds, out } from '../../invocation';
-import { inRelease } from '../../release';
-import { containerColumns } from '../container/format';
-import { imageColumns, imageRows, type ImageRow } from '../image/format';
-import { volumeColumns, type VolumeRow } from '../volume/ls';
-import { cacheColumns, type CacheRow } from './cache-rows';
+import {
+  type ContainerSummary,
+  type ImageSummary,
+  compareVersions,
+} from '../../../../api/index.ts';
+import { DISK_USAGE_IMAGE_SIZE, API } from '../../../../api/versions/index.ts';
+import { type GoObject, NO_FIELD, humanSize } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { get } from '../../client.ts';
+import { goRows, renderOne, renderRows, type Columns } from '../../format/formatter.ts';
+import { listFormat, templateOf } from '../../format/list-format.ts';
+import { nowSeconds, out } from '../../invocation.ts';
+import { inRelease } from '../../release.ts';
+import { containerColumns } from '../container/format.ts';
+import { imageColumns, imageRows, type ImageRow } from '../image/format.ts';
+import { volumeColumns, type VolumeRow } from '../volume/ls.ts';
+import { cacheColumns, type CacheRow } from './cache-rows.ts';
 
 /** One kind of object, as the engine sums it up since API 1.52. */
 interface Totals<Item = unknown> {

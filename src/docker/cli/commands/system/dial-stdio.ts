@@ -2,10 +2,10 @@
  * `docker system dial-stdio`: the command that ssh runs on the daemon's host (docker/cli
  * cli/command/system/dial_stdio.go).
  */
-import { sys, type Sys } from '../../../../linux/kernel';
-import { noArgs, type Command } from '../../command';
-import { CliError, notSimulated } from '../../errors';
-import { errnoText } from '../../files';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { noArgs, type Command } from '../../command.ts';
+import { CliError, notSimulated } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
 
 export const systemDialStdio: Command = {
   kind: 'command',

@@ -1,19 +1,24 @@
 /** `docker events`. */
-import { HAS_LEGACY_EVENT_FIELDS } from '../../../../api/versions';
-import { wordTable } from '../../../../lib/base';
-import { templateOf } from '../../format/list-format';
-import { readJson } from '../../json';
-import { NO_FIELD, type Template, TemplateError, compareText } from '../../../../lib/go-compat';
-import { sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { JsonStream, encodeFilters, open } from '../../client';
-import { CliError } from '../../errors';
-import { nowSeconds, out } from '../../invocation';
-import { parseTime } from '../../times';
-import { LooseStruct } from '../../typed';
-import { clientTemplate } from '../../format/template';
-import { inRelease } from '../../release';
+import { HAS_LEGACY_EVENT_FIELDS } from '../../../../api/versions/index.ts';
+import { wordTable } from '../../../../lib/base/index.ts';
+import { templateOf } from '../../format/list-format.ts';
+import { readJson } from '../../json.ts';
+import {
+  NO_FIELD,
+  type Template,
+  TemplateError,
+  compareText,
+} from '../../../../lib/go-compat/index.ts';
+import { sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { JsonStream, encodeFilters, open } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { nowSeconds, out } from '../../invocation.ts';
+import { parseTime } from '../../times.ts';
+import { LooseStruct } from '../../typed.ts';
+import { clientTemplate } from '../../format/template.ts';
+import { inRelease } from '../../release.ts';
 
 interface EventMessage {
   readonly Type: string;

@@ -1,10 +1,10 @@
 /** `docker system`. */
-import type { Group } from '../../command';
-import { systemDf } from './df';
-import { systemDialStdio } from './dial-stdio';
-import { systemEvents } from './events';
-import { systemInfo } from './info';
-import { systemPrune } from './prune';
+import type { Group } from '../../command.ts';
+import { systemDf } from './df.ts';
+import { systemDialStdio } from './dial-stdio.ts';
+import { systemEvents } from './events.ts';
+import { systemInfo } from './info.ts';
+import { systemPrune } from './prune.ts';
 
 export const systemGroup: Group = {
   kind: 'group',

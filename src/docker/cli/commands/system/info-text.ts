@@ -1,8 +1,8 @@
 /** The text of `docker info` below "Server:" (docker/cli: cli/command/system/info.go). */
-import { type SwarmStatus } from '../../../../api';
-import { bytesSize, humanDuration } from '../../../../lib/go-compat';
-import { SERVER_INFO, SHOWS_FIREWALL } from '../../../../api/versions';
-import { inRelease } from '../../release';
+import { type SwarmStatus } from '../../../../api/index.ts';
+import { bytesSize, humanDuration } from '../../../../lib/go-compat/index.ts';
+import { SERVER_INFO, SHOWS_FIREWALL } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 /** The displayed fields of `GET /info`. */
 export interface Info {

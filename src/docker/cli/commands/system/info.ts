@@ -1,5 +1,5 @@
 /** `docker info`. */
-import { inRelease } from '../../release';
+import { inRelease } from '../../release.ts';
 import {
   API,
   BUILDS,
@@ -7,19 +7,24 @@ import {
   CLIENT_PLUGINS,
   INFO_TYPE,
   SERVER_INFO,
-} from '../../../../api/versions';
-import { templateOf } from '../../format/list-format';
-import { type GoObject, NIL_LIST, NO_FIELD, TemplateError } from '../../../../lib/go-compat';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { fetchJson } from '../../client';
-import { CliError } from '../../errors';
-import { err, out } from '../../invocation';
-import { HUB, storedLogin } from '../../registry-auth';
-import { LooseStruct } from '../../typed';
-import { swarmObject } from '../../swarm-shapes';
-import { serverInfoText, type Info } from './info-text';
-import { clientTemplate } from '../../format/template';
+} from '../../../../api/versions/index.ts';
+import { templateOf } from '../../format/list-format.ts';
+import {
+  type GoObject,
+  NIL_LIST,
+  NO_FIELD,
+  TemplateError,
+} from '../../../../lib/go-compat/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { fetchJson } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { err, out } from '../../invocation.ts';
+import { HUB, storedLogin } from '../../registry-auth.ts';
+import { LooseStruct } from '../../typed.ts';
+import { swarmObject } from '../../swarm-shapes.ts';
+import { serverInfoText, type Info } from './info-text.ts';
+import { clientTemplate } from '../../format/template.ts';
 
 /** List fields that the `/info` response may omit. A template then sees a nil list instead of a missing field. */
 const LISTS = ['Warnings', 'DefaultAddressPools'];

@@ -1,17 +1,17 @@
 /** `docker system prune`. */
-import { PRUNE_WORDS } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { humanSize } from '../../../../lib/go-compat';
-import { encodeFilters, post } from '../../client';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { CliError } from '../../errors';
-import { naturalCompare } from '../../format/text';
-import { confirm, out } from '../../invocation';
-import { pruneContainers } from '../container/prune';
-import { pruneImages } from '../image/prune';
-import { pruneNetworks } from '../network/prune';
-import { pruneVolumes } from '../volume/prune';
+import { PRUNE_WORDS } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
+import { encodeFilters, post } from '../../client.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { CliError } from '../../errors.ts';
+import { naturalCompare } from '../../format/text.ts';
+import { confirm, out } from '../../invocation.ts';
+import { pruneContainers } from '../container/prune.ts';
+import { pruneImages } from '../image/prune.ts';
+import { pruneNetworks } from '../network/prune.ts';
+import { pruneVolumes } from '../volume/prune.ts';
 
 export const systemPrune: Command = {
   kind: 'command',

@@ -1,5 +1,5 @@
 /** `docker checkpoint`: available only on a daemon with experimental features, which ours lacks. */
-import { atLeast, type Command } from '../../command';
+import { atLeast, type Command } from '../../command.ts';
 
 const COMMANDS = ['create', 'ls', 'list', 'rm', 'remove'];
 

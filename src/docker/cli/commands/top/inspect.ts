@@ -1,21 +1,21 @@
 /** `docker inspect`: inspects any kind of object by name. */
-import { compareText } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import { BAD_TYPE, INSPECTS_CONFIGS, REFUSES_EMPTY_TYPE } from '../../../../api/versions';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { get } from '../../client';
-import { CliError } from '../../errors';
-import { err } from '../../invocation';
-import { inspectAll, type Inspected } from '../../inspect';
-import { inRelease } from '../../release';
-import { swarmObject } from '../../swarm-shapes';
-import { findContainer } from '../container/find';
-import { findImage } from '../image/inspect';
-import { findNetwork } from '../network/inspect';
-import { inspectNode } from '../node/reference';
-import { LooseStruct } from '../../typed';
-import { findVolume } from '../volume/inspect';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { BAD_TYPE, INSPECTS_CONFIGS, REFUSES_EMPTY_TYPE } from '../../../../api/versions/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { err } from '../../invocation.ts';
+import { inspectAll, type Inspected } from '../../inspect.ts';
+import { inRelease } from '../../release.ts';
+import { swarmObject } from '../../swarm-shapes.ts';
+import { findContainer } from '../container/find.ts';
+import { findImage } from '../image/inspect.ts';
+import { findNetwork } from '../network/inspect.ts';
+import { inspectNode } from '../node/reference.ts';
+import { LooseStruct } from '../../typed.ts';
+import { findVolume } from '../volume/inspect.ts';
 
 type Find = (name: string, size: boolean) => Sys<Inspected>;
 

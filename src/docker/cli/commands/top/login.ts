@@ -2,18 +2,18 @@
  * `docker login`: sends credentials to the engine, which checks them with the registry, and stores them if
  * accepted (docker/cli: cli/command/registry/login.go). Credential helpers are not modeled.
  */
-import { DASH_READS_PASSWORD, UNENCRYPTED_LOGIN } from '../../../../api/versions';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atMost } from '../../command';
-import { decodeUtf8 } from '../../../../lib/base';
-import { get, post } from '../../client';
-import { configPath } from '../../config-file';
-import { CliError } from '../../errors';
-import type { FlagSet } from '../../flags';
-import { askHidden, err, line, out, readLine } from '../../invocation';
-import { HUB, keepLogin, serverKey, storedLogin, type StoredLogin } from '../../registry-auth';
-import { inRelease } from '../../release';
+import { DASH_READS_PASSWORD, UNENCRYPTED_LOGIN } from '../../../../api/versions/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atMost } from '../../command.ts';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import { get, post } from '../../client.ts';
+import { configPath } from '../../config-file.ts';
+import { CliError } from '../../errors.ts';
+import type { FlagSet } from '../../flags.ts';
+import { askHidden, err, line, out, readLine } from '../../invocation.ts';
+import { HUB, keepLogin, serverKey, storedLogin, type StoredLogin } from '../../registry-auth.ts';
+import { inRelease } from '../../release.ts';
 
 export const login: Command = {
   kind: 'command',

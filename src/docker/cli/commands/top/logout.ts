@@ -1,9 +1,9 @@
 /** `docker logout`: removes stored credentials (docker/cli: cli/command/registry/logout.go). */
-import type { Command } from '../../command';
-import { atMost } from '../../command';
-import { get } from '../../client';
-import { line } from '../../invocation';
-import { HUB, forgetLogin, serverKey } from '../../registry-auth';
+import type { Command } from '../../command.ts';
+import { atMost } from '../../command.ts';
+import { get } from '../../client.ts';
+import { line } from '../../invocation.ts';
+import { HUB, forgetLogin, serverKey } from '../../registry-auth.ts';
 
 export const logout: Command = {
   kind: 'command',

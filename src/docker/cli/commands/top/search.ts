@@ -1,14 +1,14 @@
 /** `docker search`. */
-import type { Command } from '../../command';
-import { exactly } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { printRows, type Columns } from '../../format/formatter';
-import { listFormat } from '../../format/list-format';
-import { ellipsis } from '../../format/text';
-import { AUTOMATED_FILTER_WARNING, SEARCH_LIST } from '../../../../api/versions';
-import { err } from '../../invocation';
-import { registryAuth } from '../../registry-auth';
-import { inRelease } from '../../release';
+import type { Command } from '../../command.ts';
+import { exactly } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { printRows, type Columns } from '../../format/formatter.ts';
+import { listFormat } from '../../format/list-format.ts';
+import { ellipsis } from '../../format/text.ts';
+import { AUTOMATED_FILTER_WARNING, SEARCH_LIST } from '../../../../api/versions/index.ts';
+import { err } from '../../invocation.ts';
+import { registryAuth } from '../../registry-auth.ts';
+import { inRelease } from '../../release.ts';
 
 const DESCRIPTION_WIDTH = 45;
 

@@ -1,13 +1,13 @@
 /** `docker version`. */
-import { parseDate } from '../../../../lib/base';
-import { templateOf } from '../../format/list-format';
-import { type GoObject, type Template, TemplateError } from '../../../../lib/go-compat';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { get } from '../../client';
-import { CliError } from '../../errors';
-import { out } from '../../invocation';
-import { LooseStruct } from '../../typed';
+import { parseDate } from '../../../../lib/base/index.ts';
+import { templateOf } from '../../format/list-format.ts';
+import { type GoObject, type Template, TemplateError } from '../../../../lib/go-compat/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { out } from '../../invocation.ts';
+import { LooseStruct } from '../../typed.ts';
 import {
   API,
   BUILDS,
@@ -15,9 +15,9 @@ import {
   SHOWS_DOWNGRADE,
   SERVER_VERSION_TYPE,
   SERVER_VERSION_START,
-} from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { clientTemplate } from '../../format/template';
+} from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { clientTemplate } from '../../format/template.ts';
 
 interface ServerVersion {
   readonly Platform?: { readonly Name: string };

@@ -1,11 +1,11 @@
 /** `docker trust` (docker/cli: cli/command/trust). The simulator has no notary server; see content-trust.ts. */
-import type { Command, Group } from '../../command';
-import { atLeast, exactly } from '../../command';
-import { notaryFailure, notaryReason } from '../../content-trust';
-import { CliError } from '../../errors';
-import { out } from '../../invocation';
-import { generateKey, loadKey } from './keys';
-import { addSigner, removeSigner } from './signers';
+import type { Command, Group } from '../../command.ts';
+import { atLeast, exactly } from '../../command.ts';
+import { notaryFailure, notaryReason } from '../../content-trust.ts';
+import { CliError } from '../../errors.ts';
+import { out } from '../../invocation.ts';
+import { generateKey, loadKey } from './keys.ts';
+import { addSigner, removeSigner } from './signers.ts';
 
 const trustKeyGenerate: Command = {
   kind: 'command',

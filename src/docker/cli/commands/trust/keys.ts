@@ -2,21 +2,21 @@
  * `docker trust key` (docker/cli: cli/command/trust/key_generate.go, key_load.go, notary trustmanager):
  * signer key pairs. The private key is stored in ~/.docker/trust/private under the digest of the public key.
  */
-import { goQuote } from '../../../../lib/go-compat';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { RandomStream, encodeUtf8, toBase64, toHex } from '../../../../lib/base';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import { RandomStream, encodeUtf8, toBase64, toHex } from '../../../../lib/base/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
 import {
   encryptedPem,
   newKey,
   publicInfo,
   readPrivateKey,
   type PrivateKey,
-} from '../../../../lib/pki';
-import { configPath } from '../../config-file';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { askHidden, line, out, type Invocation } from '../../invocation';
+} from '../../../../lib/pki/index.ts';
+import { configPath } from '../../config-file.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { askHidden, line, out, type Invocation } from '../../invocation.ts';
 
 const PASSPHRASE = 'DOCKER_CONTENT_TRUST_REPOSITORY_PASSPHRASE';
 const PASSPHRASE_LENGTH_MIN = 8;

@@ -2,13 +2,13 @@
  * `docker trust signer add` and `remove` (docker/cli: cli/command/trust/signer_add.go, signer_remove.go).
  * Both commands need a notary server.
  */
-import { goQuote } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { notaryFailure, notaryReason } from '../../content-trust';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { err, line, type Invocation } from '../../invocation';
-import { signerNameFlaw } from './keys';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { notaryFailure, notaryReason } from '../../content-trust.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { err, line, type Invocation } from '../../invocation.ts';
+import { signerNameFlaw } from './keys.ts';
 
 /** The role that all signers of a repository share. */
 const RESERVED = 'releases';

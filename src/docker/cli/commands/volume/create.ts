@@ -1,11 +1,11 @@
 /** `docker volume create`. */
-import { SENDS_EMPTY_MAPS } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import type { Command } from '../../command';
-import { atMost } from '../../command';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
+import { SENDS_EMPTY_MAPS } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import type { Command } from '../../command.ts';
+import { atMost } from '../../command.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
 
 export const volumeCreate: Command = {
   kind: 'command',

@@ -1,11 +1,11 @@
 /** `docker volume`. */
-import type { Group } from '../../command';
-import { volumeCreate } from './create';
-import { volumeInspect } from './inspect';
-import { volumeLs } from './ls';
-import { volumePrune } from './prune';
-import { volumeRm } from './rm';
-import { volumeUpdate } from './update';
+import type { Group } from '../../command.ts';
+import { volumeCreate } from './create.ts';
+import { volumeInspect } from './inspect.ts';
+import { volumeLs } from './ls.ts';
+import { volumePrune } from './prune.ts';
+import { volumeRm } from './rm.ts';
+import { volumeUpdate } from './update.ts';
 
 export const volumeGroup: Group = {
   kind: 'group',

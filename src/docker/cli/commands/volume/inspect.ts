@@ -1,12 +1,12 @@
 /** `docker volume inspect`. */
-import { KEEPS_ALL_RAW } from '../../../../api/versions';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { get } from '../../client';
-import { inspectAll, type Inspected } from '../../inspect';
-import { engineObject } from '../../engine-shapes';
-import { inRelease } from '../../release';
+import { KEEPS_ALL_RAW } from '../../../../api/versions/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { get } from '../../client.ts';
+import { inspectAll, type Inspected } from '../../inspect.ts';
+import { engineObject } from '../../engine-shapes.ts';
+import { inRelease } from '../../release.ts';
 
 export function* findVolume(name: string): Sys<Inspected> {
   const raw = yield* get<Record<string, unknown>>(`/volumes/${name}`, {

@@ -1,12 +1,12 @@
 /** `docker volume ls`. */
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { encodeFilters, get } from '../../client';
-import { printRows, type Columns } from '../../format/formatter';
-import { listFormat, type ListFormats } from '../../format/list-format';
-import { naturalCompare } from '../../format/text';
-import { humanSize } from '../../../../lib/go-compat';
-import { labelText } from '../network/format';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { printRows, type Columns } from '../../format/formatter.ts';
+import { listFormat, type ListFormats } from '../../format/list-format.ts';
+import { naturalCompare } from '../../format/text.ts';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
+import { labelText } from '../network/format.ts';
 
 export interface VolumeRow {
   readonly Name: string;

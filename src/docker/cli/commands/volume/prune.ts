@@ -1,14 +1,14 @@
 /** `docker volume prune`. */
-import { PRUNE_SUMS_UP_NOTHING, PRUNE_WORDS } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { humanSize } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { noArgs } from '../../command';
-import { encodeFilters, post } from '../../client';
-import { CliError } from '../../errors';
-import { confirm, out } from '../../invocation';
-import type { Pruned } from '../container/prune';
+import { PRUNE_SUMS_UP_NOTHING, PRUNE_WORDS } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { noArgs } from '../../command.ts';
+import { encodeFilters, post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { confirm, out } from '../../invocation.ts';
+import type { Pruned } from '../container/prune.ts';
 
 const warning = (what: string) =>
   `WARNING! This will remove ${what} not used by at least one container.\n` +

@@ -1,8 +1,8 @@
 /** `docker volume rm`. */
-import type { Command } from '../../command';
-import { atLeast } from '../../command';
-import { remove } from '../../client';
-import { forEach } from '../container/each';
+import type { Command } from '../../command.ts';
+import { atLeast } from '../../command.ts';
+import { remove } from '../../client.ts';
+import { forEach } from '../container/each.ts';
 
 export const volumeRm: Command = {
   kind: 'command',

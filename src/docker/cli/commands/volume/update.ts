@@ -1,7 +1,7 @@
 /** `docker volume update`, which applies only to cluster volumes. */
-import { exactly, type Command } from '../../command';
-import { get } from '../../client';
-import { CliError } from '../../errors';
+import { exactly, type Command } from '../../command.ts';
+import { get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
 
 export const volumeUpdate: Command = {
   kind: 'command',

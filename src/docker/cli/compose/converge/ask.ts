@@ -1,7 +1,7 @@
 /** A yes/no prompt (docker/compose: cmd/prompt). */
-import { sys, type Sys } from '../../../../linux/kernel';
-import { out, readLine } from '../../invocation';
-import { isTrue } from './is-true';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { out, readLine } from '../../invocation.ts';
+import { isTrue } from './is-true.ts';
 
 /** Asks a yes/no question. The default answer is "No". */
 export function* ask(question: string): Sys<boolean> {

@@ -2,22 +2,28 @@
  * `up` in the foreground (docker/compose: pkg/compose/up.go): shows the services' logs, stops them on ^C,
  * kills them on a second ^C, and can stop them all when one exits.
  */
-import { SysError, sys, type PollEntry, type Sys, type Termios } from '../../../../linux/kernel';
-import type { Project } from '..';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import { err, out } from '../../invocation';
-import { COMPOSE_ITSELF, working, PlainWriter, type Writer } from '../../progress';
-import { join, type Thread, type Threads } from '../../threads';
-import { byName, projectContainers, shortName } from './containers';
-import { Follower, type ContainerEvent } from './follower';
-import { LogPrinter } from './log-printer';
-import { Menu } from './menu';
-import { interrupted, type Session } from './session';
-import { startServices } from './start';
-import { stopServices } from './stop';
-import { Watcher } from './watch';
-import { doBatch } from './watch-actions';
+import {
+  SysError,
+  sys,
+  type PollEntry,
+  type Sys,
+  type Termios,
+} from '../../../../linux/kernel/index.ts';
+import type { Project } from '../index.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { err, out } from '../../invocation.ts';
+import { COMPOSE_ITSELF, working, PlainWriter, type Writer } from '../../progress/index.ts';
+import { join, type Thread, type Threads } from '../../threads.ts';
+import { byName, projectContainers, shortName } from './containers.ts';
+import { Follower, type ContainerEvent } from './follower.ts';
+import { LogPrinter } from './log-printer.ts';
+import { Menu } from './menu.ts';
+import { interrupted, type Session } from './session.ts';
+import { startServices } from './start.ts';
+import { stopServices } from './stop.ts';
+import { Watcher } from './watch.ts';
+import { doBatch } from './watch-actions.ts';
 
 export interface AttachOptions {
   /** The services whose logs are shown. */

@@ -2,9 +2,9 @@
  * Combined progress display for several builds. `buildx bake` numbers the steps of all its targets in one
  * sequence and labels each with its target (docker/buildx: util/progress/multiwriter.go).
  */
-import type { BuildStatus, BuildVertex } from '../../../../api';
-import { sys, type Sys } from '../../../../linux/kernel';
-import { BuildProgress, unitBytes, type BuildDisplay } from '../../buildkit';
+import type { BuildStatus, BuildVertex } from '../../../../api/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { BuildProgress, unitBytes, type BuildDisplay } from '../../buildkit/index.ts';
 
 const LOCAL = 'bake:definitions';
 const METADATA = 'bake:metadata';

@@ -1,10 +1,10 @@
 /** The bake file that Compose passes to `buildx bake` (docker/compose: pkg/compose/build_bake.go). */
-import { compareText, joinPath } from '../../../../lib/go-compat';
-import type { BuildConfig, Project, ServiceConfig } from '..';
-import type { BuildOptions } from './build';
-import { LABEL } from './labels';
-import { imageOf } from './names';
-import type { Session } from './session';
+import { compareText, joinPath } from '../../../../lib/go-compat/index.ts';
+import type { BuildConfig, Project, ServiceConfig } from '../index.ts';
+import type { BuildOptions } from './build.ts';
+import { LABEL } from './labels.ts';
+import { imageOf } from './names.ts';
+import type { Session } from './session.ts';
 
 export interface BakeTarget {
   readonly name: string;

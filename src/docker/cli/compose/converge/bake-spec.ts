@@ -2,12 +2,12 @@
  * Conversion of one Compose bake target to the build spec that buildx runs (docker/compose:
  * pkg/compose/build_bake.go).
  */
-import { joinPath } from '../../../../lib/go-compat';
-import { NO_SPEC, parseOutput, type BuildSpec } from '../../buildx';
-import type { Project } from '..';
-import { outputOf, type BakeTarget } from './bake-file';
-import { imageOf } from './names';
-import type { Session } from './session';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import { NO_SPEC, parseOutput, type BuildSpec } from '../../buildx/index.ts';
+import type { Project } from '../index.ts';
+import { outputOf, type BakeTarget } from './bake-file.ts';
+import { imageOf } from './names.ts';
+import type { Session } from './session.ts';
 
 const SERVICE = 'service:';
 

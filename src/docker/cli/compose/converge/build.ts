@@ -1,26 +1,26 @@
 /** Builds the images of services as `buildx bake` does (docker/compose: pkg/compose/build.go, build_bake.go). */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { NOTICES, showLocation } from '../../../../api';
-import { encodeUtf8, toHex } from '../../../../lib/base';
-import { sys, type Sys } from '../../../../linux/kernel';
+import { NOTICES, showLocation } from '../../../../api/index.ts';
+import { encodeUtf8, toHex } from '../../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
 import {
   withSelectedServices,
   withServicesEnabled,
   type MappingWithEquals,
   type Project,
-} from '..';
-import { tryToBuild } from '../../buildx';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { done, working } from '../../progress';
-import { buildsBefore, specOfTarget } from './bake-spec';
-import { BakeDisplay } from './bake-display';
-import { bakeFile, bakeTargets, type BakeTarget } from './bake-file';
-import type { ImageIds, LocalImages } from './images';
-import { imageOf } from './names';
-import type { Session } from './session';
-import { BUILDS_INDEXES } from '../../../../api/versions';
-import { inRelease } from '../../release';
+} from '../index.ts';
+import { tryToBuild } from '../../buildx/index.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { done, working } from '../../progress/index.ts';
+import { buildsBefore, specOfTarget } from './bake-spec.ts';
+import { BakeDisplay } from './bake-display.ts';
+import { bakeFile, bakeTargets, type BakeTarget } from './bake-file.ts';
+import type { ImageIds, LocalImages } from './images.ts';
+import { imageOf } from './names.ts';
+import type { Session } from './session.ts';
+import { BUILDS_INDEXES } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 export interface BuildOptions {
   readonly services: readonly string[];

@@ -1,18 +1,18 @@
 /** The body of `POST /containers/create` for a container of a service (docker/compose: pkg/compose/create.go). */
-import { compareText, goQuote } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import type { Mapping, Project, ServiceConfig } from '..';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { nameOf, projectContainers, type Container } from './containers';
-import { endpointSettings, networksByPriority, type EndpointChoice } from './endpoints';
-import { serviceHash } from '..';
-import { LABEL } from './labels';
-import { containerMounts, inheritedMounts, type Mount } from './mounts';
-import { apiVersion, imageOf, isAtLeast } from './names';
-import { orNull, resourcesOf } from './resources';
-import { restartPolicy } from './restart-policy';
-import type { Session } from './session';
+import { compareText, goQuote } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Mapping, Project, ServiceConfig } from '../index.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { nameOf, projectContainers, type Container } from './containers.ts';
+import { endpointSettings, networksByPriority, type EndpointChoice } from './endpoints.ts';
+import { serviceHash } from '../index.ts';
+import { LABEL } from './labels.ts';
+import { containerMounts, inheritedMounts, type Mount } from './mounts.ts';
+import { apiVersion, imageOf, isAtLeast } from './names.ts';
+import { orNull, resourcesOf } from './resources.ts';
+import { restartPolicy } from './restart-policy.ts';
+import type { Session } from './session.ts';
 
 export interface CreateOptions {
   readonly autoRemove?: boolean;

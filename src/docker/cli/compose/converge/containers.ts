@@ -1,10 +1,10 @@
 /** The containers of a project, found by their labels (docker/compose: pkg/compose/containers.go). */
-import { rejection, type ContainerSummary } from '../../../../api';
-import { compareText } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import { encodeFilters, get } from '../../client';
-import { CliError } from '../../errors';
-import { LABEL } from './labels';
+import { rejection, type ContainerSummary } from '../../../../api/index.ts';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { LABEL } from './labels.ts';
 
 export type Container = ContainerSummary;
 

@@ -2,11 +2,11 @@
  * Convergence of a project's containers with its Compose file (docker/compose: pkg/compose/convergence.go).
  * Creates, replaces and removes containers, but does not start any container that was not already running.
  */
-import type { Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig } from '..';
-import { post } from '../../client';
-import { done, working } from '../../progress';
-import type { BuildOptions } from './build';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { post } from '../../client.ts';
+import { done, working } from '../../progress/index.ts';
+import type { BuildOptions } from './build.ts';
 import {
   isOneOff,
   lineOf,
@@ -15,21 +15,21 @@ import {
   projectContainers,
   serviceOf,
   type Container,
-} from './containers';
-import { checkContainerNames } from '..';
-import { divergence } from './divergence';
-import { ensureImages, type ImageIds } from './images';
-import { labelsFor } from './service-labels';
-import { containerName, imageOf } from './names';
-import { ensureNetworks, type NetworkIds } from './networks';
-import { inOrder } from './order';
-import { reconcile } from './reconcile';
-import { createNamed, isOrphan, replaceContainer, replicasOf, warnOfOrphans } from './replicas';
-import { withReferences } from './references';
-import { provide } from './provider';
-import type { Session } from './session';
-import { stopAndRemove, stopServices } from './stop';
-import { ensureVolumes, type VolumeNames } from './volumes';
+} from './containers.ts';
+import { checkContainerNames } from '../index.ts';
+import { divergence } from './divergence.ts';
+import { ensureImages, type ImageIds } from './images.ts';
+import { labelsFor } from './service-labels.ts';
+import { containerName, imageOf } from './names.ts';
+import { ensureNetworks, type NetworkIds } from './networks.ts';
+import { inOrder } from './order.ts';
+import { reconcile } from './reconcile.ts';
+import { createNamed, isOrphan, replaceContainer, replicasOf, warnOfOrphans } from './replicas.ts';
+import { withReferences } from './references.ts';
+import { provide } from './provider.ts';
+import type { Session } from './session.ts';
+import { stopAndRemove, stopServices } from './stop.ts';
+import { ensureVolumes, type VolumeNames } from './volumes.ts';
 
 /** When to recreate containers: if they have diverged, always, or never. */
 export type Recreate = 'diverged' | 'force' | 'never';

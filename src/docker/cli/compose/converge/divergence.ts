@@ -2,10 +2,10 @@
  * Reasons a container no longer matches its service's configuration (docker/compose:
  * pkg/compose/convergence.go, mustRecreate).
  */
-import type { Divergence } from '../../../../api';
-import { serviceHash, type ServiceConfig } from '..';
-import type { Container } from './containers';
-import { LABEL } from './labels';
+import type { Divergence } from '../../../../api/index.ts';
+import { serviceHash, type ServiceConfig } from '../index.ts';
+import type { Container } from './containers.ts';
+import { LABEL } from './labels.ts';
 
 /**
  * The existing resources that a service's container should be using: the image ID, and the networks and

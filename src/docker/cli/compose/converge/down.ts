@@ -1,24 +1,24 @@
 /** `docker compose down` (docker/compose: pkg/compose/down.go, image_pruner.go). */
-import type { ImageSummary } from '../../../../api';
-import { goQuote } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import type { Project } from '..';
-import { encodeFilters, get } from '../../client';
-import { inform, warn } from '../../invocation';
-import { done, working } from '../../progress';
-import { isOf, projectContainers, projectFilter } from './containers';
-import { isOrphan } from './replicas';
-import { inspectImage, pruneImages } from './images';
-import { LABEL } from './labels';
-import { imageOf } from './names';
-import { removeNetwork } from './networks';
-import { inReverseOrder, serviceNamed } from './order';
-import { runProvider } from './provider';
-import { resourcesOfProject } from './resources-of-project';
-import type { Session } from './session';
-import { stopAndRemove } from './stop';
-import { removed, removeVolume } from './volumes';
-import { removeHookContainers } from './pre-start';
+import type { ImageSummary } from '../../../../api/index.ts';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project } from '../index.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { inform, warn } from '../../invocation.ts';
+import { done, working } from '../../progress/index.ts';
+import { isOf, projectContainers, projectFilter } from './containers.ts';
+import { isOrphan } from './replicas.ts';
+import { inspectImage, pruneImages } from './images.ts';
+import { LABEL } from './labels.ts';
+import { imageOf } from './names.ts';
+import { removeNetwork } from './networks.ts';
+import { inReverseOrder, serviceNamed } from './order.ts';
+import { runProvider } from './provider.ts';
+import { resourcesOfProject } from './resources-of-project.ts';
+import type { Session } from './session.ts';
+import { stopAndRemove } from './stop.ts';
+import { removed, removeVolume } from './volumes.ts';
+import { removeHookContainers } from './pre-start.ts';
 
 export interface DownOptions {
   readonly removeOrphans: boolean;

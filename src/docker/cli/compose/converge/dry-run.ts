@@ -2,13 +2,13 @@
  * `--dry-run`: requests that would change the engine get a fake success response, and all others pass through
  * (docker/compose: pkg/api/dryrunclient.go).
  */
-import { parseQuery, type ApiRequest } from '../../../../api';
-import { decodeUtf8, toHex } from '../../../../lib/base';
-import { sys, type ApiOpened, type Sys, type Syscall } from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import { line } from '../../invocation';
-import { readJson } from '../../json';
-import { DRY_RUN_PREFIX } from '../../progress';
+import { parseQuery, type ApiRequest } from '../../../../api/index.ts';
+import { decodeUtf8, toHex } from '../../../../lib/base/index.ts';
+import { sys, type ApiOpened, type Sys, type Syscall } from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import { line } from '../../invocation.ts';
+import { readJson } from '../../json.ts';
+import { DRY_RUN_PREFIX } from '../../progress/index.ts';
 
 type Call = Extract<Syscall, { readonly call: 'api' }>;
 type Labels = Readonly<Record<string, string>>;

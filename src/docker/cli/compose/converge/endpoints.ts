@@ -1,8 +1,8 @@
 /** Endpoint settings that connect a service's container to a project network. */
-import { compareText } from '../../../../lib/go-compat';
-import type { Project, ServiceConfig } from '..';
-import { orNull } from './resources';
-import type { Session } from './session';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { orNull } from './resources.ts';
+import type { Session } from './session.ts';
 
 export interface EndpointChoice {
   readonly session: Pick<Session, 'separator' | 'compose'>;

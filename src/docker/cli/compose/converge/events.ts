@@ -2,12 +2,12 @@
  * `docker compose events`: one line per event, without Compose's own labels (docker/compose:
  * pkg/compose/events.go).
  */
-import { compareText, goJson } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import type { JsonStream } from '../../client';
-import { err, line } from '../../invocation';
-import { LABEL } from './labels';
-import { interrupted } from './session';
+import { compareText, goJson } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { JsonStream } from '../../client.ts';
+import { err, line } from '../../invocation.ts';
+import { LABEL } from './labels.ts';
+import { interrupted } from './session.ts';
 
 /** A message of `GET /events`. */
 export interface EngineEvent {

@@ -2,13 +2,13 @@
  * Secrets and configs whose content is inline in the Compose file or comes from the environment. They are
  * written into a container before it starts.
  */
-import { encodeUtf8 } from '../../../../lib/base';
-import { writeTar } from '../../../../lib/go-compat';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { FileObjectConfig, FileReferenceConfig, Project, ServiceConfig } from '..';
-import { open } from '../../client';
-import { CliError } from '../../errors';
-import type { FileKind } from './mounts';
+import { encodeUtf8 } from '../../../../lib/base/index.ts';
+import { writeTar } from '../../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { FileObjectConfig, FileReferenceConfig, Project, ServiceConfig } from '../index.ts';
+import { open } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import type { FileKind } from './mounts.ts';
 
 export function* injectFiles(
   kind: FileKind,

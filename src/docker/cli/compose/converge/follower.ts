@@ -3,12 +3,12 @@
  * (docker/compose: pkg/compose/monitor.go, attach.go). The state lives as long as the containers run, so it is
  * plain data that simulation snapshots can copy.
  */
-import { SysError, sys, type PollEntry, type Sys } from '../../../../linux/kernel';
-import { encodeFilters, get, open } from '../../client';
-import { ifPossible } from '../../errors';
-import { readJson } from '../../json';
-import { FrameReader } from '../../streams';
-import { parseTime } from '../../times';
+import { SysError, sys, type PollEntry, type Sys } from '../../../../linux/kernel/index.ts';
+import { encodeFilters, get, open } from '../../client.ts';
+import { ifPossible } from '../../errors.ts';
+import { readJson } from '../../json.ts';
+import { FrameReader } from '../../streams.ts';
+import { parseTime } from '../../times.ts';
 import {
   projectContainers,
   projectFilter,
@@ -16,11 +16,11 @@ import {
   shortName,
   withoutProject,
   type Container,
-} from './containers';
-import type { EngineEvent } from './events';
-import { LABEL } from './labels';
-import { LineSplitter } from './lines';
-import type { LogPrinter } from './log-printer';
+} from './containers.ts';
+import type { EngineEvent } from './events.ts';
+import { LABEL } from './labels.ts';
+import { LineSplitter } from './lines.ts';
+import type { LogPrinter } from './log-printer.ts';
 
 interface LogStream {
   readonly fd: number;

@@ -1,13 +1,13 @@
 /** `post_start` and `pre_stop` hooks: commands run in a service's containers (pkg/compose/hook.go). */
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import type { ServiceConfig, ServiceHook } from '..';
-import { get, open, post } from '../../client';
-import { CliError } from '../../errors';
-import { FrameReader } from '../../streams';
-import { environmentOf } from './container-config';
-import { shortName, type Container } from './containers';
-import { LineSplitter } from './lines';
-import type { Session } from './session';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { ServiceConfig, ServiceHook } from '../index.ts';
+import { get, open, post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { FrameReader } from '../../streams.ts';
+import { environmentOf } from './container-config.ts';
+import { shortName, type Container } from './containers.ts';
+import { LineSplitter } from './lines.ts';
+import type { Session } from './session.ts';
 
 /** Receives a line of a hook's output. */
 export type HookLog = (source: string, line: string) => Sys<void>;

@@ -1,17 +1,17 @@
 /** Service images: pulled if missing, or built (docker/compose: pkg/compose/pull.go, build.go). */
-import type { ImageSummary } from '../../../../api';
-import { parseDate, wordTable } from '../../../../lib/base';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig } from '..';
-import { encodeFilters, remove, get } from '../../client';
-import { ifPossible, CliError } from '../../errors';
-import { buildServices, type BuildOptions } from './build';
-import { imageOf } from './names';
-import { pullImage } from './pull-image';
-import type { Session } from './session';
-import { COMPOSE } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { projectFilter } from './containers';
+import type { ImageSummary } from '../../../../api/index.ts';
+import { parseDate, wordTable } from '../../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { encodeFilters, remove, get } from '../../client.ts';
+import { ifPossible, CliError } from '../../errors.ts';
+import { buildServices, type BuildOptions } from './build.ts';
+import { imageOf } from './names.ts';
+import { pullImage } from './pull-image.ts';
+import type { Session } from './session.ts';
+import { COMPOSE } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { projectFilter } from './containers.ts';
 
 /** Image IDs, keyed by the image name in the Compose file. */
 export type ImageIds = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 /** Line splitting for container output (docker/compose: pkg/utils/writer.go). */
-import { NO_BYTES, concatBytes, decodeUtf8 } from '../../../../lib/base';
+import { NO_BYTES, concatBytes, decodeUtf8 } from '../../../../lib/base/index.ts';
 
 const LINE_FEED = 10;
 

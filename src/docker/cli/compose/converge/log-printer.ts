@@ -3,8 +3,8 @@
  * (docker/compose: cmd/formatter/logs.go, colors.go). Its state is plain data, so that simulation snapshots can
  * copy it while a command is following logs.
  */
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Menu } from './menu';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Menu } from './menu.ts';
 
 /** Cyan, yellow, green, magenta and blue, then their bright variants. */
 const RAINBOW = ['36', '33', '32', '35', '34', '36;1', '33;1', '32;1', '35;1', '34;1'];

@@ -2,7 +2,7 @@
  * The keyboard shortcut menu below the logs of `up` on a terminal (docker/compose: cmd/formatter/shortcut.go).
  * Its state is plain data, so that simulation snapshots can copy it.
  */
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
 
 const HOME = '\x1b[0G';
 const CLEAR = '\x1b[2K';

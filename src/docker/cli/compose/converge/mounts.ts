@@ -1,12 +1,12 @@
 /** Mounts of a service's container (docker/compose: pkg/compose/create.go, buildContainerVolumes). */
-import { NOTICES } from '../../../../api';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { FileObjectConfig, Project, ServiceConfig, ServiceVolumeConfig } from '..';
-import { get } from '../../client';
-import { CliError } from '../../errors';
-import { API_SOCKET, RECURSIVE } from '../../values/mount';
-import { warn } from '../../invocation';
-import type { Container } from './containers';
+import { NOTICES } from '../../../../api/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { FileObjectConfig, Project, ServiceConfig, ServiceVolumeConfig } from '../index.ts';
+import { get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { API_SOCKET, RECURSIVE } from '../../values/mount.ts';
+import { warn } from '../../invocation.ts';
+import type { Container } from './containers.ts';
 
 export interface Mount {
   readonly Type: string;

@@ -1,9 +1,9 @@
 /** Names for a Compose service's image and containers, and helpers that check the engine's API version. */
-import { compareVersions } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig } from '..';
-import { get } from '../../client';
-import type { Session } from './session';
+import { compareVersions } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { get } from '../../client.ts';
+import type { Session } from './session.ts';
 
 export const imageOf = (
   { image, name }: ServiceConfig,

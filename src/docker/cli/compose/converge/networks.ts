@@ -1,16 +1,16 @@
 /** Project networks: looked up by name, created, or recreated if the Compose file changed them. */
-import type { SwarmStatus } from '../../../../api';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { NetworkConfig, Project } from '..';
-import { encodeFilters, get, post, remove } from '../../client';
-import { CliError, ifPossible } from '../../errors';
-import { warn } from '../../invocation';
-import { done, failed, working } from '../../progress';
-import { projectContainers, projectFilter, type Container } from './containers';
-import { networkHash } from '..';
-import { LABEL } from './labels';
-import type { Session } from './session';
-import { stopServices } from './stop';
+import type { SwarmStatus } from '../../../../api/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { NetworkConfig, Project } from '../index.ts';
+import { encodeFilters, get, post, remove } from '../../client.ts';
+import { CliError, ifPossible } from '../../errors.ts';
+import { warn } from '../../invocation.ts';
+import { done, failed, working } from '../../progress/index.ts';
+import { projectContainers, projectFilter, type Container } from './containers.ts';
+import { networkHash } from '../index.ts';
+import { LABEL } from './labels.ts';
+import type { Session } from './session.ts';
+import { stopServices } from './stop.ts';
 
 interface Network {
   readonly Name: string;

@@ -2,11 +2,11 @@
  * Dependency ordering: dependent services run in sequence, independent ones concurrently
  * (pkg/compose/dependencies.go).
  */
-import { rejection } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig } from '..';
-import { CliError } from '../../errors';
-import type { Session } from './session';
+import { rejection } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { CliError } from '../../errors.ts';
+import type { Session } from './session.ts';
 
 type Services = Readonly<Record<string, ServiceConfig>>;
 

@@ -2,9 +2,9 @@
  * The origin of a container, which Compose passes to the engine for display in the UI: the image, and the
  * service settings from which the config hash is computed.
  */
-import type { ContainerOrigin } from '../../../../api';
-import { recordOf } from '../../../../lib/base';
-import { serviceSettings, type ServiceConfig } from '..';
+import type { ContainerOrigin } from '../../../../api/index.ts';
+import { recordOf } from '../../../../lib/base/index.ts';
+import { serviceSettings, type ServiceConfig } from '../index.ts';
 
 export interface Settings {
   readonly image: string;

@@ -1,10 +1,10 @@
 /** A plan of Compose 5: steps that run as soon as the steps before them are done (pkg/compose/executor.go). */
-import { sys, type Sys } from '../../../../linux/kernel';
-import { post, remove } from '../../client';
-import { CliError } from '../../errors';
-import { done, working } from '../../progress';
-import { lineOf, type Container } from './containers';
-import type { Session } from './session';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { post, remove } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { done, working } from '../../progress/index.ts';
+import { lineOf, type Container } from './containers.ts';
+import type { Session } from './session.ts';
 
 export interface Step {
   readonly work: Sys<unknown>;

@@ -1,14 +1,14 @@
 /** `pre_start` hooks: init containers that must succeed before a service starts (pkg/compose/pre_start.go). */
-import type { Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig } from '..';
-import { fetchJson, open, post, remove } from '../../client';
-import { CliError, ifPossible } from '../../errors';
-import { environmentOf, networkSettings } from './container-config';
-import { listContainers, projectFilter, type Container } from './containers';
-import { readHookOutput, type HookLog } from './hooks';
-import { LABEL } from './labels';
-import { apiVersion, imageOf } from './names';
-import type { Session } from './session';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { fetchJson, open, post, remove } from '../../client.ts';
+import { CliError, ifPossible } from '../../errors.ts';
+import { environmentOf, networkSettings } from './container-config.ts';
+import { listContainers, projectFilter, type Container } from './containers.ts';
+import { readHookOutput, type HookLog } from './hooks.ts';
+import { LABEL } from './labels.ts';
+import { apiVersion, imageOf } from './names.ts';
+import type { Session } from './session.ts';
 
 const discard = (id: string) =>
   ifPossible(remove(`/containers/${id}`, { query: { force: 1, v: 1 } }));

@@ -2,15 +2,15 @@
  * Provider services, which are supplied by a host program instead of a container: `docker-TYPE` among the
  * plugins, or TYPE in the PATH (docker/compose: pkg/compose/plugins.go).
  */
-import { decodeUtf8 } from '../../../../lib/base';
-import { goQuote, joinPath } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys, type WaitStatus } from '../../../../linux/kernel';
-import { JsonStream } from '../../client';
-import type { Project, ServiceConfig, ServiceProviderConfig } from '..';
-import { CliError } from '../../errors';
-import { errnoText } from '../../files';
-import { done, failed, working } from '../../progress';
-import type { Session } from './session';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import { goQuote, joinPath } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys, type WaitStatus } from '../../../../linux/kernel/index.ts';
+import { JsonStream } from '../../client.ts';
+import type { Project, ServiceConfig, ServiceProviderConfig } from '../index.ts';
+import { CliError } from '../../errors.ts';
+import { errnoText } from '../../files.ts';
+import { done, failed, working } from '../../progress/index.ts';
+import type { Session } from './session.ts';
 
 type Command = 'up' | 'down' | 'stop';
 type Variables = Readonly<Record<string, string>>;

@@ -1,15 +1,20 @@
 /** The rows of `docker compose ps` (docker/compose: pkg/compose/ps.go, cmd/formatter/container.go). */
-import { NO_FIELD, goQuote, humanDuration, type GoObject } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import { displayPorts } from '../../commands/container/format';
-import { get } from '../../client';
-import type { Columns } from '../../format/formatter';
-import type { ListFormats } from '../../format/list-format';
-import { ellipsis } from '../../format/text';
-import { nowSeconds } from '../../invocation';
-import { byName, nameOf, projectContainers, serviceOf, type Container } from './containers';
-import { LABEL } from './labels';
-import type { Session } from './session';
+import {
+  NO_FIELD,
+  goQuote,
+  humanDuration,
+  type GoObject,
+} from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { displayPorts } from '../../commands/container/format.ts';
+import { get } from '../../client.ts';
+import type { Columns } from '../../format/formatter.ts';
+import type { ListFormats } from '../../format/list-format.ts';
+import { ellipsis } from '../../format/text.ts';
+import { nowSeconds } from '../../invocation.ts';
+import { byName, nameOf, projectContainers, serviceOf, type Container } from './containers.ts';
+import { LABEL } from './labels.ts';
+import type { Session } from './session.ts';
 
 export interface PsRow {
   readonly container: Container;

@@ -1,16 +1,16 @@
 /** Pull of a service's image, with a progress line per layer below the service's line (pkg/compose/pull.go). */
-import { BUILDABLE } from '../../../../api';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig } from '..';
-import { get, JsonStream, open } from '../../client';
-import { CliError } from '../../errors';
-import { progressText, type WireMessage } from '../../message-display';
-import { registryAuth } from '../../registry-auth';
-import { warning, type Event } from '../../progress';
-import { withTag } from '../../commands/service/image';
-import type { Session } from './session';
-import { Cancelled } from '../../threads';
-import { humanSize } from '../../../../lib/go-compat';
+import { BUILDABLE } from '../../../../api/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { get, JsonStream, open } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { progressText, type WireMessage } from '../../message-display.ts';
+import { registryAuth } from '../../registry-auth.ts';
+import { warning, type Event } from '../../progress/index.ts';
+import { withTag } from '../../commands/service/image.ts';
+import type { Session } from './session.ts';
+import { Cancelled } from '../../threads.ts';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
 
 const FINISHED: readonly string[] = ['Download complete', 'Already exists', 'Pull complete'];
 const COUNTED: readonly string[] = ['Downloading', 'Extracting', 'Verifying Checksum'];

@@ -1,10 +1,10 @@
 /** `docker compose pull` (docker/compose: pkg/compose/pull.go). */
-import type { Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig } from '..';
-import { CliError } from '../../errors';
-import { hookImages, localImages } from './images';
-import { pullImage } from './pull-image';
-import type { Session } from './session';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { CliError } from '../../errors.ts';
+import { hookImages, localImages } from './images.ts';
+import { pullImage } from './pull-image.ts';
+import type { Session } from './session.ts';
 
 export interface PullOptions {
   readonly quiet: boolean;

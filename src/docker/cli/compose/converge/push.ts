@@ -1,14 +1,14 @@
 /** `docker compose push` (docker/compose: pkg/compose/push.go). */
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Project } from '..';
-import { JsonStream, open } from '../../client';
-import { CliError } from '../../errors';
-import { progressText, type WireMessage } from '../../message-display';
-import { registryAuth } from '../../registry-auth';
-import { withTag } from '../../commands/service/image';
-import type { Session } from './session';
-import { done, working } from '../../progress';
-import { humanSize } from '../../../../lib/go-compat';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Project } from '../index.ts';
+import { JsonStream, open } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { progressText, type WireMessage } from '../../message-display.ts';
+import { registryAuth } from '../../registry-auth.ts';
+import { withTag } from '../../commands/service/image.ts';
+import type { Session } from './session.ts';
+import { done, working } from '../../progress/index.ts';
+import { humanSize } from '../../../../lib/go-compat/index.ts';
 
 const FINISHED: readonly string[] = ['Pushed', 'Layer already exists'];
 

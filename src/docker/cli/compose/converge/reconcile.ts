@@ -2,7 +2,7 @@
  * Convergence in Compose 5, which compares the whole project with the engine, plans the changes, and then makes
  * them (docker/compose: pkg/compose/reconcile.go). Unlike 5.5, it reports a new network or volume only once.
  */
-import type { Sys } from '../../../../linux/kernel';
+import type { Sys } from '../../../../linux/kernel/index.ts';
 import {
   networkHash,
   volumeHash,
@@ -11,11 +11,11 @@ import {
   type Project,
   type ServiceConfig,
   type VolumeConfig,
-} from '..';
-import { post, remove } from '../../client';
-import { warn } from '../../invocation';
-import { CliError } from '../../errors';
-import { done } from '../../progress';
+} from '../index.ts';
+import { post, remove } from '../../client.ts';
+import { warn } from '../../invocation.ts';
+import { CliError } from '../../errors.ts';
+import { done } from '../../progress/index.ts';
 import {
   isOneOff,
   lineOf,
@@ -25,33 +25,39 @@ import {
   projectFilter,
   serviceOf,
   type Container,
-} from './containers';
-import type { ConvergeOptions } from './create';
-import { divergence } from './divergence';
-import type { ImageIds } from './images';
-import { LABEL } from './labels';
-import { containerName, imageOf } from './names';
+} from './containers.ts';
+import type { ConvergeOptions } from './create.ts';
+import { divergence } from './divergence.ts';
+import type { ImageIds } from './images.ts';
+import { LABEL } from './labels.ts';
+import { containerName, imageOf } from './names.ts';
 import {
   createNetwork,
   externalNetwork,
   inspectNetwork,
   listNetworks,
   warnOfForeignNetwork,
-} from './networks';
-import { edgesOf } from './order';
-import { Plan, type Step } from './plan';
-import { provide } from './provider';
-import { donors, volumeDonors, withReferences } from './references';
-import { createContainer, isOrphan, replaceContainer, replicasOf, warnOfOrphans } from './replicas';
-import { labelsFor } from './service-labels';
-import type { Session } from './session';
+} from './networks.ts';
+import { edgesOf } from './order.ts';
+import { Plan, type Step } from './plan.ts';
+import { provide } from './provider.ts';
+import { donors, volumeDonors, withReferences } from './references.ts';
+import {
+  createContainer,
+  isOrphan,
+  replaceContainer,
+  replicasOf,
+  warnOfOrphans,
+} from './replicas.ts';
+import { labelsFor } from './service-labels.ts';
+import type { Session } from './session.ts';
 import {
   askToRecreate,
   checkExternalVolume,
   createVolume,
   inspectVolume,
   warnOfForeignVolume,
-} from './volumes';
+} from './volumes.ts';
 
 export function* reconcile(
   session: Session,

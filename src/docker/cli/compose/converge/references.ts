@@ -2,9 +2,9 @@
  * Resolution of `service:NAME` in a service's settings to the container it refers to
  * (resolveServiceReferences).
  */
-import type { ServiceConfig } from '..';
-import { CliError } from '../../errors';
-import { byName, type Container } from './containers';
+import type { ServiceConfig } from '../index.ts';
+import { CliError } from '../../errors.ts';
+import { byName, type Container } from './containers.ts';
 
 type Observed = ReadonlyMap<string, readonly Container[]>;
 

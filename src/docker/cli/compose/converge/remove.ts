@@ -1,9 +1,9 @@
 /** Removal of stopped containers (pkg/compose/remove.go). */
-import type { Sys } from '../../../../linux/kernel';
-import { remove } from '../../client';
-import { done, working } from '../../progress';
-import { lineOf, type Container } from './containers';
-import type { Session } from './session';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { remove } from '../../client.ts';
+import { done, working } from '../../progress/index.ts';
+import { lineOf, type Container } from './containers.ts';
+import type { Session } from './session.ts';
 
 export function* removeStopped(
   session: Session,

@@ -1,18 +1,18 @@
 /** Operations on single containers that every version of Compose uses to converge a project. */
-import { rejection } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { scaleOf, type Mapping, type Project, type ServiceConfig } from '..';
-import { get, post, remove } from '../../client';
-import { CliError } from '../../errors';
-import { warn } from '../../invocation';
-import { done, working } from '../../progress';
-import { createRequest, type CreateOptions } from './container-config';
-import { isOneOff, lineOf, numberOf, serviceOf, type Container } from './containers';
-import type { ConvergeOptions } from './create';
-import { LABEL } from './labels';
-import { containerName } from './names';
-import { originOf } from './origin';
-import type { Session } from './session';
+import { rejection } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { scaleOf, type Mapping, type Project, type ServiceConfig } from '../index.ts';
+import { get, post, remove } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { warn } from '../../invocation.ts';
+import { done, working } from '../../progress/index.ts';
+import { createRequest, type CreateOptions } from './container-config.ts';
+import { isOneOff, lineOf, numberOf, serviceOf, type Container } from './containers.ts';
+import type { ConvergeOptions } from './create.ts';
+import { LABEL } from './labels.ts';
+import { containerName } from './names.ts';
+import { originOf } from './origin.ts';
+import type { Session } from './session.ts';
 
 /** Matches containers of services that are no longer in the file, and finished `run` containers. */
 export function isOrphan({ services, disabledServices }: Project) {

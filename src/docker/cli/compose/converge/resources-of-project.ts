@@ -2,13 +2,19 @@
  * Reconstruction of a project without a Compose file from its containers, networks and volumes
  * (projectFromName).
  */
-import type { Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig, ServiceDependency } from '..';
-import { encodeFilters, get } from '../../client';
-import { CliError } from '../../errors';
-import { isOneOff, nameOf, projectContainers, projectFilter, type Container } from './containers';
-import { LABEL } from './labels';
-import { listNetworks } from './networks';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig, ServiceDependency } from '../index.ts';
+import { encodeFilters, get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import {
+  isOneOff,
+  nameOf,
+  projectContainers,
+  projectFilter,
+  type Container,
+} from './containers.ts';
+import { LABEL } from './labels.ts';
+import { listNetworks } from './networks.ts';
 
 const NO_PROJECT = {
   services: {},

@@ -2,7 +2,7 @@
  * Container resource limits, from a service's own keys and from `deploy.resources`. Compose applies
  * `deploy.resources` even without a swarm.
  */
-import type { DeviceRequest, ServiceConfig, ThrottleDevice } from '..';
+import type { DeviceRequest, ServiceConfig, ThrottleDevice } from '../index.ts';
 
 const NANOS = 1e9;
 

@@ -1,6 +1,6 @@
 /** A container's restart policy, from `restart` or from `deploy.restart_policy`. */
-import { wordTable } from '../../../../lib/base';
-import type { ServiceConfig } from '..';
+import { wordTable } from '../../../../lib/base/index.ts';
+import type { ServiceConfig } from '../index.ts';
 
 const POLICIES: Readonly<Record<string, string>> = wordTable({ none: 'no', any: 'always' });
 

@@ -1,13 +1,13 @@
 /** `docker compose restart` (docker/compose: pkg/compose/restart.go). */
-import type { Sys } from '../../../../linux/kernel';
-import type { Project } from '..';
-import { post } from '../../client';
-import { done, working } from '../../progress';
-import { isOf, lineOf, projectContainers } from './containers';
-import { runHooks } from './hooks';
-import { checkServices, inOrder, mapServices, onlyServices, withDependents } from './order';
-import type { Session } from './session';
-import { waitForAll } from './wait';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project } from '../index.ts';
+import { post } from '../../client.ts';
+import { done, working } from '../../progress/index.ts';
+import { isOf, lineOf, projectContainers } from './containers.ts';
+import { runHooks } from './hooks.ts';
+import { checkServices, inOrder, mapServices, onlyServices, withDependents } from './order.ts';
+import type { Session } from './session.ts';
+import { waitForAll } from './wait.ts';
 
 export function* restartServices(
   session: Session,

@@ -1,9 +1,9 @@
 /** The labels that Compose adds to a service's container. */
-import type { Mapping, Project, ServiceConfig } from '..';
-import type { ImageIds } from './images';
-import { LABEL } from './labels';
-import { imageOf } from './names';
-import type { Session } from './session';
+import type { Mapping, Project, ServiceConfig } from '../index.ts';
+import type { ImageIds } from './images.ts';
+import { LABEL } from './labels.ts';
+import { imageOf } from './names.ts';
+import type { Session } from './session.ts';
 
 export function labelsFor(
   session: Session,

@@ -2,13 +2,13 @@
  * One run of a `docker compose` command: the global flags and environment, its threads, and its progress
  * output (docker/compose: cmd/compose/compose.go).
  */
-import { goJson, goQuote } from '../../../../lib/go-compat';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Project, ProjectOptions } from '..';
-import { composeVariables, loadProject } from '..';
-import { CliError } from '../../errors';
-import { FlagSet } from '../../flags';
-import { err, type Invocation } from '../../invocation';
+import { goJson, goQuote } from '../../../../lib/go-compat/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ProjectOptions } from '../index.ts';
+import { composeVariables, loadProject } from '../index.ts';
+import { CliError } from '../../errors.ts';
+import { FlagSet } from '../../flags.ts';
+import { err, type Invocation } from '../../invocation.ts';
 import {
   ResourceWriter,
   COLORS,
@@ -22,12 +22,12 @@ import {
   type ProgressMode,
   type ProgressOptions,
   type Writer,
-} from '../../progress';
-import { Cancelled, Group, withThreads, type Threads } from '../../threads';
-import { rehearse } from './dry-run';
-import { isTrue } from './is-true';
-import { COMPOSE } from '../../../../api/versions';
-import { inRelease } from '../../release';
+} from '../../progress/index.ts';
+import { Cancelled, Group, withThreads, type Threads } from '../../threads.ts';
+import { rehearse } from './dry-run.ts';
+import { isTrue } from './is-true.ts';
+import { COMPOSE } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 const TICK_US = 100_000;
 const NOTHING = new FlagSet([]);

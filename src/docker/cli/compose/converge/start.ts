@@ -2,13 +2,13 @@
  * Startup of services' containers. Each service starts once its dependencies meet their conditions
  * (pkg/compose/start.go).
  */
-import type { Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig } from '..';
-import { post } from '../../client';
-import { CliError } from '../../errors';
-import { done, working } from '../../progress';
-import { injectFiles } from './files';
-import { runHooks, type HookLog } from './hooks';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { post } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { done, working } from '../../progress/index.ts';
+import { injectFiles } from './files.ts';
+import { runHooks, type HookLog } from './hooks.ts';
 import {
   isOf,
   lineOf,
@@ -16,13 +16,13 @@ import {
   numberOf,
   projectFilter,
   type Container,
-} from './containers';
-import { LABEL } from './labels';
-import { inOrder } from './order';
-import { scaleOf } from '..';
-import type { Session } from './session';
-import { waitForAll, type Condition } from './wait';
-import { runPreStart } from './pre-start';
+} from './containers.ts';
+import { LABEL } from './labels.ts';
+import { inOrder } from './order.ts';
+import { scaleOf } from '../index.ts';
+import type { Session } from './session.ts';
+import { waitForAll, type Condition } from './wait.ts';
+import { runPreStart } from './pre-start.ts';
 
 export interface StartOptions {
   /** Wait until all services are running or healthy. */

@@ -1,14 +1,14 @@
 /** Stopping and removal of service containers, dependents first (pkg/compose/stop.go, down.go). */
-import type { Sys } from '../../../../linux/kernel';
-import type { Project, ServiceConfig } from '..';
-import { post, remove } from '../../client';
-import { CliError } from '../../errors';
-import { done, failed, working } from '../../progress';
-import { isOf, lineOf, projectContainers, type Container } from './containers';
-import { runHooks, type HookLog } from './hooks';
-import { inReverseOrder } from './order';
-import { runProvider } from './provider';
-import type { Session } from './session';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceConfig } from '../index.ts';
+import { post, remove } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { done, failed, working } from '../../progress/index.ts';
+import { isOf, lineOf, projectContainers, type Container } from './containers.ts';
+import { runHooks, type HookLog } from './hooks.ts';
+import { inReverseOrder } from './order.ts';
+import { runProvider } from './provider.ts';
+import type { Session } from './session.ts';
 
 export interface StopOptions {
   readonly services?: readonly string[];

@@ -1,9 +1,9 @@
 /** A helper that lets a Compose command run another `docker` command from a list of arguments. */
-import type { Sys } from '../../../../linux/kernel';
-import type { Command } from '../../command';
-import { parseFlags } from '../../flags';
-import { Invocation } from '../../invocation';
-import type { Session } from './session';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import type { Command } from '../../command.ts';
+import { parseFlags } from '../../flags.ts';
+import { Invocation } from '../../invocation.ts';
+import type { Session } from './session.ts';
 
 export function* typed(
   { invocation: { env, client } }: Session,

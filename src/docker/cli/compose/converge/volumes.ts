@@ -1,18 +1,18 @@
 /** Project volumes: looked up by name, created, or recreated if the Compose file changed them. */
-import { rejection } from '../../../../api';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Project, VolumeConfig } from '..';
-import { get, post, remove } from '../../client';
-import { CliError } from '../../errors';
-import { warn } from '../../invocation';
-import { done, failed, working } from '../../progress';
-import { projectContainers } from './containers';
-import { volumeHash } from '..';
-import { LABEL } from './labels';
-import { ask } from './ask';
-import { removeStopped } from './remove';
-import type { Session } from './session';
-import { stopServices } from './stop';
+import { rejection } from '../../../../api/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, VolumeConfig } from '../index.ts';
+import { get, post, remove } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { warn } from '../../invocation.ts';
+import { done, failed, working } from '../../progress/index.ts';
+import { projectContainers } from './containers.ts';
+import { volumeHash } from '../index.ts';
+import { LABEL } from './labels.ts';
+import { ask } from './ask.ts';
+import { removeStopped } from './remove.ts';
+import type { Session } from './session.ts';
+import { stopServices } from './stop.ts';
 
 interface Volume {
   readonly Name: string;

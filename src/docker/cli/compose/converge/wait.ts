@@ -2,17 +2,17 @@
  * Waiting for dependencies to be running, healthy or completed (pkg/compose/convergence.go,
  * waitDependencies).
  */
-import { rejection } from '../../../../api';
-import { sys, type Sys } from '../../../../linux/kernel';
-import type { Project, ServiceDependency } from '..';
-import { get } from '../../client';
-import { CliError } from '../../errors';
-import { warn } from '../../invocation';
-import { done, failed, warning, working, type Event } from '../../progress';
-import { isOf, isOneOff, lineOf, type Container } from './containers';
-import { serviceNamed } from './order';
-import { scaleOf } from '..';
-import type { Session } from './session';
+import { rejection } from '../../../../api/index.ts';
+import { sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Project, ServiceDependency } from '../index.ts';
+import { get } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { warn } from '../../invocation.ts';
+import { done, failed, warning, working, type Event } from '../../progress/index.ts';
+import { isOf, isOneOff, lineOf, type Container } from './containers.ts';
+import { serviceNamed } from './order.ts';
+import { scaleOf } from '../index.ts';
+import type { Session } from './session.ts';
 
 export type Condition = ServiceDependency['condition'] | 'running_or_healthy';
 

@@ -1,21 +1,21 @@
 /** `develop.watch` actions for changed files (docker/compose: pkg/compose/watch.go, internal/sync). */
-import { writeTar, type TarEntry } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import type { Project } from '..';
-import { open } from '../../client';
-import { CliError } from '../../errors';
-import { warn } from '../../invocation';
-import { BUILD, buildServices } from './build';
-import { projectContainers } from './containers';
-import { CONVERGE, converge } from './create';
-import { runHooks } from './hooks';
-import { WATCH_LOGGER, type LogPrinter } from './log-printer';
-import { mapServices, withDependents } from './order';
-import { restartServices } from './restart';
-import type { Session } from './session';
-import { startServices } from './start';
-import type { Change } from './watch';
-import { pruneImages } from './images';
+import { writeTar, type TarEntry } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import type { Project } from '../index.ts';
+import { open } from '../../client.ts';
+import { CliError } from '../../errors.ts';
+import { warn } from '../../invocation.ts';
+import { BUILD, buildServices } from './build.ts';
+import { projectContainers } from './containers.ts';
+import { CONVERGE, converge } from './create.ts';
+import { runHooks } from './hooks.ts';
+import { WATCH_LOGGER, type LogPrinter } from './log-printer.ts';
+import { mapServices, withDependents } from './order.ts';
+import { restartServices } from './restart.ts';
+import type { Session } from './session.ts';
+import { startServices } from './start.ts';
+import type { Change } from './watch.ts';
+import { pruneImages } from './images.ts';
 
 /** A list as Go's `%q` prints it. */
 const quoted = (names: readonly string[]) => `[${names.map((name) => `"${name}"`).join(' ')}]`;

@@ -3,13 +3,13 @@
  * pkg/compose/watch.go). Its state is plain data, so that simulation snapshots can copy it. Directories are
  * polled twice a second, without using change notifications.
  */
-import { NOTICES, ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { joinPath } from '../../../../lib/go-compat';
-import type { Project, ServiceConfig, Trigger } from '..';
-import { CliError } from '../../errors';
-import { warn } from '../../invocation';
-import { WATCH_LOGGER, type LogPrinter } from './log-printer';
+import { NOTICES, ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import type { Project, ServiceConfig, Trigger } from '../index.ts';
+import { CliError } from '../../errors.ts';
+import { warn } from '../../invocation.ts';
+import { WATCH_LOGGER, type LogPrinter } from './log-printer.ts';
 
 const LOOK_US = 500_000;
 /** Editors' temporary files, and `.git`. */

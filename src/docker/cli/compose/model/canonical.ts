@@ -1,8 +1,8 @@
 /** Expansion of every short syntax to its long syntax (compose-go: transform). */
-import { cleanPath, goQuote, newDict } from '../../../../lib/go-compat';
-import { CliError } from '../../errors';
-import { ValueError } from '../../value-error';
-import { parsePortSpec } from './port-spec';
+import { cleanPath, goQuote, newDict } from '../../../../lib/go-compat/index.ts';
+import { CliError } from '../../errors.ts';
+import { ValueError } from '../../value-error.ts';
+import { parsePortSpec } from './port-spec.ts';
 import {
   type TreePath,
   dictOf,
@@ -13,8 +13,8 @@ import {
   placesOf,
   type Tree,
   type TreeDict,
-} from './tree';
-import { parseVolumeSpec } from './volume-spec';
+} from './tree.ts';
+import { parseVolumeSpec } from './volume-spec.ts';
 
 interface Context {
   /** True if variables have not been interpolated, in which case short syntax may not be parseable yet. */

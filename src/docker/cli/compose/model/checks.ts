@@ -2,11 +2,11 @@
  * Default values for a Compose tree, and the checks that the schema cannot express (compose-go: transform,
  * validation).
  */
-import { CliError } from '../../errors';
-import { isIp } from '../../values/ip';
-import { type TreePath, goText, isDict, placesOf, type Tree, type TreeDict } from './tree';
-import { COMPOSE_LOADER } from '../../../../api/versions';
-import { inRelease } from '../../release';
+import { CliError } from '../../errors.ts';
+import { isIp } from '../../values/ip.ts';
+import { type TreePath, goText, isDict, placesOf, type Tree, type TreeDict } from './tree.ts';
+import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 type Visit = (value: TreeDict, path: TreePath) => void;
 

@@ -1,8 +1,8 @@
 /** Parser for `.env` files (compose-go: dotenv). Quotes, escapes and variables work almost as in a shell. */
-import { wordTable } from '../../../../lib/base';
-import { goQuote } from '../../../../lib/go-compat';
-import { ValueError } from '../../value-error';
-import { substitute, type Variables } from './template';
+import { wordTable } from '../../../../lib/base/index.ts';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import { ValueError } from '../../value-error.ts';
+import { substitute, type Variables } from './template.ts';
 
 const SPACE = '[\\t\\v\\f\\r \\u0085\\u00a0]';
 const LEADING = new RegExp(`^${SPACE}+`);

@@ -2,7 +2,7 @@
  * Environment lookups for variables named without a value, and for secrets and configs sourced from a
  * variable (compose-go: loader).
  */
-import { isDict, type TreeDict } from './tree';
+import { isDict, type TreeDict } from './tree.ts';
 
 type Lookup = (name: string) => string | undefined;
 

@@ -1,15 +1,15 @@
 /** `extends` (compose-go: extends): merges a service over a base service from the same file or another. */
-import { dirOf, goQuote } from '../../../../lib/go-compat';
-import { deeper, type Sys } from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import { refuseRemote } from './files';
-import { extendService } from './merge';
-import { locate, type LoadExtended, type LoadOptions } from './options';
-import { resolvePaths } from './relative-paths';
-import type { Resets } from './reset';
-import { cloneTree, dictOf, isDict, type Tree, type TreeDict } from './tree';
-import { COMPOSE_LOADER } from '../../../../api/versions';
-import { inRelease } from '../../release';
+import { dirOf, goQuote } from '../../../../lib/go-compat/index.ts';
+import { deeper, type Sys } from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import { refuseRemote } from './files.ts';
+import { extendService } from './merge.ts';
+import { locate, type LoadExtended, type LoadOptions } from './options.ts';
+import { resolvePaths } from './relative-paths.ts';
+import type { Resets } from './reset.ts';
+import { cloneTree, dictOf, isDict, type Tree, type TreeDict } from './tree.ts';
+import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 interface Reference {
   readonly path: string;

@@ -2,8 +2,8 @@
  * Compose extensions (compose-go: loader). Keys that begin with `x-` are moved under one reserved key, so that
  * the remaining keys match the project's typed fields.
  */
-import { newDict } from '../../../../lib/go-compat';
-import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree';
+import { newDict } from '../../../../lib/go-compat/index.ts';
+import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree.ts';
 
 /** The key under which extensions are stored. */
 export const EXTENSIONS = '#extensions';

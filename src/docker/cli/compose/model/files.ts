@@ -1,13 +1,13 @@
 /** File access for the Compose loader, with Go's error messages for missing paths. */
-import { decodeUtf8 } from '../../../../lib/base';
-import { joinPath } from '../../../../lib/go-compat';
-import { SysError, sys, type FileStat, type Sys } from '../../../../linux/kernel';
-import { CliError, notSimulated } from '../../errors';
-import { errnoText, readUserBytes } from '../../files';
-import { yamlText } from '../encoding';
-import { readDotEnv } from './dotenv';
-import type { Variables } from './template';
-import { ValueError } from '../../value-error';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type FileStat, type Sys } from '../../../../linux/kernel/index.ts';
+import { CliError, notSimulated } from '../../errors.ts';
+import { errnoText, readUserBytes } from '../../files.ts';
+import { yamlText } from '../encoding.ts';
+import { readDotEnv } from './dotenv.ts';
+import type { Variables } from './template.ts';
+import { ValueError } from '../../value-error.ts';
 
 /**
  * Matches the Compose file references that the real client loads from a registry or with git (buildkit:

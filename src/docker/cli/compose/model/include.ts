@@ -2,15 +2,15 @@
  * `include` (compose-go: include): merges other projects into this one, each with its own directory and
  * variables.
  */
-import { dirOf, joinPath } from '../../../../lib/go-compat';
-import { deeper, type Sys } from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import { readEnvFiles, refuseRemote, statIfAny } from './files';
-import { locate, variablesOf, type LoadIncluded, type LoadOptions } from './options';
-import { dictOf, goText, goWord, isDict, newSection, type Tree, type TreeDict } from './tree';
-import { mergeDicts } from './merge';
-import type { Resets } from './reset';
-import { areEqual } from './validate';
+import { dirOf, joinPath } from '../../../../lib/go-compat/index.ts';
+import { deeper, type Sys } from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import { readEnvFiles, refuseRemote, statIfAny } from './files.ts';
+import { locate, variablesOf, type LoadIncluded, type LoadOptions } from './options.ts';
+import { dictOf, goText, goWord, isDict, newSection, type Tree, type TreeDict } from './tree.ts';
+import { mergeDicts } from './merge.ts';
+import type { Resets } from './reset.ts';
+import { areEqual } from './validate.ts';
 
 interface Include {
   readonly paths: readonly string[];

@@ -9,11 +9,11 @@ import {
   parseAtoi,
   parseFloat64,
   parseInteger,
-} from '../../../../lib/go-compat';
-import { CliError } from '../../errors';
-import { ValueError } from '../../value-error';
-import { InvalidTemplate, substitute, type Variables } from './template';
-import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree';
+} from '../../../../lib/go-compat/index.ts';
+import { CliError } from '../../errors.ts';
+import { ValueError } from '../../value-error.ts';
+import { InvalidTemplate, substitute, type Variables } from './template.ts';
+import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree.ts';
 
 type Warn = (text: string) => void;
 type Cast = (text: string, warn: Warn) => Tree;

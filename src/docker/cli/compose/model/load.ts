@@ -3,27 +3,27 @@
  * joined with its includes and merged over the previous ones. The result is then validated and its paths made
  * absolute.
  */
-import { NodeDecoder, YamlError, newDict } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import { CliError } from '../../errors';
-import { ValueError } from '../../value-error';
-import { canonical, omitEmpty } from './canonical';
-import { checkTree, setDefaults } from './checks';
-import { resolveEnvironment } from './environment';
-import { Extension } from './extends';
-import { readYaml, throughLink } from './files';
-import { Inclusion } from './include';
-import { interpolate } from './interpolate';
-import { mergeDicts } from './merge';
-import { variablesOf, type FilesToLoad, type LoadOptions, type LoadedFile } from './options';
-import { resolvePaths } from './relative-paths';
-import { Resets } from './reset';
-import { SourceText } from './source';
-import { isDict, type Tree, type TreeDict } from './tree';
-import { enforceUnicity } from './unique';
-import { validateTree } from './validate';
-import { COMPOSE_LOADER } from '../../../../api/versions';
-import { inRelease } from '../../release';
+import { NodeDecoder, YamlError, newDict } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { CliError } from '../../errors.ts';
+import { ValueError } from '../../value-error.ts';
+import { canonical, omitEmpty } from './canonical.ts';
+import { checkTree, setDefaults } from './checks.ts';
+import { resolveEnvironment } from './environment.ts';
+import { Extension } from './extends.ts';
+import { readYaml, throughLink } from './files.ts';
+import { Inclusion } from './include.ts';
+import { interpolate } from './interpolate.ts';
+import { mergeDicts } from './merge.ts';
+import { variablesOf, type FilesToLoad, type LoadOptions, type LoadedFile } from './options.ts';
+import { resolvePaths } from './relative-paths.ts';
+import { Resets } from './reset.ts';
+import { SourceText } from './source.ts';
+import { isDict, type Tree, type TreeDict } from './tree.ts';
+import { enforceUnicity } from './unique.ts';
+import { validateTree } from './validate.ts';
+import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 /** Keys must be strings, so `1:` and `true:` are rejected. */
 function checkKeys(value: Tree, path: string): void {

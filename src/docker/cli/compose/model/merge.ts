@@ -2,8 +2,8 @@
  * Merge rules for Compose files (compose-go: override): most values are merged, some replaced and some
  * concatenated.
  */
-import { compareText, newDict } from '../../../../lib/go-compat';
-import { CliError } from '../../errors';
+import { compareText, newDict } from '../../../../lib/go-compat/index.ts';
+import { CliError } from '../../errors.ts';
 import {
   type TreePath,
   dictOf,
@@ -13,10 +13,10 @@ import {
   placesOf,
   type Tree,
   type TreeDict,
-} from './tree';
-import { COMPOSE_LOADER } from '../../../../api/versions';
-import { inRelease } from '../../release';
-import { areEqual } from './validate';
+} from './tree.ts';
+import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
+import { areEqual } from './validate.ts';
 
 type Merge = (base: Tree, over: Tree, path: TreePath<Merge>) => Tree;
 

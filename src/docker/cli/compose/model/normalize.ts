@@ -1,6 +1,6 @@
 /** Implicit settings of a Compose file (compose-go: normalize): the default network, names and dependencies. */
-import { cleanPath, newDict, parseBoolean } from '../../../../lib/go-compat';
-import { dictOf, goText, isDict, type Tree, type TreeDict } from './tree';
+import { cleanPath, newDict, parseBoolean } from '../../../../lib/go-compat/index.ts';
+import { dictOf, goText, isDict, type Tree, type TreeDict } from './tree.ts';
 
 type Lookup = (name: string) => string | undefined;
 

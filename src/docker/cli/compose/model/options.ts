@@ -2,13 +2,13 @@
  * Options shared by the steps that load Compose files, and the functions that those steps use to read other
  * files.
  */
-import { joinPath } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
-import { isFolder, relativePath } from './files';
-import type { Resets } from './reset';
-import type { SourceText } from './source';
-import type { Variables } from './template';
-import type { TreeDict } from './tree';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { isFolder, relativePath } from './files.ts';
+import type { Resets } from './reset.ts';
+import type { SourceText } from './source.ts';
+import type { Variables } from './template.ts';
+import type { TreeDict } from './tree.ts';
 
 export type Environment = Readonly<Record<string, string>>;
 

@@ -1,9 +1,9 @@
 /** Parser for `[[IP:]HOST:]CONTAINER[/PROTO]` with ranges, as in Compose (go-connections 0.6: nat). */
-import { compareText } from '../../../../lib/go-compat';
-import { ValueError } from '../../value-error';
-import { isIp } from '../../values/ip';
-import { portRange } from '../../values/port';
-import { dictOf, goText, type TreeDict } from './tree';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import { ValueError } from '../../value-error.ts';
+import { isIp } from '../../values/ip.ts';
+import { portRange } from '../../values/port.ts';
+import { dictOf, goText, type TreeDict } from './tree.ts';
 
 function addressOf(text: string): string {
   if (!text.startsWith('[')) return text;

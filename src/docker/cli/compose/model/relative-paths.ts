@@ -1,8 +1,8 @@
 /** Resolution of a file's relative paths against the project directory (compose-go: paths). */
-import { joinPath } from '../../../../lib/go-compat';
-import { CliError } from '../../errors';
-import { isRemote } from './files';
-import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import { CliError } from '../../errors.ts';
+import { isRemote } from './files.ts';
+import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree.ts';
 
 interface Context {
   readonly folder: string;

@@ -2,16 +2,16 @@
  * `!reset` and `!override` (compose-go: reset). Values tagged this way in a later file are removed from the
  * earlier files before the merge.
  */
-import { Nesting } from '../../../../lib/base';
+import { Nesting } from '../../../../lib/base/index.ts';
 import {
   YAML_DEPTH_MAX,
   YAML_TOO_DEEP,
   YamlError,
   goQuote,
   type YamlNode,
-} from '../../../../lib/go-compat';
-import { ValueError } from '../../value-error';
-import { isDict, type Tree } from './tree';
+} from '../../../../lib/go-compat/index.ts';
+import { ValueError } from '../../value-error.ts';
+import { isDict, type Tree } from './tree.ts';
 
 /** Maximum number of YAML nodes that aliases may expand to. A few lines of nested aliases can yield billions. */
 const ALIASED_MAX = 300_000;

@@ -1,5 +1,5 @@
 /** Splitting of a command string into words (go-shellwords, without variables and backticks). */
-import { ValueError } from '../../value-error';
+import { ValueError } from '../../value-error.ts';
 
 const BAD = 'invalid command line string';
 

@@ -2,9 +2,14 @@
  * A Compose file's source text. The loader reads the file twice, first for the project name and then in full,
  * so the parsed YAML documents are cached.
  */
-import { NodeDecoder, YamlDocuments, YamlError, type YamlNode } from '../../../../lib/go-compat';
-import { COMPOSE_LOADER } from '../../../../api/versions';
-import { inRelease } from '../../release';
+import {
+  NodeDecoder,
+  YamlDocuments,
+  YamlError,
+  type YamlNode,
+} from '../../../../lib/go-compat/index.ts';
+import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 export class SourceText {
   private readonly version = inRelease(COMPOSE_LOADER).yaml;

@@ -2,12 +2,12 @@
  * Variable substitution in Compose files and `.env`: `$NAME`, `${NAME}` and the forms with `:-`, `-`, `:+`,
  * `+`, `:?` and `?` (compose-go: template).
  */
-import type { EvidenceFact } from '../../../../api';
-import { Nesting } from '../../../../lib/base';
-import { goQuote } from '../../../../lib/go-compat';
-import { ValueError } from '../../value-error';
-import { COMPOSE_LOADER } from '../../../../api/versions';
-import { inRelease } from '../../release';
+import type { EvidenceFact } from '../../../../api/index.ts';
+import { Nesting } from '../../../../lib/base/index.ts';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import { ValueError } from '../../value-error.ts';
+import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 /** Variable lookup, and a callback for warnings about unset variables. */
 export interface Variables {

@@ -1,5 +1,5 @@
 /** The raw tree of a Compose file before it becomes a project, and paths into it (compose-go: tree). */
-import { GoFloat, newDict, type YamlData, type YamlDict } from '../../../../lib/go-compat';
+import { GoFloat, newDict, type YamlData, type YamlDict } from '../../../../lib/go-compat/index.ts';
 
 export type Tree = YamlData;
 export type TreeDict = YamlDict;

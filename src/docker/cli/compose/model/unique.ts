@@ -1,8 +1,8 @@
 /** List deduplication: a later entry replaces an earlier one with the same key (compose-go: override). */
-import { CliError } from '../../errors';
-import { ValueError } from '../../value-error';
-import { type TreePath, goText, goType, goWord, isDict, placesOf, type Tree } from './tree';
-import { parseVolumeSpec } from './volume-spec';
+import { CliError } from '../../errors.ts';
+import { ValueError } from '../../value-error.ts';
+import { type TreePath, goText, goType, goWord, isDict, placesOf, type Tree } from './tree.ts';
+import { parseVolumeSpec } from './volume-spec.ts';
 
 /**
  * Returns the key by which duplicate list entries are detected, such as a variable's name. `path` ends with the

@@ -1,9 +1,9 @@
 /** Schema validation of a tree, reporting the most specific error (compose-go: schema). */
-import { GoDate, GoFloat, goQuote } from '../../../../lib/go-compat';
-import { COMPOSE_SPEC, type JsonType, type Rule } from './schema';
-import { TreePath, goType, isDict, type Tree, type TreeDict } from './tree';
-import { COMPOSE_LOADER } from '../../../../api/versions';
-import { inRelease } from '../../release';
+import { GoDate, GoFloat, goQuote } from '../../../../lib/go-compat/index.ts';
+import { COMPOSE_SPEC, type JsonType, type Rule } from './schema.ts';
+import { TreePath, goType, isDict, type Tree, type TreeDict } from './tree.ts';
+import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 /** One validation error. If there are several, the one deepest in the document tree is reported. */
 interface Problem {

@@ -1,6 +1,6 @@
 /** Parser for the short volume syntax, `SOURCE:TARGET:OPTIONS` (compose-go: format). */
-import { ValueError } from '../../value-error';
-import { dictOf, type TreeDict } from './tree';
+import { ValueError } from '../../value-error.ts';
+import { dictOf, type TreeDict } from './tree.ts';
 
 const PROPAGATIONS = ['rprivate', 'private', 'rshared', 'shared', 'rslave', 'slave'];
 const isLetter = (text: string) => /^\p{L}$/u.test(text);

@@ -1,11 +1,11 @@
 /** Discovery of a node's Compose projects: those with containers, and directories with a Compose file. */
-import type { ProjectLocation } from '../../../../api';
-import { baseOf, compareText, joinPath } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { PROJECT_FILES, projectName } from '..';
-import { listContainers } from '../converge/containers';
-import { LABEL } from '../converge/labels';
-import { ifPossible } from '../../errors';
+import type { ProjectLocation } from '../../../../api/index.ts';
+import { baseOf, compareText, joinPath } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { PROJECT_FILES, projectName } from '../index.ts';
+import { listContainers } from '../converge/containers.ts';
+import { LABEL } from '../converge/labels.ts';
+import { ifPossible } from '../../errors.ts';
 
 /** Typical project directories, and how deep to search them. */
 const HOMES = ['/root', '/home', '/srv', '/opt'];

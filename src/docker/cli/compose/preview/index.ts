@@ -2,13 +2,13 @@
  * The UI's preview of a node's Compose projects. The UI gets its data by running these read-only programs
  * against the node.
  */
-import type { ContainerStateRecord, ProjectLocation, ProjectsXray } from '../../../../api';
-import type { Sys } from '../../../../linux/kernel';
-import { get } from '../../client';
-import { projectContainers } from '../converge/containers';
-import { ifPossible } from '../../errors';
-import { allProjects } from './find-projects';
-import { previewProject, type Origins } from './project';
+import type { ContainerStateRecord, ProjectLocation, ProjectsXray } from '../../../../api/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { get } from '../../client.ts';
+import { projectContainers } from '../converge/containers.ts';
+import { ifPossible } from '../../errors.ts';
+import { allProjects } from './find-projects.ts';
+import { previewProject, type Origins } from './project.ts';
 
 export type { Origins };
 

@@ -3,10 +3,10 @@
  * the existing image, which often surprises new users. The check uses the time a file arrived or changed on
  * this host, because the file's modification time may come from an archive made on another host.
  */
-import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
-import { decodeUtf8 } from '../../../../lib/base';
-import { joinPath } from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api/index.ts';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
 
 /** Only this many entries of a large directory are scanned. */
 const ENTRIES_MAX = 3000;

@@ -8,10 +8,10 @@ import type {
   ProjectXray,
   ServicePreview,
   SettingChange,
-} from '../../../../api';
-import { parseDate } from '../../../../lib/base';
-import { joinPath } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
+} from '../../../../api/index.ts';
+import { parseDate } from '../../../../lib/base/index.ts';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
 import {
   networkHash,
   readProject,
@@ -19,26 +19,26 @@ import {
   volumeHash,
   type Project,
   type ServiceConfig,
-} from '..';
-import { divergence } from '../converge/divergence';
+} from '../index.ts';
+import { divergence } from '../converge/divergence.ts';
 import {
   isOneOff,
   numberOf,
   projectContainers,
   serviceOf,
   type Container,
-} from '../converge/containers';
-import { contentId, inspectImage } from '../converge/images';
-import { LABEL } from '../converge/labels';
-import { imageOf } from '../converge/names';
-import { inspectNetwork } from '../converge/networks';
-import { readOrigin, settingsOf, type Settings } from '../converge/origin';
-import { withReferences } from '../converge/references';
-import { inspectVolume } from '../converge/volumes';
-import { CliError } from '../../errors';
-import { newerFiles } from './newer-files';
-import { SettingLines } from './setting-lines';
-import { differences } from './settings';
+} from '../converge/containers.ts';
+import { contentId, inspectImage } from '../converge/images.ts';
+import { LABEL } from '../converge/labels.ts';
+import { imageOf } from '../converge/names.ts';
+import { inspectNetwork } from '../converge/networks.ts';
+import { readOrigin, settingsOf, type Settings } from '../converge/origin.ts';
+import { withReferences } from '../converge/references.ts';
+import { inspectVolume } from '../converge/volumes.ts';
+import { CliError } from '../../errors.ts';
+import { newerFiles } from './newer-files.ts';
+import { SettingLines } from './setting-lines.ts';
+import { differences } from './settings.ts';
 
 /** Container data that the engine keeps but does not expose in its API. */
 export interface Origin {

@@ -2,17 +2,17 @@
  * Source locations of service settings. The search covers every place that Compose takes a setting from: the
  * Compose files (last one first), extended services, YAML anchors and env files.
  */
-import type { FileLocation } from '../../../../api';
+import type { FileLocation } from '../../../../api/index.ts';
 import {
   YamlDocuments,
   YamlError,
   dirOf,
   joinPath,
   type YamlNode,
-} from '../../../../lib/go-compat';
-import { SysError, sys, type Sys } from '../../../../linux/kernel';
-import { yamlText } from '..';
-import { CliError } from '../../errors';
+} from '../../../../lib/go-compat/index.ts';
+import { SysError, sys, type Sys } from '../../../../linux/kernel/index.ts';
+import { yamlText } from '../index.ts';
+import { CliError } from '../../errors.ts';
 
 /** Maximum number of Compose files to search for the line that defines a setting. */
 const FILES_MAX = 50;

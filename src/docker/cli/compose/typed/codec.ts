@@ -2,10 +2,10 @@
  * Codecs, which decode one type of project value from the tree (go-viper/mapstructure with compose-go's
  * types) and print it as YAML and JSON.
  */
-import { GoFloat, parseAtoi, type GoOutput } from '../../../../lib/go-compat';
-import { ValueError } from '../../value-error';
-import { toBoolean } from '../model/interpolate';
-import { goText, goType, type Tree } from '../model/tree';
+import { GoFloat, parseAtoi, type GoOutput } from '../../../../lib/go-compat/index.ts';
+import { ValueError } from '../../value-error.ts';
+import { toBoolean } from '../model/interpolate.ts';
+import { goText, goType, type Tree } from '../model/tree.ts';
 
 /** The errors collected while decoding. Each is the value's path in single quotes, followed by the message. */
 export interface Flaws {

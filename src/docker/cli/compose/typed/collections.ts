@@ -5,10 +5,10 @@ import {
   sortedAsYaml,
   sortedByBytes,
   type GoOutput,
-} from '../../../../lib/go-compat';
-import { EXTENSIONS } from '../model/extensions';
-import { isDict, type Tree, type TreeDict } from '../model/tree';
-import { unconvertible, type AnyCodec, type Codec, type Flaws } from './codec';
+} from '../../../../lib/go-compat/index.ts';
+import { EXTENSIONS } from '../model/extensions.ts';
+import { isDict, type Tree, type TreeDict } from '../model/tree.ts';
+import { unconvertible, type AnyCodec, type Codec, type Flaws } from './codec.ts';
 
 const kindOf = (value: Tree): string => {
   if (isDict(value)) return 'map';

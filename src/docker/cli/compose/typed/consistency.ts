@@ -1,7 +1,7 @@
 /** Consistency checks across a project (compose-go: loader's checkConsistency, graph). */
-import { compareText, goQuote } from '../../../../lib/go-compat';
-import { CliError } from '../../errors';
-import type { BuildConfig, Project, ServiceConfig } from '../project';
+import { compareText, goQuote } from '../../../../lib/go-compat/index.ts';
+import { CliError } from '../../errors.ts';
+import type { BuildConfig, Project, ServiceConfig } from '../project.ts';
 
 const SERVICE = /^service:(.*)$/s;
 

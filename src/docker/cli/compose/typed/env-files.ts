@@ -2,17 +2,17 @@
  * Resolution of services' `env_file` and `label_file` into variables and labels (compose-go:
  * WithServicesEnvironmentResolved).
  */
-import { rejection } from '../../../../api';
-import { decodeUtf8 } from '../../../../lib/base';
-import type { Sys } from '../../../../linux/kernel';
-import { envLines } from '../../env-file';
-import { CliError } from '../../errors';
-import { readUserBytes } from '../../files';
-import { ValueError } from '../../value-error';
-import { readDotEnv } from '../model/dotenv';
-import { statIfAny } from '../model/files';
-import type { Variables } from '../model/template';
-import type { EnvFile, Mapping, Project, ServiceConfig } from '../project';
+import { rejection } from '../../../../api/index.ts';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import type { Sys } from '../../../../linux/kernel/index.ts';
+import { envLines } from '../../env-file.ts';
+import { CliError } from '../../errors.ts';
+import { readUserBytes } from '../../files.ts';
+import { ValueError } from '../../value-error.ts';
+import { readDotEnv } from '../model/dotenv.ts';
+import { statIfAny } from '../model/files.ts';
+import type { Variables } from '../model/template.ts';
+import type { EnvFile, Mapping, Project, ServiceConfig } from '../project.ts';
 
 type Found = Map<string, string>;
 

@@ -1,7 +1,7 @@
 /** Target platforms for image builds (docker/compose: cmd/compose/options.go, applyPlatforms). */
-import { goQuote } from '../../../../lib/go-compat';
-import { CliError } from '../../errors';
-import type { Project, ServiceConfig } from '../project';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
+import { CliError } from '../../errors.ts';
+import type { Project, ServiceConfig } from '../project.ts';
 
 /**
  * Resolves the platform of each service. `single` requests a build for one platform only, because the image will

@@ -1,6 +1,6 @@
 /** Decoding and printing of a whole project, and the digests that detect out-of-date containers. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { encodeUtf8, toHex } from '../../../../lib/base';
+import { encodeUtf8, toHex } from '../../../../lib/base/index.ts';
 import {
   marshalJson,
   marshalYaml,
@@ -8,17 +8,17 @@ import {
   sortedAsYaml,
   sortedByBytes,
   type GoOutput,
-} from '../../../../lib/go-compat';
-import { CliError } from '../../errors';
-import { SECRET_VALUE } from '../model/environment';
-import { EXTENSIONS, separateExtensions } from '../model/extensions';
-import { dictOf, isDict, type TreeDict } from '../model/tree';
-import type { NetworkConfig, Project, ServiceConfig, VolumeConfig } from '../project';
-import type { Flaws } from './codec';
-import { anyOutput } from './collections';
-import { SECTIONS, network, service, volume } from './structs';
-import { COMPOSE_LOADER } from '../../../../api/versions';
-import { inRelease } from '../../release';
+} from '../../../../lib/go-compat/index.ts';
+import { CliError } from '../../errors.ts';
+import { SECRET_VALUE } from '../model/environment.ts';
+import { EXTENSIONS, separateExtensions } from '../model/extensions.ts';
+import { dictOf, isDict, type TreeDict } from '../model/tree.ts';
+import type { NetworkConfig, Project, ServiceConfig, VolumeConfig } from '../project.ts';
+import type { Flaws } from './codec.ts';
+import { anyOutput } from './collections.ts';
+import { SECTIONS, network, service, volume } from './structs.ts';
+import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 type Loaded = Omit<Project, 'profiles' | 'disabledServices' | 'composeFiles'>;
 

@@ -1,8 +1,8 @@
 /** Service selection: services of the enabled profiles, services named by a command, and their dependencies. */
-import { rejection, shellPattern } from '../../../../api';
-import { compareText } from '../../../../lib/go-compat';
-import { CliError } from '../../errors';
-import type { Project, ServiceConfig } from '../project';
+import { rejection, shellPattern } from '../../../../api/index.ts';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import { CliError } from '../../errors.ts';
+import type { Project, ServiceConfig } from '../project.ts';
 
 type Services = Project['services'];
 

@@ -1,8 +1,8 @@
 /** A project's structs, with fields in the order Go prints them (compose-go: types). */
-import { newDict, type GoOutput } from '../../../../lib/go-compat';
-import type * as P from '../project';
-import { bool, float32, integer, text, type Codec } from './codec';
-import { always, embedded, listOf, mapOf, pointer, struct, type Field } from './collections';
+import { newDict, type GoOutput } from '../../../../lib/go-compat/index.ts';
+import type * as P from '../project.ts';
+import { bool, float32, integer, text, type Codec } from './codec.ts';
+import { always, embedded, listOf, mapOf, pointer, struct, type Field } from './collections.ts';
 import {
   bytes,
   command,
@@ -21,9 +21,9 @@ import {
   stringList,
   ulimit,
   variables,
-} from './values';
-import { COMPOSE_LOADER } from '../../../../api/versions';
-import { inRelease } from '../../release';
+} from './values.ts';
+import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
+import { inRelease } from '../../release.ts';
 
 const int = integer('int');
 const int64 = integer('int64');

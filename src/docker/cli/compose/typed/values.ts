@@ -7,10 +7,10 @@ import {
   parseInteger,
   parseLongDuration,
   readRamSize,
-} from '../../../../lib/go-compat';
-import { shellWords } from '../model/shell-words';
-import { goText, goType, isDict, type Tree } from '../model/tree';
-import type { SSHKey, UlimitsConfig } from '../project';
+} from '../../../../lib/go-compat/index.ts';
+import { shellWords } from '../model/shell-words.ts';
+import { goText, goType, isDict, type Tree } from '../model/tree.ts';
+import type { SSHKey, UlimitsConfig } from '../project.ts';
 import {
   attempt,
   plain,
@@ -20,8 +20,8 @@ import {
   text,
   type Codec,
   type Flaws,
-} from './codec';
-import { listOf, mapOf } from './collections';
+} from './codec.ts';
+import { listOf, mapOf } from './collections.ts';
 
 type Dict<T> = Readonly<Record<string, T>>;
 

@@ -2,16 +2,16 @@
  * Diagnostics of the Dockerfile frontend: warnings, "did you mean" suggestions, and release-specific error
  * wording.
  */
-import type { BuildWarningRecord, SourceLocation } from '../../../../api';
-import { DOCKERFILE_ERRORS, DOCKERFILE_FRONTEND } from '../../../../api/versions';
-import type { ParsedDockerfile } from '../dockerfile/dockerfile';
-import type { LineRange } from '../dockerfile/failure';
-import type { Stages } from '../dockerfile/instructions';
-import { withSuggestion } from '../dockerfile/suggest';
-import { checkBases, checkFile } from '../lint/file-checks';
-import { Linter, checkDirective, shortWarning } from '../lint/linter';
-import type { RunningBuild } from './running-build';
-import { environmentOf, metaArgsOf } from './stages';
+import type { BuildWarningRecord, SourceLocation } from '../../../../api/index.ts';
+import { DOCKERFILE_ERRORS, DOCKERFILE_FRONTEND } from '../../../../api/versions/index.ts';
+import type { ParsedDockerfile } from '../dockerfile/dockerfile.ts';
+import type { LineRange } from '../dockerfile/failure.ts';
+import type { Stages } from '../dockerfile/instructions.ts';
+import { withSuggestion } from '../dockerfile/suggest.ts';
+import { checkBases, checkFile } from '../lint/file-checks.ts';
+import { Linter, checkDirective, shortWarning } from '../lint/linter.ts';
+import type { RunningBuild } from './running-build.ts';
+import { environmentOf, metaArgsOf } from './stages.ts';
 
 export class Advice {
   /** The linter for this Dockerfile; undefined if the frontend has none. */

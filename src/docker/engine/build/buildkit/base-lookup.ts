@@ -1,15 +1,15 @@
 /** Concurrent lookup of a build's base images (buildkit `dockerfile2llb/convert.go`). */
-import { isApiError, isReferenceError, parseReference } from '../../../../api';
-import { MILLISECOND_US, type Wakeable, english } from '../../../../lib/base';
-import { IMAGE_NOT_RESOLVED } from '../../../../api/versions';
-import { BuildFailure } from '../dockerfile/failure';
-import { COMMON_IMAGES, suggestion } from '../dockerfile/suggest';
-import type { ImageWaiter } from '../../images/pull';
-import type { Advice } from './advice';
-import { findImage, isNeverAsked, type FoundImage } from './image-source';
-import type { Pseudo, RunningBuild } from './running-build';
-import type { StagePlan, StagesPlan } from './stages';
-import { platformPrefix } from './shown-name';
+import { isApiError, isReferenceError, parseReference } from '../../../../api/index.ts';
+import { MILLISECOND_US, type Wakeable, english } from '../../../../lib/base/index.ts';
+import { IMAGE_NOT_RESOLVED } from '../../../../api/versions/index.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { COMMON_IMAGES, suggestion } from '../dockerfile/suggest.ts';
+import type { ImageWaiter } from '../../images/pull.ts';
+import type { Advice } from './advice.ts';
+import { findImage, isNeverAsked, type FoundImage } from './image-source.ts';
+import type { Pseudo, RunningBuild } from './running-build.ts';
+import type { StagePlan, StagesPlan } from './stages.ts';
+import { platformPrefix } from './shown-name.ts';
 
 const METADATA_US = 4 * MILLISECOND_US;
 const REMOTE_METADATA_US = 620 * MILLISECOND_US;

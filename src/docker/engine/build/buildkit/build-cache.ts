@@ -2,10 +2,10 @@
  * The BuildKit build cache (moby/buildkit `cache`, `solver/cachemanager.go`): step results by key, contexts
  * sent by clients, and `--mount=type=cache` directories. Part of the node's disk.
  */
-import { type Layer, chainIdOf } from '../../../content';
-import type { UnionFs } from '../../files/union-fs';
-import type { Snapshot } from './snapshot';
-import type { SyncedFiles } from './synced-files';
+import { type Layer, chainIdOf } from '../../../content/index.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
+import type { Snapshot } from './snapshot.ts';
+import type { SyncedFiles } from './synced-files.ts';
 
 export interface CacheRecord {
   readonly id: string;

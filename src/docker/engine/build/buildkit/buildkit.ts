@@ -2,24 +2,24 @@
  * The BuildKit instance inside the daemon (moby `builder/builder-next`), with its running builds, build
  * cache and client sessions.
  */
-import { noticeHostConfig } from '../../containers/notices';
-import { NOTICES, isApiError, type ApiCall } from '../../../../api';
-import type { BuildOptions } from '../dockerfile/options';
-import { refusePlatform } from '../dockerfile/platform';
-import type { EngineCore } from '../../core';
-import { BuildJob } from './job';
-import { LateBuild, type BuildBeginner } from './late-build';
-import { cacheUsage, pruneCache, pruneRecords } from './prune';
-import type { CacheUsage } from './prune-filters';
-import { readBuildKitOptions, UPLOAD_REQUEST } from './request';
-import { Sessions } from './client-sessions';
-import { BUILDKIT_VERSION } from '../../../../api/versions';
-import { BuildHistory } from '../control/history';
-import { writeVersion } from '../control/messages';
-import { Solve, type BuildOutcome } from '../control/solve';
-import { writeWorkers } from '../control/workers';
-import { readPrune } from '../control/usage';
-import { Solver } from './solver';
+import { noticeHostConfig } from '../../containers/notices.ts';
+import { NOTICES, isApiError, type ApiCall } from '../../../../api/index.ts';
+import type { BuildOptions } from '../dockerfile/options.ts';
+import { refusePlatform } from '../dockerfile/platform.ts';
+import type { EngineCore } from '../../core.ts';
+import { BuildJob } from './job.ts';
+import { LateBuild, type BuildBeginner } from './late-build.ts';
+import { cacheUsage, pruneCache, pruneRecords } from './prune.ts';
+import type { CacheUsage } from './prune-filters.ts';
+import { readBuildKitOptions, UPLOAD_REQUEST } from './request.ts';
+import { Sessions } from './client-sessions.ts';
+import { BUILDKIT_VERSION } from '../../../../api/versions/index.ts';
+import { BuildHistory } from '../control/history.ts';
+import { writeVersion } from '../control/messages.ts';
+import { Solve, type BuildOutcome } from '../control/solve.ts';
+import { writeWorkers } from '../control/workers.ts';
+import { readPrune } from '../control/usage.ts';
+import { Solver } from './solver.ts';
 
 /**
  * A build request that is waiting for its uploaded context, or an upload that is waiting for its build

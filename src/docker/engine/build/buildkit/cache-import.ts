@@ -1,10 +1,10 @@
 /** `--cache-from`: imports the step cache recorded in earlier images, one image at a time. */
-import { NOTICES } from '../../../../api';
-import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
-import { BuildFailure } from '../dockerfile/failure';
-import { findImage, isNeverAsked } from './image-source';
-import { importInlineCache } from './inline-cache';
-import type { Pseudo, RunningBuild } from './running-build';
+import { NOTICES } from '../../../../api/index.ts';
+import { MILLISECOND_US, type Wakeable } from '../../../../lib/base/index.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { findImage, isNeverAsked } from './image-source.ts';
+import { importInlineCache } from './inline-cache.ts';
+import type { Pseudo, RunningBuild } from './running-build.ts';
 
 const IMPORT_US = 8 * MILLISECOND_US;
 

@@ -8,7 +8,7 @@ import {
   type GrpcStatus,
   type SyncStat,
   GO_TYPE_BITS,
-} from '../../../../api';
+} from '../../../../api/index.ts';
 import {
   MILLISECOND_US,
   NO_BYTES,
@@ -16,16 +16,16 @@ import {
   descend,
   down,
   type Descent,
-} from '../../../../lib/base';
-import { compareText } from '../../../../lib/go-compat';
-import type { FileSystem, Inode } from '../../../../linux/kernel';
-import { BuildFailure } from '../dockerfile/failure';
-import { readAll, walkIn, type Found } from '../dockerfile/source';
-import { type LayerNode, treeTar } from '../../../content';
-import type { UnionFs } from '../../files/union-fs';
-import type { Pseudo, RunningBuild } from './running-build';
-import type { SessionCaller } from './client-sessions';
-import type { StepResult } from './vertex';
+} from '../../../../lib/base/index.ts';
+import { compareText } from '../../../../lib/go-compat/index.ts';
+import type { FileSystem, Inode } from '../../../../linux/kernel/index.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { readAll, walkIn, type Found } from '../dockerfile/source.ts';
+import { type LayerNode, treeTar } from '../../../content/index.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
+import type { Pseudo, RunningBuild } from './running-build.ts';
+import type { SessionCaller } from './client-sessions.ts';
+import type { StepResult } from './vertex.ts';
 
 const PIECE = 32 * 1024;
 const BYTES_PER_US = 150;

@@ -9,7 +9,7 @@ import {
   type ApiReceiver,
   type GrpcStatus,
   type Header,
-} from '../../../../api';
+} from '../../../../api/index.ts';
 
 /** The code that made a call to the client and receives the response. */
 export interface SessionCaller {

@@ -2,14 +2,14 @@
  * Content digests of the files a step takes from another step's result (moby/buildkit `cache/contenthash`).
  * They cover content, mode, owner and links, but never timestamps or the selected file's own name.
  */
-import { rejection, shellPattern } from '../../../../api';
-import { descend, down, encodeUtf8, type Descent } from '../../../../lib/base';
-import type { FileSystem } from '../../../../linux/kernel';
-import type { HashedFile } from '../dockerfile/cache-cause';
-import { BuildFailure } from '../dockerfile/failure';
-import { cleanPath, joinPath } from '../../../../lib/go-compat';
-import { findIn, readAll, resolveIn, walkIn, type Found } from '../dockerfile/source';
-import { digestOf, sha256Hex } from '../../../content';
+import { rejection, shellPattern } from '../../../../api/index.ts';
+import { descend, down, encodeUtf8, type Descent } from '../../../../lib/base/index.ts';
+import type { FileSystem } from '../../../../linux/kernel/index.ts';
+import type { HashedFile } from '../dockerfile/cache-cause.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { cleanPath, joinPath } from '../../../../lib/go-compat/index.ts';
+import { findIn, readAll, resolveIn, walkIn, type Found } from '../dockerfile/source.ts';
+import { digestOf, sha256Hex } from '../../../content/index.ts';
 
 export interface HashedFiles {
   readonly fs: FileSystem;

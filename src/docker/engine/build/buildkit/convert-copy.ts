@@ -1,13 +1,13 @@
 /** Conversion of COPY and ADD to an operation (buildkit `dispatchCopyFileOp`). */
-import { DETAILED_HISTORY, DOCKERFILE_FRONTEND } from '../../../../api/versions';
-import { BuildFailure } from '../dockerfile/failure';
-import { joinPath } from '../../../../lib/go-compat';
-import { expandDocument } from '../dockerfile/expansion';
-import type { Instruction } from '../dockerfile/instructions';
-import { commit, stepOf, type ConvertOptions, type Words } from './convert-state';
-import { llbNode, type CopyAction, type LlbNode } from './llb';
-import { shownName } from './shown-name';
-import type { StagePlan } from './stages';
+import { DETAILED_HISTORY, DOCKERFILE_FRONTEND } from '../../../../api/versions/index.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import { expandDocument } from '../dockerfile/expansion.ts';
+import type { Instruction } from '../dockerfile/instructions.ts';
+import { commit, stepOf, type ConvertOptions, type Words } from './convert-state.ts';
+import { llbNode, type CopyAction, type LlbNode } from './llb.ts';
+import { shownName } from './shown-name.ts';
+import type { StagePlan } from './stages.ts';
 
 type Copy = Extract<Instruction, { kind: 'add' | 'copy' }>;
 

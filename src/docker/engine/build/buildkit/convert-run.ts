@@ -1,14 +1,14 @@
 /** Conversion of RUN and its mounts to an operation (buildkit `dispatchRun`, `dispatchRunMounts`). */
-import { BuildFailure } from '../dockerfile/failure';
-import { cleanPath, joinPath } from '../../../../lib/go-compat';
-import type { Instruction } from '../dockerfile/instructions';
-import { normalised } from '../dockerfile/platform';
-import type { Heredoc } from '../dockerfile/heredocs';
-import type { MountSpec } from '../dockerfile/mount-flags';
-import { commandWords, commit, stepOf, type ConvertOptions } from './convert-state';
-import { llbNode, type ExecMount, type LlbNode } from './llb';
-import { shownName } from './shown-name';
-import type { StagePlan } from './stages';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { cleanPath, joinPath } from '../../../../lib/go-compat/index.ts';
+import type { Instruction } from '../dockerfile/instructions.ts';
+import { normalised } from '../dockerfile/platform.ts';
+import type { Heredoc } from '../dockerfile/heredocs.ts';
+import type { MountSpec } from '../dockerfile/mount-flags.ts';
+import { commandWords, commit, stepOf, type ConvertOptions } from './convert-state.ts';
+import { llbNode, type ExecMount, type LlbNode } from './llb.ts';
+import { shownName } from './shown-name.ts';
+import type { StagePlan } from './stages.ts';
 
 type Run = Extract<Instruction, { kind: 'run' }>;
 

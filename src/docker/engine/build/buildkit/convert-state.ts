@@ -1,11 +1,11 @@
 /** State shared by a stage's instructions while they are converted to operations. */
-import type { CommandLine, Instruction } from '../dockerfile/instructions';
-import { expandWord, expandWords } from '../dockerfile/expansion';
-import type { IgnoreRules } from '../../../../api';
-import type { ByRelease } from '../../../../api/versions';
-import type { Linter } from '../lint/linter';
-import type { LlbNode, StepResources } from './llb';
-import type { NamedContext, StagePlan, StagesPlan } from './stages';
+import type { CommandLine, Instruction } from '../dockerfile/instructions.ts';
+import { expandWord, expandWords } from '../dockerfile/expansion.ts';
+import type { IgnoreRules } from '../../../../api/index.ts';
+import type { ByRelease } from '../../../../api/versions/index.ts';
+import type { Linter } from '../lint/linter.ts';
+import type { LlbNode, StepResources } from './llb.ts';
+import type { NamedContext, StagePlan, StagesPlan } from './stages.ts';
 
 const DEFAULT_SHELL: readonly string[] = Object.freeze(['/bin/sh', '-c']);
 const HISTORY_COMMENT = 'buildkit.dockerfile.v0';

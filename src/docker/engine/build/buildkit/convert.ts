@@ -2,18 +2,22 @@
  * Conversion of a Dockerfile's stages to a build definition and an image (second half of buildkit
  * `dockerfile2llb/convert.go`). Each instruction changes the stage's state, its image, or both.
  */
-import { parseDockerfile } from '../dockerfile/dockerfile';
-import { rejection } from '../../../../api';
-import { DETAILED_HISTORY, DOCKERFILE_FRONTEND, EXPOSE_HISTORY } from '../../../../api/versions';
-import { BuildFailure, placeFailure } from '../dockerfile/failure';
-import { normalised } from '../dockerfile/platform';
-import { goHealthFields, goQuoteHealth } from '../dockerfile/health-text';
-import { goList, goQuote, goQuoteList, joinPath } from '../../../../lib/go-compat';
-import { parseInstruction, type Instruction } from '../dockerfile/instructions';
-import { parsePortSpecs } from '../dockerfile/ports';
-import { parseSignal } from '../../containers/signal-names';
-import { dispatchCopy } from './convert-copy';
-import { dispatchRun } from './convert-run';
+import { parseDockerfile } from '../dockerfile/dockerfile.ts';
+import { rejection } from '../../../../api/index.ts';
+import {
+  DETAILED_HISTORY,
+  DOCKERFILE_FRONTEND,
+  EXPOSE_HISTORY,
+} from '../../../../api/versions/index.ts';
+import { BuildFailure, placeFailure } from '../dockerfile/failure.ts';
+import { normalised } from '../dockerfile/platform.ts';
+import { goHealthFields, goQuoteHealth } from '../dockerfile/health-text.ts';
+import { goList, goQuote, goQuoteList, joinPath } from '../../../../lib/go-compat/index.ts';
+import { parseInstruction, type Instruction } from '../dockerfile/instructions.ts';
+import { parsePortSpecs } from '../dockerfile/ports.ts';
+import { parseSignal } from '../../containers/signal-names.ts';
+import { dispatchCopy } from './convert-copy.ts';
+import { dispatchRun } from './convert-run.ts';
 import {
   Words,
   addEnvironment,
@@ -21,12 +25,12 @@ import {
   commit,
   stepOf,
   type ConvertOptions,
-} from './convert-state';
-import { StepChecks } from '../lint/step-checks';
-import { copySpec } from './image-spec';
-import { llbNode } from './llb';
-import { shownName } from './shown-name';
-import { addSources, type BuildArg, type StagePlan } from './stages';
+} from './convert-state.ts';
+import { StepChecks } from '../lint/step-checks.ts';
+import { copySpec } from './image-spec.ts';
+import { llbNode } from './llb.ts';
+import { shownName } from './shown-name.ts';
+import { addSources, type BuildArg, type StagePlan } from './stages.ts';
 
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 

@@ -10,11 +10,11 @@ import {
   textOf,
   type ApiSink,
   type ImageReference,
-} from '../../../../api';
-import { NO_BYTES, decodeUtf8, encodeUtf8, toBase64 } from '../../../../lib/base';
-import { push } from '../../registry/routes';
-import type { SessionCaller } from './client-sessions';
-import type { Pseudo, RunningBuild } from './running-build';
+} from '../../../../api/index.ts';
+import { NO_BYTES, decodeUtf8, encodeUtf8, toBase64 } from '../../../../lib/base/index.ts';
+import { push } from '../../registry/routes.ts';
+import type { SessionCaller } from './client-sessions.ts';
+import type { Pseudo, RunningBuild } from './running-build.ts';
 
 export interface PushWaiter {
   pushNext(error?: string): void;

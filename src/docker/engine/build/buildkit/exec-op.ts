@@ -4,9 +4,9 @@
  *
  * Known difference: a locked or private cache mount is shared like any other.
  */
-import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
-import { recordEvidence, rejection, isApiError } from '../../../../api';
-import { RUN_FAILED } from '../../../../api/versions';
+import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base/index.ts';
+import { recordEvidence, rejection, isApiError } from '../../../../api/index.ts';
+import { RUN_FAILED } from '../../../../api/versions/index.ts';
 import {
   describeExec,
   SysError,
@@ -14,26 +14,26 @@ import {
   type MountNamespace,
   type Namespaces,
   type TerminalRegistry,
-} from '../../../../linux/kernel';
-import { startAsRunc } from '../../background';
-import { environmentOf, findCommand } from '../../containers/command';
-import { errnoWords } from '../../errno-words';
-import { defaultHostConfig } from '../../containers/host-config';
-import { privilegesOf } from '../../containers/privileges';
-import { Stdio, type StdioOwner } from '../../containers/stdio';
-import { makeWorkingDir } from '../../containers/working-dir';
-import type { UnionFs } from '../../files/union-fs';
-import { freezeUpper, layerLimitError } from '../../files/upper-tree';
-import { newId } from '../../ids';
-import { BuildFailure } from '../dockerfile/failure';
-import { execUser, type ExecUser } from './exec-user';
-import type { ExecOperation } from './llb';
-import { BUILD_INIT_LAYER, Mounter, type MountedStep } from './mounter';
-import { SecretFetch, type FetchedSecret, type SecretTaker } from './secret-fetch';
-import { Snapshot } from './snapshot';
-import type { StepHost } from './step-host';
-import { EMPTY_RESULT, inheritedNotes, type StepWork, type Vertex } from './vertex';
-import { RunNotes } from '../../placeholders/build-steps';
+} from '../../../../linux/kernel/index.ts';
+import { startAsRunc } from '../../background.ts';
+import { environmentOf, findCommand } from '../../containers/command.ts';
+import { errnoWords } from '../../errno-words.ts';
+import { defaultHostConfig } from '../../containers/host-config.ts';
+import { privilegesOf } from '../../containers/privileges.ts';
+import { Stdio, type StdioOwner } from '../../containers/stdio.ts';
+import { makeWorkingDir } from '../../containers/working-dir.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
+import { freezeUpper, layerLimitError } from '../../files/upper-tree.ts';
+import { newId } from '../../ids.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { execUser, type ExecUser } from './exec-user.ts';
+import type { ExecOperation } from './llb.ts';
+import { BUILD_INIT_LAYER, Mounter, type MountedStep } from './mounter.ts';
+import { SecretFetch, type FetchedSecret, type SecretTaker } from './secret-fetch.ts';
+import { Snapshot } from './snapshot.ts';
+import type { StepHost } from './step-host.ts';
+import { EMPTY_RESULT, inheritedNotes, type StepWork, type Vertex } from './vertex.ts';
+import { RunNotes } from '../../placeholders/build-steps.ts';
 
 /** Startup time for the sandbox, mounts and runc. */
 const START_US = 260 * MILLISECOND_US;

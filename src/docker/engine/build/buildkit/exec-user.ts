@@ -2,10 +2,10 @@
  * User resolution for RUN (moby/buildkit `executor/oci/user.go`), with the error messages for an unknown
  * user.
  */
-import { isApiError } from '../../../../api';
-import { resolveUser, type ContainerUser } from '../../containers/users';
-import { findIn } from '../dockerfile/source';
-import type { UnionFs } from '../../files/union-fs';
+import { isApiError } from '../../../../api/index.ts';
+import { resolveUser, type ContainerUser } from '../../containers/users.ts';
+import { findIn } from '../dockerfile/source.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
 
 export type ExecUser = ContainerUser;
 

@@ -2,7 +2,7 @@
  * Exporters for a build's result (moby `builder/builder-next/exporter`, buildkit `exporter/local` and
  * `exporter/tar`): an image in the local store, or files for the client.
  */
-import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
+import { MILLISECOND_US, type Wakeable } from '../../../../lib/base/index.ts';
 import {
   fullName,
   isReferenceError,
@@ -11,29 +11,29 @@ import {
   labeled,
   notesOf,
   type ImageReference,
-} from '../../../../api';
+} from '../../../../api/index.ts';
 import {
   digestOf,
   type HistoryEntry,
   type Image,
   type Layer,
   type LayersTaker,
-} from '../../../content';
-import { formatTime } from '../../../../lib/go-compat';
-import { INLINE_CACHE_WORDS } from '../../../../api/versions';
-import { BuildFailure } from '../dockerfile/failure';
-import { newId } from '../../ids';
-import { ambiguousName } from '../../images/store';
-import { FilesSender, TarSender } from './client-export';
-import { imageOf, type ImageSpec } from './image-spec';
-import { inlineCache } from './inline-cache';
-import type { Definition, Pseudo, RunningBuild } from './running-build';
-import { nodesOf } from './llb';
-import { listImage, indexImages } from './manifest-list';
-import { sealSnapshots } from './snapshot';
-import { notesIn, type StepResult } from './vertex';
-import { announceNotes } from '../../placeholders/build-steps';
-import { DirectPush, type PushWaiter } from './direct-push';
+} from '../../../content/index.ts';
+import { formatTime } from '../../../../lib/go-compat/index.ts';
+import { INLINE_CACHE_WORDS } from '../../../../api/versions/index.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { newId } from '../../ids.ts';
+import { ambiguousName } from '../../images/store.ts';
+import { FilesSender, TarSender } from './client-export.ts';
+import { imageOf, type ImageSpec } from './image-spec.ts';
+import { inlineCache } from './inline-cache.ts';
+import type { Definition, Pseudo, RunningBuild } from './running-build.ts';
+import { nodesOf } from './llb.ts';
+import { listImage, indexImages } from './manifest-list.ts';
+import { sealSnapshots } from './snapshot.ts';
+import { notesIn, type StepResult } from './vertex.ts';
+import { announceNotes } from '../../placeholders/build-steps.ts';
+import { DirectPush, type PushWaiter } from './direct-push.ts';
 
 const LAYERS_US = 9 * MILLISECOND_US;
 const WRITE_US = 2 * MILLISECOND_US;

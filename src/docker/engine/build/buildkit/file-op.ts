@@ -1,29 +1,29 @@
 /** Execution of COPY, ADD and WORKDIR (moby/buildkit `solver/llbsolver/file`, fsutil `copy`). */
-import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
-import { ignoreRules, isPatternFailure, rejection } from '../../../../api';
-import { SHOWS_BUILD_MOUNT } from '../../../../api/versions';
+import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base/index.ts';
+import { ignoreRules, isPatternFailure, rejection } from '../../../../api/index.ts';
+import { SHOWS_BUILD_MOUNT } from '../../../../api/versions/index.ts';
 import {
   attempt,
   removeTree,
   SysError,
   type FileSystem,
   type Inode,
-} from '../../../../linux/kernel';
-import { archiveIn, readTree } from '../dockerfile/context-tar';
-import { BuildFailure } from '../dockerfile/failure';
-import { joinPath } from '../../../../lib/go-compat';
-import { findIn, readAll, resolveIn } from '../dockerfile/source';
-import type { UnionFs } from '../../files/union-fs';
-import { freezeUpper } from '../../files/upper-tree';
-import { newId } from '../../ids';
-import { BUILD_MOUNT, wildcardMatches, hasWildcards } from './content-digest';
-import { Target, type FileOwner } from './file-target';
-import type { CopyAction, FileAction, MkdirAction, MkfileAction, Operation } from './llb';
-import { hasName, ownerNamed } from './owners';
-import { Snapshot } from './snapshot';
-import type { StepHost } from './step-host';
-import { EMPTY_RESULT, notesIn, type StepWork, type Vertex } from './vertex';
-import { skipStep } from '../../placeholders/build-steps';
+} from '../../../../linux/kernel/index.ts';
+import { archiveIn, readTree } from '../dockerfile/context-tar.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import { findIn, readAll, resolveIn } from '../dockerfile/source.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
+import { freezeUpper } from '../../files/upper-tree.ts';
+import { newId } from '../../ids.ts';
+import { BUILD_MOUNT, wildcardMatches, hasWildcards } from './content-digest.ts';
+import { Target, type FileOwner } from './file-target.ts';
+import type { CopyAction, FileAction, MkdirAction, MkfileAction, Operation } from './llb.ts';
+import { hasName, ownerNamed } from './owners.ts';
+import { Snapshot } from './snapshot.ts';
+import type { StepHost } from './step-host.ts';
+import { EMPTY_RESULT, notesIn, type StepWork, type Vertex } from './vertex.ts';
+import { skipStep } from '../../placeholders/build-steps.ts';
 
 const STEP_US = 24 * MILLISECOND_US;
 const BYTES_PER_US = 180;

@@ -1,11 +1,11 @@
 /** A copy destination: a filesystem, and the owner of anything created in it. */
-import { rejection, type IgnoreRules } from '../../../../api';
-import { descend, down, type Descent } from '../../../../lib/base';
-import type { FileSystem, Inode } from '../../../../linux/kernel';
-import { BuildFailure } from '../dockerfile/failure';
-import { joinPath } from '../../../../lib/go-compat';
-import { readAll, resolveIn } from '../dockerfile/source';
-import type { UnionFs } from '../../files/union-fs';
+import { rejection, type IgnoreRules } from '../../../../api/index.ts';
+import { descend, down, type Descent } from '../../../../lib/base/index.ts';
+import type { FileSystem, Inode } from '../../../../linux/kernel/index.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import { readAll, resolveIn } from '../dockerfile/source.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
 
 export interface FileOwner {
   readonly uid: number;

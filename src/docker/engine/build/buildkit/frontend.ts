@@ -2,7 +2,7 @@
  * The Dockerfile frontend (buildkit `frontend/dockerfile/builder/build.go`): loads the Dockerfile and the
  * ignore patterns, looks up the base images, and passes a definition to the solver.
  */
-import { decodeUtf8 } from '../../../../lib/base';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
 import {
   rejection,
   ignoreRules,
@@ -10,30 +10,30 @@ import {
   readIgnoreFile,
   type IgnoreRules,
   type SourceLocation,
-} from '../../../../api';
-import { COPIES_PARENTS, DOCKERFILE_FRONTEND } from '../../../../api/versions';
-import { archiveIn } from '../dockerfile/context-tar';
-import { parseDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile';
-import { BuildFailure, type LineRange } from '../dockerfile/failure';
-import { joinPath } from '../../../../lib/go-compat';
-import { parseStages, type Stages } from '../dockerfile/instructions';
-import type { Linter } from '../lint/linter';
-import { findIn, readAll } from '../dockerfile/source';
-import { Advice } from './advice';
-import { BaseLookup, type BaseWaiter } from './base-lookup';
-import { convert } from './convert';
-import { CacheImport, type ImportWaiter } from './cache-import';
+} from '../../../../api/index.ts';
+import { COPIES_PARENTS, DOCKERFILE_FRONTEND } from '../../../../api/versions/index.ts';
+import { archiveIn } from '../dockerfile/context-tar.ts';
+import { parseDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile.ts';
+import { BuildFailure, type LineRange } from '../dockerfile/failure.ts';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import { parseStages, type Stages } from '../dockerfile/instructions.ts';
+import type { Linter } from '../lint/linter.ts';
+import { findIn, readAll } from '../dockerfile/source.ts';
+import { Advice } from './advice.ts';
+import { BaseLookup, type BaseWaiter } from './base-lookup.ts';
+import { convert } from './convert.ts';
+import { CacheImport, type ImportWaiter } from './cache-import.ts';
 import {
   detectSyntax,
   fetchFrontend,
   knownFrontend,
   type FrontendWaiter,
   type SyntaxFrontend,
-} from './syntax';
-import type { EngineCore } from '../../core';
-import type { FoundImage } from './image-source';
-import { specOf } from './image-spec';
-import { llbNode, nodesOf, type LlbNode } from './llb';
+} from './syntax.ts';
+import type { EngineCore } from '../../core.ts';
+import type { FoundImage } from './image-source.ts';
+import { specOf } from './image-spec.ts';
+import { llbNode, nodesOf, type LlbNode } from './llb.ts';
 import {
   describeRequests,
   lintResult,
@@ -41,12 +41,12 @@ import {
   outlineTarget,
   type Answer,
   type RequestName,
-} from './requests';
-import { planStages, type StagesPlan } from './stages';
-import { CLIENT_SESSION, stepResources } from './request';
-import type { Definition, RunningBuild } from './running-build';
-import type { Vertex } from './vertex';
-import { normalised } from '../dockerfile/platform';
+} from './requests.ts';
+import { planStages, type StagesPlan } from './stages.ts';
+import { CLIENT_SESSION, stepResources } from './request.ts';
+import type { Definition, RunningBuild } from './running-build.ts';
+import type { Vertex } from './vertex.ts';
+import { normalised } from '../dockerfile/platform.ts';
 
 export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private dockerfileVertex: Vertex | undefined;

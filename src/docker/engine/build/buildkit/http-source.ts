@@ -2,16 +2,16 @@
  * Sources other than the client's files: request body uploads and URLs (moby/buildkit `source/http`). The
  * simulation has no git repositories, and reports that with real BuildKit's error.
  */
-import { MILLISECOND_US, encodeUtf8, NO_BYTES, type Wakeable } from '../../../../lib/base';
-import { refuseGitFetch, type ApiError } from '../../../../api';
-import { digestOf, LayerBuilder } from '../../../content';
-import { newId } from '../../ids';
-import { Download, type DownloadEnd } from '../../registry/download';
-import type { HttpAnswer } from '../../registry/http-exchange';
-import type { Operation } from './llb';
-import type { StepHost } from './step-host';
-import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex';
-import { skipDownload } from '../../placeholders/build-steps';
+import { MILLISECOND_US, encodeUtf8, NO_BYTES, type Wakeable } from '../../../../lib/base/index.ts';
+import { refuseGitFetch, type ApiError } from '../../../../api/index.ts';
+import { digestOf, LayerBuilder } from '../../../content/index.ts';
+import { newId } from '../../ids.ts';
+import { Download, type DownloadEnd } from '../../registry/download.ts';
+import type { HttpAnswer } from '../../registry/http-exchange.ts';
+import type { Operation } from './llb.ts';
+import type { StepHost } from './step-host.ts';
+import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex.ts';
+import { skipDownload } from '../../placeholders/build-steps.ts';
 
 const REFUSED_US = 3 * MILLISECOND_US;
 const READ_US = 6 * MILLISECOND_US;

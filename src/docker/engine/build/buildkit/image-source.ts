@@ -2,7 +2,7 @@
  * Base images (moby `builder/builder-next/adapters/containerimage`). A local image is used as is. Others are
  * pulled from the registry and kept in BuildKit's store, not in the image store.
  */
-import { MILLISECOND_US, SECOND_US, type Wakeable } from '../../../../lib/base';
+import { MILLISECOND_US, SECOND_US, type Wakeable } from '../../../../lib/base/index.ts';
 import {
   isApiError,
   isReferenceError,
@@ -10,18 +10,18 @@ import {
   withDefaultTag,
   notesOf,
   withoutDigest,
-} from '../../../../api';
-import type { EngineCore } from '../../core';
-import type { Image, Layer, Manifest } from '../../../content';
-import { noSpaceError } from '../../images/disk-space';
-import { chainsOf } from '../../images/store';
-import { BuildFailure } from '../dockerfile/failure';
-import { chainOf } from './build-cache';
-import type { Operation } from './llb';
-import { snapshotOf } from './snapshot';
-import type { StepHost } from './step-host';
-import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex';
-import { remoteWords } from '../../images/remote-words';
+} from '../../../../api/index.ts';
+import type { EngineCore } from '../../core.ts';
+import type { Image, Layer, Manifest } from '../../../content/index.ts';
+import { noSpaceError } from '../../images/disk-space.ts';
+import { chainsOf } from '../../images/store.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { chainOf } from './build-cache.ts';
+import type { Operation } from './llb.ts';
+import { snapshotOf } from './snapshot.ts';
+import type { StepHost } from './step-host.ts';
+import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex.ts';
+import { remoteWords } from '../../images/remote-words.ts';
 
 const REMOTE_US = 640 * MILLISECOND_US;
 const BYTES_PER_SECOND = 12_500_000;

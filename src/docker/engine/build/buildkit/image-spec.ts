@@ -2,8 +2,8 @@
  * The image under construction while BuildKit reads a Dockerfile (buildkit `dockerfile2llb/image.go`), and
  * its config JSON, which has fewer fields than the classic builder's.
  */
-import { deepFreeze } from '../../../../lib/base';
-import { goJson } from '../../../../lib/go-compat';
+import { deepFreeze } from '../../../../lib/base/index.ts';
+import { goJson } from '../../../../lib/go-compat/index.ts';
 import {
   configInOrder,
   digestOf,
@@ -12,7 +12,7 @@ import {
   type HistoryEntry,
   type Image,
   type Layer,
-} from '../../../content';
+} from '../../../content/index.ts';
 
 export interface ImageSpec {
   config: ContainerConfig;

@@ -1,4 +1,4 @@
-export { BuildKit } from './buildkit';
-export { SESSION_ROUTES } from './routes';
-export { cacheUsage } from './prune';
-export type { CacheUsage } from './prune-filters';
+export { BuildKit } from './buildkit.ts';
+export { SESSION_ROUTES } from './routes.ts';
+export { cacheUsage } from './prune.ts';
+export type { CacheUsage } from './prune-filters.ts';

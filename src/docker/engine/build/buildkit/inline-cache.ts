@@ -4,14 +4,14 @@
  *
  * The keys are specific to the simulator, so real BuildKit cannot use them.
  */
-import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../../../lib/base';
-import type { Image } from '../../../content';
-import { newId } from '../../ids';
-import type { Definition, RunningBuild } from './running-build';
-import { nodesOf } from './llb';
-import { snapshotOf } from './snapshot';
-import type { Solver } from './solver';
-import type { StepResult } from './vertex';
+import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../../../lib/base/index.ts';
+import type { Image } from '../../../content/index.ts';
+import { newId } from '../../ids.ts';
+import type { Definition, RunningBuild } from './running-build.ts';
+import { nodesOf } from './llb.ts';
+import { snapshotOf } from './snapshot.ts';
+import type { Solver } from './solver.ts';
+import type { StepResult } from './vertex.ts';
 
 interface CacheEntry {
   readonly digest: string;

@@ -2,8 +2,8 @@
  * One BuildKit build, from request to final response (moby `builder/builder-next/builder.go`, buildkit
  * `solver/llbsolver/solver.go`): the frontend's definition, the solver's work, and the exporter.
  */
-import { recordEvidence, type SourceLocation, type VertexWarning } from '../../../../api';
-import { REPORTS_CACHED_LATE } from '../../../../api/versions';
+import { recordEvidence, type SourceLocation, type VertexWarning } from '../../../../api/index.ts';
+import { REPORTS_CACHED_LATE } from '../../../../api/versions/index.ts';
 import {
   toBase64Trace,
   type ApiCall,
@@ -11,21 +11,21 @@ import {
   type BuildStatus,
   type BuildVertex,
   type VertexStatus,
-} from './wire';
-import type { BuildFailure } from '../dockerfile/failure';
-import type { BuildOptions } from '../dockerfile/options';
-import type { EngineCore } from '../../core';
-import { Exporter } from './exporter';
-import { Frontend } from './frontend';
-import { newId } from '../../ids';
-import { isLinked, nodesOf } from './llb';
-import type { BuildKitOptions } from './request';
-import type { Answer } from './requests';
-import type { Definition, Pseudo, RunningBuild } from './running-build';
-import type { BuildSession } from './client-sessions';
-import type { Solver } from './solver';
-import { EMPTY_RESULT, type Vertex } from './vertex';
-import { BuildXray } from './xray';
+} from './wire.ts';
+import type { BuildFailure } from '../dockerfile/failure.ts';
+import type { BuildOptions } from '../dockerfile/options.ts';
+import type { EngineCore } from '../../core.ts';
+import { Exporter } from './exporter.ts';
+import { Frontend } from './frontend.ts';
+import { newId } from '../../ids.ts';
+import { isLinked, nodesOf } from './llb.ts';
+import type { BuildKitOptions } from './request.ts';
+import type { Answer } from './requests.ts';
+import type { Definition, Pseudo, RunningBuild } from './running-build.ts';
+import type { BuildSession } from './client-sessions.ts';
+import type { Solver } from './solver.ts';
+import { EMPTY_RESULT, type Vertex } from './vertex.ts';
+import { BuildXray } from './xray.ts';
 
 export class BuildJob implements RunningBuild, ApiReceiver {
   readonly session: BuildSession | undefined;

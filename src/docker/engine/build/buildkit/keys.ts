@@ -1,8 +1,8 @@
 /** The parts of an operation that make up its cache key (moby/buildkit `llbsolver/ops`: `CacheMap`). */
-import { joinPath } from '../../../../lib/go-compat';
-import { digestOf } from '../../../content';
-import type { Selector } from './content-digest';
-import type { LlbNode } from './llb';
+import { joinPath } from '../../../../lib/go-compat/index.ts';
+import { digestOf } from '../../../content/index.ts';
+import type { Selector } from './content-digest.ts';
+import type { LlbNode } from './llb.ts';
 
 /**
  * Computes an operation's cache key. The key includes only the base name of a copy's source and only the

@@ -2,10 +2,10 @@
  * A build whose client session has not arrived yet. The client opens both connections at once, and either may
  * come first (buildkit `session/manager.go`: `Get`).
  */
-import type { ApiCall } from '../../../../api';
-import { SECOND_US, type Runtime, type Wakeable } from '../../../../lib/base';
-import type { BuildOptions } from '../dockerfile/options';
-import type { SessionWaiter, Sessions } from './client-sessions';
+import type { ApiCall } from '../../../../api/index.ts';
+import { SECOND_US, type Runtime, type Wakeable } from '../../../../lib/base/index.ts';
+import type { BuildOptions } from '../dockerfile/options.ts';
+import type { SessionWaiter, Sessions } from './client-sessions.ts';
 
 const PATIENCE_US = 5 * SECOND_US;
 

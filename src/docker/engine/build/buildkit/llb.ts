@@ -2,10 +2,10 @@
  * LLB, BuildKit's low-level build definition (moby/buildkit `solver/pb/ops.proto`): a graph of operations and
  * their inputs. A node's digest covers all its inputs recursively, so identical subgraphs become one step.
  */
-import type { HostConfig } from '../../containers/host-config';
-import { descend, down, type Descent } from '../../../../lib/base';
-import { digestOf } from '../../../content';
-import type { LineRange } from '../dockerfile/failure';
+import type { HostConfig } from '../../containers/host-config.ts';
+import { descend, down, type Descent } from '../../../../lib/base/index.ts';
+import { digestOf } from '../../../content/index.ts';
+import type { LineRange } from '../dockerfile/failure.ts';
 
 export interface CopyAction {
   readonly kind: 'copy';

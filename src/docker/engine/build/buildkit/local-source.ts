@@ -1,12 +1,18 @@
 /** Local source: the client's files. Changes since the last build are transferred over the session. */
-import { DIFF_COPY, readPacket, writePacket, type GrpcStatus, type Header } from '../../../../api';
-import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
-import { newId } from '../../ids';
-import type { Operation } from './llb';
-import type { BuildSession, SessionCaller } from './client-sessions';
-import type { StepHost } from './step-host';
-import { Receiving } from './synced-files';
-import type { StepWork, Vertex } from './vertex';
+import {
+  DIFF_COPY,
+  readPacket,
+  writePacket,
+  type GrpcStatus,
+  type Header,
+} from '../../../../api/index.ts';
+import { MILLISECOND_US, type Wakeable } from '../../../../lib/base/index.ts';
+import { newId } from '../../ids.ts';
+import type { Operation } from './llb.ts';
+import type { BuildSession, SessionCaller } from './client-sessions.ts';
+import type { StepHost } from './step-host.ts';
+import { Receiving } from './synced-files.ts';
+import type { StepWork, Vertex } from './vertex.ts';
 
 /** Fixed part of a file transfer's duration: the round trips over the BuildKit session with the client. */
 const BEGIN_US = 8 * MILLISECOND_US;

@@ -3,9 +3,9 @@
  * attestation, which is unique to the build.
  * The image ID is the digest of the list, so no two builds give the same image ID.
  */
-import { configIdOf, digestOf, type Image, type ImageIndex } from '../../../content';
-import { encodeUtf8 } from '../../../../lib/base';
-import { manifestText } from '../../../hub';
+import { configIdOf, digestOf, type Image, type ImageIndex } from '../../../content/index.ts';
+import { encodeUtf8 } from '../../../../lib/base/index.ts';
+import { manifestText } from '../../../hub/index.ts';
 import {
   ATTESTS,
   EMPTY_CONFIG,
@@ -15,8 +15,8 @@ import {
   describe,
   manifestOf,
   withOciManifest,
-} from '../../containerd/content';
-import { platformDescriptor } from '../../images/descriptors';
+} from '../../containerd/content.ts';
+import { platformDescriptor } from '../../images/descriptors.ts';
 
 const OCI = 'application/vnd.oci.image';
 

@@ -1,5 +1,5 @@
 /** The mount namespace of a RUN: runc's default mounts, then those the instruction requests. */
-import { SECOND_US, encodeUtf8 } from '../../../../lib/base';
+import { SECOND_US, encodeUtf8 } from '../../../../lib/base/index.ts';
 import type {
   Cgroup,
   FileSystem,
@@ -7,19 +7,19 @@ import type {
   MountNamespace,
   PidNamespace,
   TerminalRegistry,
-} from '../../../../linux/kernel';
-import { BuildFailure } from '../dockerfile/failure';
-import { findIn } from '../dockerfile/source';
-import { defaultHostConfig } from '../../containers/host-config';
-import { mountKernelFiles } from '../../containers/kernel-mounts';
-import { makeMountPoint } from '../../containers/rootfs';
-import { LayerBuilder, type LayerNode } from '../../../content';
-import { UnionFs } from '../../files/union-fs';
-import { newId } from '../../ids';
-import type { ExecMount, ExecOperation } from './llb';
-import type { FetchedSecret } from './secret-fetch';
-import type { StepHost } from './step-host';
-import { EMPTY_RESULT, type Vertex } from './vertex';
+} from '../../../../linux/kernel/index.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { findIn } from '../dockerfile/source.ts';
+import { defaultHostConfig } from '../../containers/host-config.ts';
+import { mountKernelFiles } from '../../containers/kernel-mounts.ts';
+import { makeMountPoint } from '../../containers/rootfs.ts';
+import { LayerBuilder, type LayerNode } from '../../../content/index.ts';
+import { UnionFs } from '../../files/union-fs.ts';
+import { newId } from '../../ids.ts';
+import type { ExecMount, ExecOperation } from './llb.ts';
+import type { FetchedSecret } from './secret-fetch.ts';
+import type { StepHost } from './step-host.ts';
+import { EMPTY_RESULT, type Vertex } from './vertex.ts';
 
 /** The RUN step that the mounts belong to. */
 export interface MountedStep {

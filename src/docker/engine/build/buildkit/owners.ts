@@ -1,7 +1,7 @@
 /** `--chown` as BuildKit resolves it: an unknown name silently becomes root (`file/user_linux.go`). */
-import { readContainerFile } from '../../containers/users';
-import type { UnionFs } from '../../files/union-fs';
-import type { FileOwner } from './file-target';
+import { readContainerFile } from '../../containers/users.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
+import type { FileOwner } from './file-target.ts';
 
 /** Whether the owner must be looked up in the image. BuildKit knows `root` itself (`llb.WithUser`). */
 export const hasName = (text: string): boolean =>

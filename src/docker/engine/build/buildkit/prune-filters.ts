@@ -6,8 +6,8 @@ import {
   unknownFilter,
   type ApiError,
   type Filters,
-} from '../../../../api';
-import { parseDuration } from '../../../../lib/go-compat';
+} from '../../../../api/index.ts';
+import { parseDuration } from '../../../../lib/go-compat/index.ts';
 
 const FIELDS = ['id', 'parent', 'type', 'description', 'inuse', 'shared', 'private'];
 /** Filters on how long a record has been unused. `unused-for` is the old name for `until`. */

@@ -1,10 +1,21 @@
 /** `docker builder prune` and the cache's part of `docker system df` (moby/buildkit `cache/manager.go`). */
-import { isApiError, isFilters, queryFilters, queryBool, type ApiCall } from '../../../../api';
-import type { EngineCore } from '../../core';
-import { formatTime } from '../../../../lib/go-compat';
-import { chainsOf } from '../../images/store';
-import { chainOf, type CacheRecord } from './build-cache';
-import { readPruneRule, type CacheUsage, type PruneRule, type SpaceLimits } from './prune-filters';
+import {
+  isApiError,
+  isFilters,
+  queryFilters,
+  queryBool,
+  type ApiCall,
+} from '../../../../api/index.ts';
+import type { EngineCore } from '../../core.ts';
+import { formatTime } from '../../../../lib/go-compat/index.ts';
+import { chainsOf } from '../../images/store.ts';
+import { chainOf, type CacheRecord } from './build-cache.ts';
+import {
+  readPruneRule,
+  type CacheUsage,
+  type PruneRule,
+  type SpaceLimits,
+} from './prune-filters.ts';
 
 function isShared(core: EngineCore, record: CacheRecord): boolean {
   if (record.kind !== 'regular') return false;

@@ -1,8 +1,8 @@
 /** The parameters that `POST /build?version=2` adds to the classic builder's request. */
-import type { StepResources } from './llb';
-import type { ApiCall, ApiError } from '../../../../api';
-import type { Shape } from '../../../../lib/go-compat';
-import { queryJson, type BuildOptions } from '../dockerfile/options';
+import type { StepResources } from './llb.ts';
+import type { ApiCall, ApiError } from '../../../../api/index.ts';
+import type { Shape } from '../../../../lib/go-compat/index.ts';
+import { queryJson, type BuildOptions } from '../dockerfile/options.ts';
 
 export interface BuildKitOptions {
   readonly session: string;

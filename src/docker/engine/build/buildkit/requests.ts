@@ -2,12 +2,12 @@
  * Frontend subrequests, which query a Dockerfile instead of building it (buildkit `frontend/subrequests`):
  * `docker build --check` and `--call`. The results are JSON, plus text generated from it.
  */
-import { encodeUtf8, toBase64 } from '../../../../lib/base';
-import { tabulate } from '../../../../lib/go-compat';
-import type { LineRange } from '../dockerfile/failure';
-import type { Argument, Stages } from '../dockerfile/instructions';
-import type { Warning } from '../lint/linter';
-import type { StagePlan } from './stages';
+import { encodeUtf8, toBase64 } from '../../../../lib/base/index.ts';
+import { tabulate } from '../../../../lib/go-compat/index.ts';
+import type { LineRange } from '../dockerfile/failure.ts';
+import type { Argument, Stages } from '../dockerfile/instructions.ts';
+import type { Warning } from '../lint/linter.ts';
+import type { StagePlan } from './stages.ts';
 
 /**
  * Descriptions of BuildKit's subrequests (queries about a Dockerfile that don't build it), keyed by the name

@@ -1,15 +1,15 @@
 /** The interface of a running build as seen by its frontend and exporters. `job.ts` implements it. */
-import type { VertexWarning } from '../../../../api';
-import type { EngineCore } from '../../core';
-import type { BuildFailure } from '../dockerfile/failure';
-import type { BuildOptions } from '../dockerfile/options';
-import type { ImageSpec } from './image-spec';
-import type { LlbNode } from './llb';
-import type { BuildKitOptions } from './request';
-import type { Answer } from './requests';
-import type { Solver } from './solver';
-import type { StagesPlan } from './stages';
-import type { BuildWatcher } from './vertex';
+import type { VertexWarning } from '../../../../api/index.ts';
+import type { EngineCore } from '../../core.ts';
+import type { BuildFailure } from '../dockerfile/failure.ts';
+import type { BuildOptions } from '../dockerfile/options.ts';
+import type { ImageSpec } from './image-spec.ts';
+import type { LlbNode } from './llb.ts';
+import type { BuildKitOptions } from './request.ts';
+import type { Answer } from './requests.ts';
+import type { Solver } from './solver.ts';
+import type { StagesPlan } from './stages.ts';
+import type { BuildWatcher } from './vertex.ts';
 
 /** The frontend's output for a Dockerfile. */
 export interface Definition {

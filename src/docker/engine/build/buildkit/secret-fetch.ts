@@ -7,11 +7,11 @@ import {
   ProtoWriter,
   readProto,
   type GrpcStatus,
-} from '../../../../api';
-import { NO_BYTES } from '../../../../lib/base';
-import type { ExecMount, ExecOperation } from './llb';
-import type { BuildSession, SessionCaller } from './client-sessions';
-import type { Vertex } from './vertex';
+} from '../../../../api/index.ts';
+import { NO_BYTES } from '../../../../lib/base/index.ts';
+import type { ExecMount, ExecOperation } from './llb.ts';
+import type { BuildSession, SessionCaller } from './client-sessions.ts';
+import type { Vertex } from './vertex.ts';
 
 export interface FetchedSecret {
   readonly mount: ExecMount;

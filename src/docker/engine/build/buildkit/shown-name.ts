@@ -1,6 +1,6 @@
 /** Display names of build steps (buildkit `prefixCommand`, `uppercaseCmd`, `processCmdEnv`). */
-import { showWord } from '../dockerfile/expansion';
-import type { StagePlan } from './stages';
+import { showWord } from '../dockerfile/expansion.ts';
+import type { StagePlan } from './stages.ts';
 
 export interface NameWords {
   readonly env: readonly string[];

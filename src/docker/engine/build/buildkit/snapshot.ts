@@ -3,14 +3,14 @@
  * snapshot gets an archive and a digest only when it becomes a layer of an image, so the snapshots of an
  * intermediate stage may never get them.
  */
-import type { Kernel } from '../../../../linux/kernel';
+import type { Kernel } from '../../../../linux/kernel/index.ts';
 import {
   type Layer,
   sealSoon,
   type LayersTaker,
   type LayerNode,
   treeBytes,
-} from '../../../content';
+} from '../../../content/index.ts';
 
 export class Snapshot {
   /** The "not simulated" notes of the step and of all steps that it depends on. */

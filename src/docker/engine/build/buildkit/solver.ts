@@ -3,25 +3,25 @@
  * `solver/scheduler.go`, `jobs.go`, `edge.go`). It computes keys, checks the cache, then runs what is left.
  * Identical steps of several builds run once.
  */
-import { type FatalReason, notesOf, rejection } from '../../../../api';
-import type { EngineCore } from '../../core';
-import { BuildFailure } from '../dockerfile/failure';
-import { digestOf, layerCountError, type Image, type LayerNode } from '../../../content';
-import { NOT_IN_SOURCE, RECORDS_BASES, SHOWS_BUILD_MOUNT } from '../../../../api/versions';
-import { UnionFs } from '../../files/union-fs';
-import { newId } from '../../ids';
-import { BuildCache, chainOf, type CachedResult } from './build-cache';
-import { contentDigest } from './content-digest';
-import { ExecWork } from './exec-op';
-import { FileWork } from './file-op';
-import { ImageWork } from './image-source';
-import { isLinked, nodesOf, type LlbNode } from './llb';
-import { HttpWork } from './http-source';
-import { LocalWork } from './local-source';
-import { operationKey, slowInputs } from './keys';
-import type { Sessions } from './client-sessions';
-import { Snapshot, snapshotOf } from './snapshot';
-import type { StepHost } from './step-host';
+import { type FatalReason, notesOf, rejection } from '../../../../api/index.ts';
+import type { EngineCore } from '../../core.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { digestOf, layerCountError, type Image, type LayerNode } from '../../../content/index.ts';
+import { NOT_IN_SOURCE, RECORDS_BASES, SHOWS_BUILD_MOUNT } from '../../../../api/versions/index.ts';
+import { UnionFs } from '../../files/union-fs.ts';
+import { newId } from '../../ids.ts';
+import { BuildCache, chainOf, type CachedResult } from './build-cache.ts';
+import { contentDigest } from './content-digest.ts';
+import { ExecWork } from './exec-op.ts';
+import { FileWork } from './file-op.ts';
+import { ImageWork } from './image-source.ts';
+import { isLinked, nodesOf, type LlbNode } from './llb.ts';
+import { HttpWork } from './http-source.ts';
+import { LocalWork } from './local-source.ts';
+import { operationKey, slowInputs } from './keys.ts';
+import type { Sessions } from './client-sessions.ts';
+import { Snapshot, snapshotOf } from './snapshot.ts';
+import type { StepHost } from './step-host.ts';
 import {
   EMPTY_RESULT,
   Vertex,
@@ -30,8 +30,8 @@ import {
   notesIn,
   type BuildWatcher,
   type StepResult,
-} from './vertex';
-import { skipStep } from '../../placeholders/build-steps';
+} from './vertex.ts';
+import { skipStep } from '../../placeholders/build-steps.ts';
 
 export class Solver implements StepHost {
   private readonly active = new Map<string, Vertex>();

@@ -9,13 +9,13 @@ import {
   parseReference,
   rejection,
   withDefaultTag,
-} from '../../../../api';
-import { BuildFailure, placeFailure, type LineRange } from '../dockerfile/failure';
-import type { Instruction, Stage, Stages } from '../dockerfile/instructions';
-import { expandWord } from '../dockerfile/expansion';
-import { normalised, refusePlatform } from '../dockerfile/platform';
-import { emptySpec, type ImageSpec } from './image-spec';
-import type { LlbNode } from './llb';
+} from '../../../../api/index.ts';
+import { BuildFailure, placeFailure, type LineRange } from '../dockerfile/failure.ts';
+import type { Instruction, Stage, Stages } from '../dockerfile/instructions.ts';
+import { expandWord } from '../dockerfile/expansion.ts';
+import { normalised, refusePlatform } from '../dockerfile/platform.ts';
+import { emptySpec, type ImageSpec } from './image-spec.ts';
+import type { LlbNode } from './llb.ts';
 
 /** A build argument's name and value. The value is undefined if the argument is unset. */
 export type BuildArg = readonly [name: string, value: string | undefined];

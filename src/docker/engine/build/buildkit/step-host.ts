@@ -1,12 +1,12 @@
 /** The solver's interface for the code that executes one step (RUN, COPY, a pull). */
-import type { FatalReason } from '../../../../api';
-import type { LayerNode } from '../../../content';
-import type { EngineCore } from '../../core';
-import type { UnionFs } from '../../files/union-fs';
-import type { BuildCache } from './build-cache';
-import type { Sessions } from './client-sessions';
-import type { Snapshot } from './snapshot';
-import type { StepResult, Vertex } from './vertex';
+import type { FatalReason } from '../../../../api/index.ts';
+import type { LayerNode } from '../../../content/index.ts';
+import type { EngineCore } from '../../core.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
+import type { BuildCache } from './build-cache.ts';
+import type { Sessions } from './client-sessions.ts';
+import type { Snapshot } from './snapshot.ts';
+import type { StepResult, Vertex } from './vertex.ts';
 
 export interface StepHost {
   readonly core: EngineCore;

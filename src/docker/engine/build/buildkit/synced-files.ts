@@ -11,10 +11,10 @@ import {
   hasBit,
   unixPermissions,
   type SyncStat,
-} from '../../../../api';
-import { concatBytes, descend, down, type Descent } from '../../../../lib/base';
-import { deviceNumber, type FileType } from '../../../../linux/kernel';
-import type { LayerNode } from '../../../content';
+} from '../../../../api/index.ts';
+import { concatBytes, descend, down, type Descent } from '../../../../lib/base/index.ts';
+import { deviceNumber, type FileType } from '../../../../linux/kernel/index.ts';
+import type { LayerNode } from '../../../content/index.ts';
 
 export interface SyncedFile {
   readonly stat: SyncStat;

@@ -4,13 +4,18 @@
  *
  * Known difference: only Docker's own frontends are known, and they run inside the simulator.
  */
-import { MILLISECOND_US, decodeUtf8, type Wakeable } from '../../../../lib/base';
-import { fullName, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
-import { BuildFailure } from '../dockerfile/failure';
-import { findImage, type FoundImage } from './image-source';
-import type { Pseudo, RunningBuild } from './running-build';
-import { llbNode } from './llb';
-import type { Vertex } from './vertex';
+import { MILLISECOND_US, decodeUtf8, type Wakeable } from '../../../../lib/base/index.ts';
+import {
+  fullName,
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+} from '../../../../api/index.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { findImage, type FoundImage } from './image-source.ts';
+import type { Pseudo, RunningBuild } from './running-build.ts';
+import { llbNode } from './llb.ts';
+import type { Vertex } from './vertex.ts';
 
 export interface SyntaxFrontend {
   readonly heredocs: boolean;

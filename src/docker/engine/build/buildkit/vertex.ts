@@ -1,10 +1,10 @@
 /** A running build step, shared by all builds that contain it (moby/buildkit `solver/edge.go`). */
-import type { Image, LayerNode } from '../../../content';
-import type { HashedFile } from '../dockerfile/cache-cause';
-import type { BuildFailure } from '../dockerfile/failure';
-import type { LlbNode } from './llb';
-import type { BuildSession } from './client-sessions';
-import type { Snapshot } from './snapshot';
+import type { Image, LayerNode } from '../../../content/index.ts';
+import type { HashedFile } from '../dockerfile/cache-cause.ts';
+import type { BuildFailure } from '../dockerfile/failure.ts';
+import type { LlbNode } from './llb.ts';
+import type { BuildSession } from './client-sessions.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** A step's result: a stack of layers, or a standalone tree (contexts, downloads). */
 export interface StepResult {

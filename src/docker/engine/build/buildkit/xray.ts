@@ -1,11 +1,11 @@
 /** BuildKit build reports for the Layers view: the graph, its steps, and the reasons for cache misses. */
-import type { BuildEdge, BuildStage, BuildStepPlan } from '../../../../api';
-import { CacheStory } from '../dockerfile/cache-story';
-import type { Instruction } from '../dockerfile/instructions';
-import type { Definition, RunningBuild } from './running-build';
-import type { StagePlan } from './stages';
-import type { Vertex } from './vertex';
-import { nodesOf } from './llb';
+import type { BuildEdge, BuildStage, BuildStepPlan } from '../../../../api/index.ts';
+import { CacheStory } from '../dockerfile/cache-story.ts';
+import type { Instruction } from '../dockerfile/instructions.ts';
+import type { Definition, RunningBuild } from './running-build.ts';
+import type { StagePlan } from './stages.ts';
+import type { Vertex } from './vertex.ts';
+import { nodesOf } from './llb.ts';
 
 export class BuildXray {
   private story: CacheStory | undefined;

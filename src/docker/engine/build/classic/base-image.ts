@@ -5,10 +5,10 @@ import {
   parseReference,
   withDefaultTag,
   type ImageReference,
-} from '../../../../api';
-import type { Image } from '../../../content';
-import type { EngineCore } from '../../core';
-import { BuildFailure } from '../dockerfile/failure';
+} from '../../../../api/index.ts';
+import type { Image } from '../../../content/index.ts';
+import type { EngineCore } from '../../core.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
 
 export type BaseImage = { readonly image: Image } | { readonly reference: ImageReference };
 

@@ -3,7 +3,7 @@
  * `evaluator.go`). It holds only plain data and references into the engine, so that a node can be cloned in
  * the middle of a RUN.
  */
-import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
+import { MILLISECOND_US, type Wakeable } from '../../../../lib/base/index.ts';
 import {
   recordEvidence,
   rejection,
@@ -16,23 +16,23 @@ import {
   type ApiError,
   type ApiReceiver,
   type ImageReference,
-} from '../../../../api';
-import type { Container, ExitWaiter } from '../../containers/container';
-import type { Lifecycle } from '../../containers/lifecycle';
-import { sealSoon, type Image, type Layer, type LayersTaker } from '../../../content';
-import type { Completion, EngineCore } from '../../core';
-import type { UnionFs } from '../../files/union-fs';
-import { shortId } from '../../ids';
-import type { PullWatcher } from '../../images/pulling';
-import { Download, type DownloadEnd } from '../../registry/download';
-import type { HttpAnswer } from '../../registry/http-exchange';
-import { BuildArgs } from '../dockerfile/build-args';
-import { CacheProbe } from './cache';
-import { ClassicStory } from './classic-story';
-import { parseDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile';
-import { ambiguousName } from '../../images/store';
-import { BuildFailure, wrapFailure } from '../dockerfile/failure';
-import { findBase, type BaseImage } from './base-image';
+} from '../../../../api/index.ts';
+import type { Container, ExitWaiter } from '../../containers/container.ts';
+import type { Lifecycle } from '../../containers/lifecycle.ts';
+import { sealSoon, type Image, type Layer, type LayersTaker } from '../../../content/index.ts';
+import type { Completion, EngineCore } from '../../core.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
+import { shortId } from '../../ids.ts';
+import type { PullWatcher } from '../../images/pulling.ts';
+import { Download, type DownloadEnd } from '../../registry/download.ts';
+import type { HttpAnswer } from '../../registry/http-exchange.ts';
+import { BuildArgs } from '../dockerfile/build-args.ts';
+import { CacheProbe } from './cache.ts';
+import { ClassicStory } from './classic-story.ts';
+import { parseDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile.ts';
+import { ambiguousName } from '../../images/store.ts';
+import { BuildFailure, wrapFailure } from '../dockerfile/failure.ts';
+import { findBase, type BaseImage } from './base-image.ts';
 import {
   type Instruction,
   type Stage,
@@ -40,14 +40,14 @@ import {
   labelInstruction,
   parseInstruction,
   parseStages,
-} from '../dockerfile/instructions';
-import type { BuildOptions } from '../dockerfile/options';
-import type { BuildOutput } from './output';
-import { platformMismatch, refusePlatform } from '../dockerfile/platform';
-import { FinishedStages, imageById, StageState } from '../dockerfile/state';
-import { StepRunner, type StepBuild, type StepNeed, type StepResult } from './steps';
-import { expandWord } from '../dockerfile/expansion';
-import { announceNotes } from '../../placeholders/build-steps';
+} from '../dockerfile/instructions.ts';
+import type { BuildOptions } from '../dockerfile/options.ts';
+import type { BuildOutput } from './output.ts';
+import { platformMismatch, refusePlatform } from '../dockerfile/platform.ts';
+import { FinishedStages, imageById, StageState } from '../dockerfile/state.ts';
+import { StepRunner, type StepBuild, type StepNeed, type StepResult } from './steps.ts';
+import { expandWord } from '../dockerfile/expansion.ts';
+import { announceNotes } from '../../placeholders/build-steps.ts';
 
 /**
  * Simulated delay between two build steps. It covers writing the layer and its records, and dockerd's

@@ -2,10 +2,10 @@
  * The classic builder's cache (moby `image/cache`, `runconfig.Compare`). A hit is an image with the same
  * parent and the same container config. The cache consists solely of the local images.
  */
-import { isApiError } from '../../../../api';
-import { emptyConfig, type ContainerConfig, type Image } from '../../../content';
-import type { ImageStore } from '../../images/store';
-import { childImage } from './child-image';
+import { isApiError } from '../../../../api/index.ts';
+import { emptyConfig, type ContainerConfig, type Image } from '../../../content/index.ts';
+import type { ImageStore } from '../../images/store.ts';
+import { childImage } from './child-image.ts';
 
 export class CacheProbe {
   /** Set after a cache miss; all later steps miss too. */

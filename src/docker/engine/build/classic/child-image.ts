@@ -8,8 +8,8 @@ import {
   type Image,
   type Layer,
   sealImage,
-} from '../../../content';
-import { copyConfig } from '../dockerfile/state';
+} from '../../../content/index.ts';
+import { copyConfig } from '../dockerfile/state.ts';
 
 export interface ChildImage {
   /** The creation time, in RFC 3339 format. */

@@ -1,11 +1,11 @@
 /** Reporting of the classic builder's steps and cache results to the page's Layers view. */
-import type { BuildEdge, BuildStage } from '../../../../api';
-import type { EngineCore } from '../../core';
-import type { HashedFile } from '../dockerfile/cache-cause';
-import { CacheStory } from '../dockerfile/cache-story';
-import type { Instruction, Stage } from '../dockerfile/instructions';
-import type { BuildOptions } from '../dockerfile/options';
-import type { StageState } from '../dockerfile/state';
+import type { BuildEdge, BuildStage } from '../../../../api/index.ts';
+import type { EngineCore } from '../../core.ts';
+import type { HashedFile } from '../dockerfile/cache-cause.ts';
+import { CacheStory } from '../dockerfile/cache-story.ts';
+import type { Instruction, Stage } from '../dockerfile/instructions.ts';
+import type { BuildOptions } from '../dockerfile/options.ts';
+import type { StageState } from '../dockerfile/state.ts';
 
 const LAYERS = ['run', 'copy', 'add', 'workdir'];
 

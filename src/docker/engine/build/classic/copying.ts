@@ -2,18 +2,18 @@
  * COPY and ADD: resolving an instruction's source files and copying them into the image (moby
  * `builder/dockerfile/copy.go`).
  */
-import { descend, down, type Descent } from '../../../../lib/base';
-import type { FileSystem, Inode } from '../../../../linux/kernel';
-import { attempt, removeTree, SysError } from '../../../../linux/kernel';
-import { rejection, shellPattern } from '../../../../api';
-import type { UnionFs } from '../../files/union-fs';
-import type { HashedFile } from '../dockerfile/cache-cause';
-import { BuildFailure, wrapFailure } from '../dockerfile/failure';
-import { errnoWords } from '../../errno-words';
-import { unpackError } from '../../images/disk-space';
-import { cleanPath, joinPath } from '../../../../lib/go-compat';
-import { archiveIn } from '../dockerfile/context-tar';
-import { unpackInto } from './unpack-add';
+import { descend, down, type Descent } from '../../../../lib/base/index.ts';
+import type { FileSystem, Inode } from '../../../../linux/kernel/index.ts';
+import { attempt, removeTree, SysError } from '../../../../linux/kernel/index.ts';
+import { rejection, shellPattern } from '../../../../api/index.ts';
+import type { UnionFs } from '../../files/union-fs.ts';
+import type { HashedFile } from '../dockerfile/cache-cause.ts';
+import { BuildFailure, wrapFailure } from '../dockerfile/failure.ts';
+import { errnoWords } from '../../errno-words.ts';
+import { unpackError } from '../../images/disk-space.ts';
+import { cleanPath, joinPath } from '../../../../lib/go-compat/index.ts';
+import { archiveIn } from '../dockerfile/context-tar.ts';
+import { unpackInto } from './unpack-add.ts';
 import {
   findIn,
   hashAll,
@@ -22,7 +22,7 @@ import {
   resolveIn,
   walkIn,
   type Found,
-} from '../dockerfile/source';
+} from '../dockerfile/source.ts';
 
 export interface Owner {
   readonly uid: number;

@@ -1,2 +1,2 @@
 /** The builder's only entry point. */
-export { BUILD_ROUTES } from './routes';
+export { BUILD_ROUTES } from './routes.ts';

@@ -3,11 +3,11 @@
  * that an early failure can be an ordinary error response (moby `api/server/router/build/build_routes.go`,
  * `pkg/streamformatter`).
  */
-import { decodeUtf8 } from '../../../../lib/base';
-import { NOTES_HEADER, withNotes, type ApiCall } from '../../../../api';
-import { DOCKERFILE_FRONTEND } from '../../../../api/versions';
-import { withSuggestion } from '../dockerfile/suggest';
-import type { BuildFailure } from '../dockerfile/failure';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import { NOTES_HEADER, withNotes, type ApiCall } from '../../../../api/index.ts';
+import { DOCKERFILE_FRONTEND } from '../../../../api/versions/index.ts';
+import { withSuggestion } from '../dockerfile/suggest.ts';
+import type { BuildFailure } from '../dockerfile/failure.ts';
 
 export class BuildOutput {
   private begun = false;

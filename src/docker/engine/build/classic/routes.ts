@@ -12,19 +12,19 @@ import {
   type ApiCall,
   type ReferenceReader,
   type Router,
-} from '../../../../api';
-import { decodeUtf8 } from '../../../../lib/base';
-import { cleanPath } from '../../../../lib/go-compat';
-import type { EngineCore } from '../../core';
-import type { EngineParts } from '../../parts';
-import { UnionFs } from '../../files/union-fs';
-import { Build } from './build';
-import { readTree } from '../dockerfile/context-tar';
-import { readDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile';
-import { BuildFailure } from '../dockerfile/failure';
-import { readBuildOptions, type BuildOptions } from '../dockerfile/options';
-import { BuildOutput } from './output';
-import { findIn, readAll } from '../dockerfile/source';
+} from '../../../../api/index.ts';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import { cleanPath } from '../../../../lib/go-compat/index.ts';
+import type { EngineCore } from '../../core.ts';
+import type { EngineParts } from '../../parts.ts';
+import { UnionFs } from '../../files/union-fs.ts';
+import { Build } from './build.ts';
+import { readTree } from '../dockerfile/context-tar.ts';
+import { readDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { readBuildOptions, type BuildOptions } from '../dockerfile/options.ts';
+import { BuildOutput } from './output.ts';
+import { findIn, readAll } from '../dockerfile/source.ts';
 
 function build(engine: EngineParts, call: ApiCall): void {
   const options = readBuildOptions(call);

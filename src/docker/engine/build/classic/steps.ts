@@ -9,16 +9,16 @@ import {
   notesOf,
   type ApiError,
   type ImageReference,
-} from '../../../../api';
-import { addCommitted } from '../../containers/commit';
-import { parseDate, NO_BYTES } from '../../../../lib/base';
-import type { StreamReader } from '../../containers/attach';
-import type { Container } from '../../containers/container';
-import { createContainer } from '../../containers/create';
-import { defaultHostConfig, type HostConfig } from '../../containers/host-config';
-import type { Lifecycle } from '../../containers/lifecycle';
-import { readContainerFile } from '../../containers/users';
-import { makeWorkingDir } from '../../containers/working-dir';
+} from '../../../../api/index.ts';
+import { addCommitted } from '../../containers/commit.ts';
+import { parseDate, NO_BYTES } from '../../../../lib/base/index.ts';
+import type { StreamReader } from '../../containers/attach.ts';
+import type { Container } from '../../containers/container.ts';
+import { createContainer } from '../../containers/create.ts';
+import { defaultHostConfig, type HostConfig } from '../../containers/host-config.ts';
+import type { Lifecycle } from '../../containers/lifecycle.ts';
+import { readContainerFile } from '../../containers/users.ts';
+import { makeWorkingDir } from '../../containers/working-dir.ts';
 import {
   type ContainerConfig,
   type Image,
@@ -26,25 +26,25 @@ import {
   LayerBuilder,
   type LayerNode,
   layerCountError,
-} from '../../../content';
-import type { EngineCore } from '../../core';
-import { INTERMEDIATE_REMOVED } from '../../../../api/versions';
-import { formatTime } from '../../../../lib/go-compat';
-import { UnionFs } from '../../files/union-fs';
-import { layerLimitError, writtenIn } from '../../files/upper-tree';
-import { newId, shortId } from '../../ids';
-import type { HttpAnswer } from '../../registry/http-exchange';
-import type { HashedFile } from '../dockerfile/cache-cause';
-import { findBase } from './base-image';
-import type { CacheProbe } from './cache';
-import { noSpaceError } from '../../images/disk-space';
-import { childImage } from './child-image';
+} from '../../../content/index.ts';
+import type { EngineCore } from '../../core.ts';
+import { INTERMEDIATE_REMOVED } from '../../../../api/versions/index.ts';
+import { formatTime } from '../../../../lib/go-compat/index.ts';
+import { UnionFs } from '../../files/union-fs.ts';
+import { layerLimitError, writtenIn } from '../../files/upper-tree.ts';
+import { newId, shortId } from '../../ids.ts';
+import type { HttpAnswer } from '../../registry/http-exchange.ts';
+import type { HashedFile } from '../dockerfile/cache-cause.ts';
+import { findBase } from './base-image.ts';
+import type { CacheProbe } from './cache.ts';
+import { noSpaceError } from '../../images/disk-space.ts';
+import { childImage } from './child-image.ts';
 import {
   applyConfigStep,
   Expander,
   normalizeWorkdir,
   resolveCommand,
-} from '../dockerfile/config-steps';
+} from '../dockerfile/config-steps.ts';
 import {
   collectSources,
   copyInto,
@@ -52,13 +52,18 @@ import {
   UNNAMED,
   type CopySource,
   type Owner,
-} from './copying';
-import { BuildFailure, wrapFailure } from '../dockerfile/failure';
-import type { Instruction } from '../dockerfile/instructions';
-import type { BuildOptions } from '../dockerfile/options';
-import type { BuildOutput } from './output';
-import { copyConfig, imageById, type FinishedStages, type StageState } from '../dockerfile/state';
-import { RunNotes, skipDownload, skipStep } from '../../placeholders/build-steps';
+} from './copying.ts';
+import { BuildFailure, wrapFailure } from '../dockerfile/failure.ts';
+import type { Instruction } from '../dockerfile/instructions.ts';
+import type { BuildOptions } from '../dockerfile/options.ts';
+import type { BuildOutput } from './output.ts';
+import {
+  copyConfig,
+  imageById,
+  type FinishedStages,
+  type StageState,
+} from '../dockerfile/state.ts';
+import { RunNotes, skipDownload, skipStep } from '../../placeholders/build-steps.ts';
 
 /** An image that is waiting to be committed, because its layer is not ready yet. */
 interface Commit {

@@ -3,12 +3,17 @@
  * the target directory. A parent directory that has no entry in the archive is created if it is missing, and
  * is otherwise left unchanged.
  */
-import { SECOND_US } from '../../../../lib/base';
-import { deviceNumber, removeTree, type FileSystem, type Inode } from '../../../../linux/kernel';
-import type { ReadEntry } from '../../../content';
-import { entriesOf } from '../dockerfile/context-tar';
-import { BuildFailure } from '../dockerfile/failure';
-import { cleanPath } from '../../../../lib/go-compat';
+import { SECOND_US } from '../../../../lib/base/index.ts';
+import {
+  deviceNumber,
+  removeTree,
+  type FileSystem,
+  type Inode,
+} from '../../../../linux/kernel/index.ts';
+import type { ReadEntry } from '../../../content/index.ts';
+import { entriesOf } from '../dockerfile/context-tar.ts';
+import { BuildFailure } from '../dockerfile/failure.ts';
+import { cleanPath } from '../../../../lib/go-compat/index.ts';
 
 function partsOf(name: string): string[] {
   return cleanPath(`/${name}`)

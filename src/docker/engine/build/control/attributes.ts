@@ -3,12 +3,12 @@
  * put the build options in that query, whereas buildx sends them as attributes of the Dockerfile frontend
  * (`frontend/dockerui/config.go`).
  */
-import { wordTable } from '../../../../lib/base';
-import { CLIENT_SESSION } from '../buildkit/request';
-import { isRequest } from '../buildkit/requests';
-import type { FrontendOptions } from '../dockerfile/options';
-import type { ExporterMessage, SolveMessage } from './messages';
-import { normalised, refusePlatform } from '../dockerfile/platform';
+import { wordTable } from '../../../../lib/base/index.ts';
+import { CLIENT_SESSION } from '../buildkit/request.ts';
+import { isRequest } from '../buildkit/requests.ts';
+import type { FrontendOptions } from '../dockerfile/options.ts';
+import type { ExporterMessage, SolveMessage } from './messages.ts';
+import { normalised, refusePlatform } from '../dockerfile/platform.ts';
 
 /** Attributes whose value maps directly to a classic query parameter. */
 const SAME: Readonly<Record<string, string>> = wordTable({

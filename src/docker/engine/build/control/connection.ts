@@ -11,12 +11,12 @@ import {
   type ApiReceiver,
   type GrpcEvent,
   type GrpcStatus,
-} from '../../../../api';
-import { NO_BYTES } from '../../../../lib/base';
-import type { BuildKit } from '../buildkit/buildkit';
-import { readGatewaySolve, readRef, readReturnedError, readSolve, writePong } from './messages';
-import { readFilter, writeUsage, writeUsages } from './usage';
-import type { OpenAnswer, Solve } from './solve';
+} from '../../../../api/index.ts';
+import { NO_BYTES } from '../../../../lib/base/index.ts';
+import type { BuildKit } from '../buildkit/buildkit.ts';
+import { readGatewaySolve, readRef, readReturnedError, readSolve, writePong } from './messages.ts';
+import { readFilter, writeUsage, writeUsages } from './usage.ts';
+import type { OpenAnswer, Solve } from './solve.ts';
 
 const CONTROL = '/moby.buildkit.v1.Control/';
 const GATEWAY = '/moby.buildkit.v1.frontend.LLBBridge/';

@@ -12,9 +12,9 @@ import {
   writePacket,
   type GrpcEvent,
   type GrpcStatus,
-} from '../../../../api';
-import { NO_BYTES, encodeUtf8 } from '../../../../lib/base';
-import { TestMachine } from '../../testdata/test-machine';
+} from '../../../../api/index.ts';
+import { NO_BYTES, encodeUtf8 } from '../../../../lib/base/index.ts';
+import { TestMachine } from '../../testdata/test-machine.ts';
 
 const SOLVE = '/moby.buildkit.v1.Control/Solve';
 const STATUS = '/moby.buildkit.v1.Control/Status';

@@ -1,6 +1,6 @@
 /** Build history (buildkit `solver/llbsolver/history.go`): each build's request, outcome and status output. */
-import { ProtoWriter, readBuildStatus, readProto, textOf } from '../../../../api';
-import { timestamp, writeEntry } from './messages';
+import { ProtoWriter, readBuildStatus, readProto, textOf } from '../../../../api/index.ts';
+import { timestamp, writeEntry } from './messages.ts';
 
 /** Maximum number of records. New ones evict the oldest. */
 const RECORDS_MAX = 50;

@@ -2,8 +2,8 @@
  * Messages of BuildKit's control and gateway services (moby/buildkit `api/services/control/control.proto`,
  * `frontend/gateway/pb/gateway.proto`), limited to what Dockerfile builds need.
  */
-import { ProtoWriter, readProto, textOf, type ProtoField } from '../../../../api';
-import { SECOND_US } from '../../../../lib/base';
+import { ProtoWriter, readProto, textOf, type ProtoField } from '../../../../api/index.ts';
+import { SECOND_US } from '../../../../lib/base/index.ts';
 
 export interface SolveMessage {
   readonly ref: string;

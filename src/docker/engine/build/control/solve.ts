@@ -14,15 +14,15 @@ import {
   type ApiSink,
   type GrpcStatus,
   type SourceLocation,
-} from '../../../../api';
-import { NO_BYTES, decodeUtf8, fromBase64 } from '../../../../lib/base';
-import { readBuildOptions, type BuildOptions } from '../dockerfile/options';
-import type { Sessions } from '../buildkit/client-sessions';
-import type { Answer } from '../buildkit/requests';
-import type { BuildHistory, BuildRecord } from './history';
-import { buildQuery, frontendOptions, refuseSolve } from './attributes';
-import { writeGatewayResult, writeSolved, type SolveMessage } from './messages';
-import { Upload, isUpload, type UploadTaker } from './upload';
+} from '../../../../api/index.ts';
+import { NO_BYTES, decodeUtf8, fromBase64 } from '../../../../lib/base/index.ts';
+import { readBuildOptions, type BuildOptions } from '../dockerfile/options.ts';
+import type { Sessions } from '../buildkit/client-sessions.ts';
+import type { Answer } from '../buildkit/requests.ts';
+import type { BuildHistory, BuildRecord } from './history.ts';
+import { buildQuery, frontendOptions, refuseSolve } from './attributes.ts';
+import { writeGatewayResult, writeSolved, type SolveMessage } from './messages.ts';
+import { Upload, isUpload, type UploadTaker } from './upload.ts';
 
 const OK: GrpcStatus = { code: GRPC_OK, message: '' };
 

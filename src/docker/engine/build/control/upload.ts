@@ -2,9 +2,9 @@
  * A context that buildx read from stdin. buildx passes a session URL instead of a directory, and sends the
  * archive on request (buildkit `session/upload`).
  */
-import { concatBytes } from '../../../../lib/base';
-import { UPLOAD, readProto, type GrpcStatus } from '../../../../api';
-import type { SessionCaller, SessionWaiter, Sessions } from '../buildkit/client-sessions';
+import { concatBytes } from '../../../../lib/base/index.ts';
+import { UPLOAD, readProto, type GrpcStatus } from '../../../../api/index.ts';
+import type { SessionCaller, SessionWaiter, Sessions } from '../buildkit/client-sessions.ts';
 
 const ADDRESS = 'http://buildkit-session/';
 

@@ -2,10 +2,10 @@
  * Protobuf messages for `docker buildx du` and `docker buildx prune`, which report each build cache entry as
  * a BuildKit `UsageRecord`.
  */
-import { ProtoWriter, readProto, textOf } from '../../../../api';
-import { parseRfc3339 } from '../../../../lib/go-compat';
-import { timestamp } from './messages';
-import type { CacheUsage, PruneRule, SpaceLimits } from '../buildkit/prune-filters';
+import { ProtoWriter, readProto, textOf } from '../../../../api/index.ts';
+import { parseRfc3339 } from '../../../../lib/go-compat/index.ts';
+import { timestamp } from './messages.ts';
+import type { CacheUsage, PruneRule, SpaceLimits } from '../buildkit/prune-filters.ts';
 
 const timeOf = (text: string) => timestamp(parseRfc3339(text) ?? 0);
 

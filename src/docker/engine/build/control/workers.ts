@@ -2,10 +2,10 @@
  * BuildKit workers and their cache retention policy (moby `builder/builder-next/worker`). The daemon is the
  * only worker.
  */
-import { ProtoWriter } from '../../../../api';
-import type { EngineCore } from '../../core';
-import { writeEntry } from './messages';
-import { TEMPORARY_CACHE_FILTERS } from '../../../../api/versions';
+import { ProtoWriter } from '../../../../api/index.ts';
+import type { EngineCore } from '../../core.ts';
+import { writeEntry } from './messages.ts';
+import { TEMPORARY_CACHE_FILTERS } from '../../../../api/versions/index.ts';
 
 /** The BuildKit worker's labels. `--add-host NAME:host-gateway` resolves to the default bridge's address. */
 function labelsOf({ disk, name }: EngineCore): Readonly<Record<string, string>> {

@@ -1,5 +1,5 @@
 /** The cause of a cache miss: how a step differs from the same step in the previous build. */
-import type { CacheMissCause, ChangedFile } from '../../../../api';
+import type { CacheMissCause, ChangedFile } from '../../../../api/index.ts';
 
 /** An input file of a step. `digest` is its part of the cache key, which covers its mode and its content. */
 export interface HashedFile {

@@ -11,10 +11,10 @@ import {
   type BuildStepRecord,
   type CacheExplanation,
   type CacheMissCause,
-} from '../../../../api';
-import { english, type Runtime } from '../../../../lib/base';
-import { explain, type StepFacts } from './cache-cause';
-import { reorderHints, type StepStory } from './reorder';
+} from '../../../../api/index.ts';
+import { english, type Runtime } from '../../../../lib/base/index.ts';
+import { explain, type StepFacts } from './cache-cause.ts';
+import { reorderHints, type StepStory } from './reorder.ts';
 
 /**
  * The inputs of each step in previous builds, by build name (the builder, the Dockerfile's path and the first

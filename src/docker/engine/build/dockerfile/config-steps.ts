@@ -2,14 +2,14 @@
  * Instructions that only change the image's config (moby `builder/dockerfile/dispatchers.go`). Each updates
  * the stage and returns the text that the history shows after `#(nop)`.
  */
-import { parseSignal } from '../../containers/signal-names';
-import { BuildFailure } from './failure';
-import { goQuoteHealth } from './health-text';
-import { compareText, goList, goQuoteList, joinPath } from '../../../../lib/go-compat';
-import type { CommandLine, Instruction, Pair } from './instructions';
-import { parsePortSpecs } from './ports';
-import type { StageState } from './state';
-import { expandWord, expandWords } from './expansion';
+import { parseSignal } from '../../containers/signal-names.ts';
+import { BuildFailure } from './failure.ts';
+import { goQuoteHealth } from './health-text.ts';
+import { compareText, goList, goQuoteList, joinPath } from '../../../../lib/go-compat/index.ts';
+import type { CommandLine, Instruction, Pair } from './instructions.ts';
+import { parsePortSpecs } from './ports.ts';
+import type { StageState } from './state.ts';
+import { expandWord, expandWords } from './expansion.ts';
 
 export type ConfigInstruction = Exclude<Instruction, { kind: 'add' | 'copy' | 'run' | 'workdir' }>;
 

@@ -2,7 +2,7 @@
  * Unpacking of the build context's archive into a tree (docker `pkg/archive.Untar` as the builder uses it:
  * names that begin with `.wh.` are ordinary files).
  */
-import { SECOND_US, descend, down, type Descent } from '../../../../lib/base';
+import { SECOND_US, descend, down, type Descent } from '../../../../lib/base/index.ts';
 import {
   plainArchive,
   type LayerNode,
@@ -10,10 +10,10 @@ import {
   readTar,
   refuseLongName,
   type ReadEntry,
-} from '../../../content';
-import { deviceNumber } from '../../../../linux/kernel';
-import { BuildFailure } from './failure';
-import { cleanPath, isTar } from '../../../../lib/go-compat';
+} from '../../../content/index.ts';
+import { deviceNumber } from '../../../../linux/kernel/index.ts';
+import { BuildFailure } from './failure.ts';
+import { cleanPath, isTar } from '../../../../lib/go-compat/index.ts';
 
 interface OpenDir {
   node: Omit<LayerNode, 'children'>;

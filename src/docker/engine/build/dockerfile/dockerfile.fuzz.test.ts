@@ -2,14 +2,14 @@
  * Fuzz test with random Dockerfiles and archives: each is accepted or rejected with a Docker error, and none
  * throws anything else.
  */
-import { fc } from '../../../../testing/properties';
+import { fc } from '../../../../testing/properties.ts';
 import { expect, it } from 'vitest';
-import { encodeUtf8 } from '../../../../lib/base';
-import { readTree } from './context-tar';
-import { parseDockerfile } from './dockerfile';
-import { BuildFailure } from './failure';
-import { parseStages } from './instructions';
-import { expandWords } from './expansion';
+import { encodeUtf8 } from '../../../../lib/base/index.ts';
+import { readTree } from './context-tar.ts';
+import { parseDockerfile } from './dockerfile.ts';
+import { BuildFailure } from './failure.ts';
+import { parseStages } from './instructions.ts';
+import { expandWords } from './expansion.ts';
 
 const piece = fc.oneof(
   fc.constantFrom(

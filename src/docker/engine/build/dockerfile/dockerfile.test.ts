@@ -1,9 +1,9 @@
 /** Parsing and expansion tests, with messages and results recorded from Docker 20.10. */
 import { describe, expect, it } from 'vitest';
-import { parseDockerfile } from './dockerfile';
-import { BuildFailure } from './failure';
-import { parseStages } from './instructions';
-import { expandWord, expandWords } from './expansion';
+import { parseDockerfile } from './dockerfile.ts';
+import { BuildFailure } from './failure.ts';
+import { parseStages } from './instructions.ts';
+import { expandWord, expandWords } from './expansion.ts';
 
 function problem(work: () => unknown): string {
   try {

@@ -3,10 +3,10 @@
  * Docker 20.10): directives, comments, continuation lines, flags, and the words of each instruction. Heredocs
  * are parsed only for frontends that support them.
  */
-import { decodeUtf8 } from '../../../../lib/base';
-import { BuildFailure, placeFailure, type LineRange } from './failure';
-import { readHeredocs, type Heredoc } from './heredocs';
-import { goQuote, isSpace, trimLeft, trimSpace } from '../../../../lib/go-compat';
+import { decodeUtf8 } from '../../../../lib/base/index.ts';
+import { BuildFailure, placeFailure, type LineRange } from './failure.ts';
+import { readHeredocs, type Heredoc } from './heredocs.ts';
+import { goQuote, isSpace, trimLeft, trimSpace } from '../../../../lib/go-compat/index.ts';
 
 /** One parsed instruction, like BuildKit's `parser.Node`. */
 export interface Line {

@@ -2,9 +2,9 @@
  * Variable expansion and quote removal (buildkit `frontend/dockerfile/shell/lex.go`, 20.10). Supports only
  * `$x`, `${x}`, `${x:-d}`, `${x:+d}`, `${x:?m}` and `${x?m}`.
  */
-import { Nesting } from '../../../../lib/base';
-import { BuildFailure } from './failure';
-import { goQuote, isSpace } from '../../../../lib/go-compat';
+import { Nesting } from '../../../../lib/base/index.ts';
+import { BuildFailure } from './failure.ts';
+import { goQuote, isSpace } from '../../../../lib/go-compat/index.ts';
 
 /**
  * Expands a word, like BuildKit's `Lex.ProcessWord`. `env` holds `NAME=value` entries; the first for a name wins.

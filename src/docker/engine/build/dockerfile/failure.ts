@@ -2,7 +2,7 @@
  * Build failures. A step throws one, and the build catches it and responds with Docker's error (a plain Go
  * error, or `jsonmessage.JSONError` with a code for a failed RUN).
  */
-import type { EvidenceFact, FatalReason } from '../../../../api';
+import type { EvidenceFact, FatalReason } from '../../../../api/index.ts';
 
 export class BuildFailure extends Error {
   override readonly name = 'BuildFailure';

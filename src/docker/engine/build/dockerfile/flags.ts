@@ -1,6 +1,6 @@
 /** Flags of instructions (buildkit `instructions/bflag.go`). */
-import { BuildFailure } from './failure';
-import type { Line } from './dockerfile';
+import { BuildFailure } from './failure.ts';
+import type { Line } from './dockerfile.ts';
 
 export interface FlagNames {
   readonly text?: readonly string[];

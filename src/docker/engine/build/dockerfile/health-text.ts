@@ -1,6 +1,11 @@
 /** `%q` formatting of a `*HealthConfig`, used in the builders' messages and cache keys. */
-import type { HealthConfig } from '../../../../api';
-import { formatDuration, goQuote, goQuoteList, goQuoteRune } from '../../../../lib/go-compat';
+import type { HealthConfig } from '../../../../api/index.ts';
+import {
+  formatDuration,
+  goQuote,
+  goQuoteList,
+  goQuoteRune,
+} from '../../../../lib/go-compat/index.ts';
 
 export function goQuoteHealth(health: HealthConfig): string {
   const time = (value: number | undefined) => goQuote(formatDuration(value ?? 0));

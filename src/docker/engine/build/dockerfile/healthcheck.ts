@@ -1,9 +1,9 @@
 /** `HEALTHCHECK` (buildkit `instructions/parse.go: parseHealthcheck`). */
-import { type HealthConfig } from '../../../../api';
-import { goQuote, parseDuration } from '../../../../lib/go-compat';
-import { BuildFailure } from './failure';
-import { parseFlags, type ParsedFlags } from './flags';
-import type { Line } from './dockerfile';
+import { type HealthConfig } from '../../../../api/index.ts';
+import { goQuote, parseDuration } from '../../../../lib/go-compat/index.ts';
+import { BuildFailure } from './failure.ts';
+import { parseFlags, type ParsedFlags } from './flags.ts';
+import type { Line } from './dockerfile.ts';
 
 /** The shortest duration that HEALTHCHECK accepts (`container.MinimumDuration`). */
 const SMALLEST_NS = 1_000_000;

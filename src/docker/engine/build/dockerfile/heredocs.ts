@@ -1,6 +1,6 @@
 /** Heredocs of Dockerfiles (buildkit `frontend/dockerfile/parser`, since docker/dockerfile 1.4). */
-import { BuildFailure } from './failure';
-import { goQuote } from '../../../../lib/go-compat';
+import { BuildFailure } from './failure.ts';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
 
 export interface Heredoc {
   readonly name: string;

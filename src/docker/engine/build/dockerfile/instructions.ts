@@ -2,14 +2,14 @@
  * Dockerfile instructions as data, each validated as far as possible without running it (buildkit
  * `frontend/dockerfile/instructions/parse.go`, 20.10). Nothing is expanded yet.
  */
-import { rejection, type HealthConfig } from '../../../../api';
-import { BuildFailure, type LineRange } from './failure';
-import { parseFlags } from './flags';
-import type { Line } from './dockerfile';
-import { goQuote, trimSpace } from '../../../../lib/go-compat';
-import { parseHealthcheck } from './healthcheck';
-import type { Heredoc } from './heredocs';
-import { parseMount, type MountSpec } from './mount-flags';
+import { rejection, type HealthConfig } from '../../../../api/index.ts';
+import { BuildFailure, type LineRange } from './failure.ts';
+import { parseFlags } from './flags.ts';
+import type { Line } from './dockerfile.ts';
+import { goQuote, trimSpace } from '../../../../lib/go-compat/index.ts';
+import { parseHealthcheck } from './healthcheck.ts';
+import type { Heredoc } from './heredocs.ts';
+import { parseMount, type MountSpec } from './mount-flags.ts';
 
 export interface Pair {
   readonly key: string;

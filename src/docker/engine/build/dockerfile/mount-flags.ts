@@ -1,7 +1,7 @@
 /** `RUN --mount` (buildkit `instructions/commands_runmount.go: parseMount`), read while parsing. */
-import { fromRadix } from '../../../../lib/base';
-import { splitCsv } from '../../../../lib/go-compat';
-import { BuildFailure } from './failure';
+import { fromRadix } from '../../../../lib/base/index.ts';
+import { splitCsv } from '../../../../lib/go-compat/index.ts';
+import { BuildFailure } from './failure.ts';
 
 const TYPES = ['bind', 'cache', 'tmpfs', 'secret', 'ssh'] as const;
 const SHARINGS = ['shared', 'private', 'locked'] as const;

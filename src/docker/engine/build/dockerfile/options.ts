@@ -5,17 +5,17 @@ import {
   queryBool,
   type ApiCall,
   type ApiError,
-} from '../../../../api';
+} from '../../../../api/index.ts';
 import {
   decodeWholeJson,
   isJsonFailure,
   parseAtoi,
   shapeValue,
   type Shape,
-} from '../../../../lib/go-compat';
-import { ULIMITS_SHAPE, type HostConfig } from '../../containers/host-config';
-import type { RequestName } from '../buildkit/requests';
-import { refusePlatform } from './platform';
+} from '../../../../lib/go-compat/index.ts';
+import { ULIMITS_SHAPE, type HostConfig } from '../../containers/host-config.ts';
+import type { RequestName } from '../buildkit/requests.ts';
+import { refusePlatform } from './platform.ts';
 
 export interface BuildOptions {
   readonly tags: readonly string[];

@@ -1,5 +1,5 @@
 /** Parsing of EXPOSE arguments into container ports (docker/go-connections `nat.ParsePortSpecs`). */
-import { BuildFailure } from './failure';
+import { BuildFailure } from './failure.ts';
 
 const PROTOCOLS = ['tcp', 'udp', 'sctp'];
 

@@ -3,8 +3,13 @@
  * file or build argument changed, followed by steps that don't mention that file or argument and missed the
  * cache only because they come later.
  */
-import type { BuildStage, BuildStepPlan, CacheMissCause, ReorderHint } from '../../../../api';
-import { english } from '../../../../lib/base';
+import type {
+  BuildStage,
+  BuildStepPlan,
+  CacheMissCause,
+  ReorderHint,
+} from '../../../../api/index.ts';
+import { english } from '../../../../lib/base/index.ts';
 
 export interface StepStory {
   readonly step: string;

@@ -2,11 +2,11 @@
  * Sources for COPY and ADD: the build context or another image's root, as a filesystem whose symlinks resolve
  * only within it, plus digests of the copied files (moby `builder/remotecontext`).
  */
-import type { HashedFile } from './cache-cause';
-import { down, encodeUtf8, flattened } from '../../../../lib/base';
-import type { FileSystem, Inode } from '../../../../linux/kernel';
-import { digestOf, sha256Hex } from '../../../content';
-import { cleanPath } from '../../../../lib/go-compat';
+import type { HashedFile } from './cache-cause.ts';
+import { down, encodeUtf8, flattened } from '../../../../lib/base/index.ts';
+import type { FileSystem, Inode } from '../../../../linux/kernel/index.ts';
+import { digestOf, sha256Hex } from '../../../content/index.ts';
+import { cleanPath } from '../../../../lib/go-compat/index.ts';
 
 export interface Found {
   readonly inode: Inode;

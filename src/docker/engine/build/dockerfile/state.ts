@@ -1,9 +1,9 @@
 /** The current state of a build stage (moby `dispatchState`), and the finished stages. */
-import { isApiError, rejection } from '../../../../api';
-import { emptyConfig, type ContainerConfig, type Image } from '../../../content';
-import type { ImageStore } from '../../images/store';
-import type { BuildArgs } from './build-args';
-import { BuildFailure } from './failure';
+import { isApiError, rejection } from '../../../../api/index.ts';
+import { emptyConfig, type ContainerConfig, type Image } from '../../../content/index.ts';
+import type { ImageStore } from '../../images/store.ts';
+import type { BuildArgs } from './build-args.ts';
+import { BuildFailure } from './failure.ts';
 
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const DEFAULT_SHELL: readonly string[] = Object.freeze(['/bin/sh', '-c']);

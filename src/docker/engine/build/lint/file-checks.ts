@@ -2,13 +2,13 @@
  * Lint checks that run on a Dockerfile before any instruction is executed (buildkit
  * `dockerfile2llb/convert.go`).
  */
-import { isReferenceError, parseReference } from '../../../../api';
-import type { ParsedDockerfile } from '../dockerfile/dockerfile';
-import { expandWord, namesIn } from '../dockerfile/expansion';
-import { BuildFailure, type LineRange } from '../dockerfile/failure';
-import type { Stage, Stages } from '../dockerfile/instructions';
-import { nearestName } from '../dockerfile/suggest';
-import type { Linter } from './linter';
+import { isReferenceError, parseReference } from '../../../../api/index.ts';
+import type { ParsedDockerfile } from '../dockerfile/dockerfile.ts';
+import { expandWord, namesIn } from '../dockerfile/expansion.ts';
+import { BuildFailure, type LineRange } from '../dockerfile/failure.ts';
+import type { Stage, Stages } from '../dockerfile/instructions.ts';
+import { nearestName } from '../dockerfile/suggest.ts';
+import type { Linter } from './linter.ts';
 
 const RESERVED = ['context', 'scratch'];
 

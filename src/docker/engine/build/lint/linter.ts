@@ -1,7 +1,7 @@
 /** The linter, which collects a Dockerfile's warnings except for the rules it skips (buildkit `linter.go`). */
-import { BuildFailure, type LineRange } from '../dockerfile/failure';
-import { goQuote, parseBoolean } from '../../../../lib/go-compat';
-import { RULES, pageOf, type RuleName } from './rules';
+import { BuildFailure, type LineRange } from '../dockerfile/failure.ts';
+import { goQuote, parseBoolean } from '../../../../lib/go-compat/index.ts';
+import { RULES, pageOf, type RuleName } from './rules.ts';
 
 export interface Warning {
   readonly rule: RuleName;

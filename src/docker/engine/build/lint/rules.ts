@@ -2,7 +2,7 @@
  * Dockerfile lint rules of BuildKit's frontend (buildkit `frontend/dockerfile/linter/ruleset.go`): each
  * rule's name, description and violation message.
  */
-import { goQuote } from '../../../../lib/go-compat';
+import { goQuote } from '../../../../lib/go-compat/index.ts';
 
 interface Rule {
   readonly why: string;

@@ -1,12 +1,12 @@
 /** Lint checks that run as each instruction is processed, with the variables in scope at that point. */
-import type { IgnoreRules } from '../../../../api';
-import { cleanPath, trimSpace } from '../../../../lib/go-compat';
-import { splitWords } from '../dockerfile/dockerfile';
-import { expandWord, namesIn } from '../dockerfile/expansion';
-import type { LineRange } from '../dockerfile/failure';
-import type { Instruction } from '../dockerfile/instructions';
-import { nearestName } from '../dockerfile/suggest';
-import type { Linter } from './linter';
+import type { IgnoreRules } from '../../../../api/index.ts';
+import { cleanPath, trimSpace } from '../../../../lib/go-compat/index.ts';
+import { splitWords } from '../dockerfile/dockerfile.ts';
+import { expandWord, namesIn } from '../dockerfile/expansion.ts';
+import type { LineRange } from '../dockerfile/failure.ts';
+import type { Instruction } from '../dockerfile/instructions.ts';
+import { nearestName } from '../dockerfile/suggest.ts';
+import type { Linter } from './linter.ts';
 
 /** The state of the current build stage that the lint checks need. */
 interface StageNow {

@@ -1,5 +1,5 @@
 /** The iptables commands that change the filter table. They edit a copy, which `commit` gives to the kernel. */
-import { english } from '../../../../lib/base';
+import { english } from '../../../../lib/base/index.ts';
 import {
   JUMPS_MAX,
   newChain,
@@ -10,10 +10,10 @@ import {
   type FilterChain,
   type FilterRule,
   type Sys,
-} from '../../../kernel';
-import { ToolExit, type Context } from '../../tool';
-import { references } from './listing';
-import { parseRule, usageError, VERSION } from './rule';
+} from '../../../kernel/index.ts';
+import { ToolExit, type Context } from '../../tool.ts';
+import { references } from './listing.ts';
+import { parseRule, usageError, VERSION } from './rule.ts';
 
 const TARGETS = ['', 'ACCEPT', 'DROP', 'REJECT', 'RETURN', 'LOG'];
 const targetOf = ({ options }: FilterRule) => optionValue(options, '-j') ?? '';

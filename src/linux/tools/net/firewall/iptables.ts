@@ -1,11 +1,18 @@
 /** iptables, iptables-save and iptables-restore 1.8 (nf_tables). Rules can be added only to the filter table. */
-import { decodeUtf8, wordTable, english } from '../../../../lib/base';
-import { copyChains, mergeRules, newChain, sys, type FilterChain, type Sys } from '../../../kernel';
-import { compareText, formatTime } from '../../../shell';
-import { ToolExit, type Context, type Tool } from '../../tool';
-import { commit, edit, findChain } from './edit';
-import { listChain, ruleLines } from './listing';
-import { usageError, VERSION } from './rule';
+import { decodeUtf8, wordTable, english } from '../../../../lib/base/index.ts';
+import {
+  copyChains,
+  mergeRules,
+  newChain,
+  sys,
+  type FilterChain,
+  type Sys,
+} from '../../../kernel/index.ts';
+import { compareText, formatTime } from '../../../shell/index.ts';
+import { ToolExit, type Context, type Tool } from '../../tool.ts';
+import { commit, edit, findChain } from './edit.ts';
+import { listChain, ruleLines } from './listing.ts';
+import { usageError, VERSION } from './rule.ts';
 
 /**
  * The built-in chains of the raw, mangle and security tables. These tables have no rules, except for the mangle

@@ -1,8 +1,13 @@
 /** The output of `iptables -L` and `iptables -S`. */
-import { wordTable } from '../../../../lib/base';
-import { optionValue, type FilterChain, type FilterRule, type RuleOption } from '../../../kernel';
-import { SERVICES } from '../services';
-import { ICMP_TYPES, PROTOCOLS } from './rule';
+import { wordTable } from '../../../../lib/base/index.ts';
+import {
+  optionValue,
+  type FilterChain,
+  type FilterRule,
+  type RuleOption,
+} from '../../../kernel/index.ts';
+import { SERVICES } from '../services.ts';
+import { ICMP_TYPES, PROTOCOLS } from './rule.ts';
 
 /** The flags n (numeric), v (verbose), x (exact) and # (line numbers). */
 type Flags = ReadonlySet<string>;

@@ -1,9 +1,16 @@
 /** Parsing of an iptables rule specification into the canonical form that `iptables -S` prints. */
-import { wordTable } from '../../../../lib/base';
-import { formatPrefix, parseAddress, prefixOf, RATE_UNITS, sys, SysError } from '../../../kernel';
-import type { Sys } from '../../../kernel';
-import { ToolExit, type Context } from '../../tool';
-import { portOf } from '../services';
+import { wordTable } from '../../../../lib/base/index.ts';
+import {
+  formatPrefix,
+  parseAddress,
+  prefixOf,
+  RATE_UNITS,
+  sys,
+  SysError,
+} from '../../../kernel/index.ts';
+import type { Sys } from '../../../kernel/index.ts';
+import { ToolExit, type Context } from '../../tool.ts';
+import { portOf } from '../services.ts';
 
 export const VERSION = 'iptables v1.8.9 (nf_tables)';
 const HINT = "Try `iptables -h' or 'iptables --help' for more information.\n";

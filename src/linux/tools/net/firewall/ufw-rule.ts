@@ -1,7 +1,7 @@
 /** A ufw rule: its syntax, its row in `ufw status`, and the iptables rules that it stands for. */
-import { parseAddress, subnetOf } from '../../../kernel';
-import { portOf, serviceNamed } from '../services';
-import { PROTOCOLS } from './rule';
+import { parseAddress, subnetOf } from '../../../kernel/index.ts';
+import { portOf, serviceNamed } from '../services.ts';
+import { PROTOCOLS } from './rule.ts';
 
 /** One side of a rule. Empty fields match anything. */
 interface Side {

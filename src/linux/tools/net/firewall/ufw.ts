@@ -2,10 +2,10 @@
  * ufw 0.36, a front end for iptables. Its chains come after Docker's in FORWARD, so published ports bypass it.
  * Differs: it writes fewer chains, and keeps its settings in one JSON file.
  */
-import { decodeUtf8, wordTable, english } from '../../../../lib/base';
-import { copyChains, mergeRules, newRule, sys, SysError, type Sys } from '../../../kernel';
-import { ToolExit, type Context, type Tool } from '../../tool';
-import { commit } from './edit';
+import { decodeUtf8, wordTable, english } from '../../../../lib/base/index.ts';
+import { copyChains, mergeRules, newRule, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { ToolExit, type Context, type Tool } from '../../tool.ts';
+import { commit } from './edit.ts';
 import {
   iptablesLines,
   logTarget,
@@ -16,7 +16,7 @@ import {
   statusRow,
   targetOf,
   type UfwRule,
-} from './ufw-rule';
+} from './ufw-rule.ts';
 
 const SETTINGS = '/etc/ufw/settings.json';
 const CHAINS = ['input', 'output', 'forward'] as const;

@@ -1,8 +1,8 @@
 /** Options, files and passphrases for openssl commands (`apps/lib/apps.c`, `apps/lib/opt.c`). */
-import { decodeUtf8, encodeUtf8, RandomStream, toHex } from '../../../../lib/base';
-import { sys, SysError, type Sys } from '../../../kernel';
-import { readPrivateKey, type PrivateKey } from '../../../../lib/pki';
-import { ToolExit, type Context } from '../../tool';
+import { decodeUtf8, encodeUtf8, RandomStream, toHex } from '../../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { readPrivateKey, type PrivateKey } from '../../../../lib/pki/index.ts';
+import { ToolExit, type Context } from '../../tool.ts';
 
 export interface Arguments {
   readonly flags: ReadonlySet<string>;

@@ -6,14 +6,14 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import type { CHash } from '@noble/hashes/utils.js';
-import { encodeUtf8, toBase64, toHex, wordTable } from '../../../../lib/base';
-import { sys, SysError, type Sys } from '../../../kernel';
-import { ByteOutput, openOutput } from '../../files/byte-streams';
-import { hashFile } from '../../hash-file';
-import { openInput } from '../../stream';
-import { BASE64, decode, encode } from '../../text/base-encodings';
-import type { Context } from '../../tool';
-import { fail, readArguments, type Arguments } from './arguments';
+import { encodeUtf8, toBase64, toHex, wordTable } from '../../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { ByteOutput, openOutput } from '../../files/byte-streams.ts';
+import { hashFile } from '../../hash-file.ts';
+import { openInput } from '../../stream.ts';
+import { BASE64, decode, encode } from '../../text/base-encodings.ts';
+import type { Context } from '../../tool.ts';
+import { fail, readArguments, type Arguments } from './arguments.ts';
 
 /** The digests, with their display names. */
 const DIGESTS: Readonly<Record<string, readonly [string, CHash]>> = wordTable({

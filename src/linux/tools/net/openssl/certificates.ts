@@ -1,8 +1,8 @@
 /** openssl x509 and verify: inspecting certificates (`apps/x509.c`, `apps/verify.c`). */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { toHex } from '../../../../lib/base';
-import type { Sys } from '../../../kernel';
+import { toHex } from '../../../../lib/base/index.ts';
+import type { Sys } from '../../../kernel/index.ts';
 import {
   certificatePem,
   checkChain,
@@ -11,11 +11,11 @@ import {
   publicInfo,
   readCertificates,
   type Certificate,
-} from '../../../../lib/pki';
-import type { Context } from '../../tool';
-import { fail, loadText, nowMs, readArguments, store } from './arguments';
-import { signRequest } from './requests';
-import { certificateText, nameText, timeText } from './text';
+} from '../../../../lib/pki/index.ts';
+import type { Context } from '../../tool.ts';
+import { fail, loadText, nowMs, readArguments, store } from './arguments.ts';
+import { signRequest } from './requests.ts';
+import { certificateText, nameText, timeText } from './text.ts';
 
 export function* x509(tool: Context): Sys<number> {
   const args = yield* readArguments(

@@ -1,5 +1,5 @@
 /** X.509 extensions in configuration file syntax (x509v3_config(5)). */
-import { sys, type Sys } from '../../../kernel';
+import { sys, type Sys } from '../../../kernel/index.ts';
 import {
   authorityKeyExtension,
   constraintsExtension,
@@ -13,9 +13,9 @@ import {
   type Extension,
   type PrivateKey,
   type PublicKey,
-} from '../../../../lib/pki';
-import type { Context } from '../../tool';
-import { fail } from './arguments';
+} from '../../../../lib/pki/index.ts';
+import type { Context } from '../../tool.ts';
+import { fail } from './arguments.ts';
 
 /** The sections of a configuration file by name. The key '' holds the settings before the first section. */
 export type Sections = ReadonlyMap<string, ReadonlyMap<string, string>>;

@@ -1,8 +1,8 @@
 /** openssl genrsa, ecparam, version (`apps/genrsa.c`, `apps/ecparam.c`). */
-import type { Sys } from '../../../kernel';
-import { encryptedPem, newKey, privatePem, type PrivateKey } from '../../../../lib/pki';
-import type { Context } from '../../tool';
-import { fail, passphrase, randomStream, readArguments, store } from './arguments';
+import type { Sys } from '../../../kernel/index.ts';
+import { encryptedPem, newKey, privatePem, type PrivateKey } from '../../../../lib/pki/index.ts';
+import type { Context } from '../../tool.ts';
+import { fail, passphrase, randomStream, readArguments, store } from './arguments.ts';
 
 const CIPHERS = 'aes128 aes192 aes256 des3 camellia256';
 

@@ -3,13 +3,13 @@
  * and show a Docker engine's keys and certificates, and produce random strings and checksums. The key and
  * certificate files (see pki/) are compatible with real OpenSSL.
  */
-import { wordTable } from '../../../../lib/base';
-import type { Sys } from '../../../kernel';
-import type { Context, Tool } from '../../tool';
-import { base64, dgst, rand } from './byte-commands';
-import { verify, x509 } from './certificates';
-import { ecparam, genrsa } from './key-commands';
-import { req } from './requests';
+import { wordTable } from '../../../../lib/base/index.ts';
+import type { Sys } from '../../../kernel/index.ts';
+import type { Context, Tool } from '../../tool.ts';
+import { base64, dgst, rand } from './byte-commands.ts';
+import { verify, x509 } from './certificates.ts';
+import { ecparam, genrsa } from './key-commands.ts';
+import { req } from './requests.ts';
 
 const COMMANDS: Readonly<Record<string, (tool: Context) => Sys<number>>> = wordTable({
   base64,

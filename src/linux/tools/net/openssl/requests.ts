@@ -1,5 +1,5 @@
 /** openssl req and x509 -req: creating signing requests and certificates (`apps/req.c`, `apps/x509.c`). */
-import { sys, SysError, type Sys } from '../../../kernel';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
 import {
   certificatePem,
   constraintsExtension,
@@ -16,8 +16,8 @@ import {
   samePublicKey,
   subjectKeyExtension,
   type Name,
-} from '../../../../lib/pki';
-import type { Context } from '../../tool';
+} from '../../../../lib/pki/index.ts';
+import type { Context } from '../../tool.ts';
 import {
   ask,
   fail,
@@ -29,10 +29,10 @@ import {
   store,
   storeAt,
   type Arguments,
-} from './arguments';
-import { readExtensions, readSections } from './extensions';
-import { keyText } from './key-commands';
-import { nameText } from './text';
+} from './arguments.ts';
+import { readExtensions, readSections } from './extensions.ts';
+import { keyText } from './key-commands.ts';
+import { nameText } from './text.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -1,5 +1,5 @@
 /** Certificates as `openssl x509` prints them (`crypto/x509/t_x509.c`, `x_name.c`). */
-import { toHex, MONTH_NAMES, wordTable } from '../../../../lib/base';
+import { toHex, MONTH_NAMES, wordTable } from '../../../../lib/base/index.ts';
 import {
   alternativeNames,
   bytesOf,
@@ -13,7 +13,7 @@ import {
   type Extension,
   type Name,
   type PublicKey,
-} from '../../../../lib/pki';
+} from '../../../../lib/pki/index.ts';
 
 /** Formats a distinguished name, such as "O = b, CN = a". */
 export function nameText(name: Name): string {

@@ -4,8 +4,8 @@
  * Known differences: a client that presents a public key is assumed to hold the private key, and only the
  * sshd_config settings handled here take effect.
  */
-import { sha512Crypt } from '../../system/accounts/crypt';
-import type { SshRequest } from './frames';
+import { sha512Crypt } from '../../system/accounts/crypt.ts';
+import type { SshRequest } from './frames.ts';
 
 export const SSHD_CONFIG = '/etc/ssh/sshd_config';
 /** Maximum authentication attempts per connection: the default of sshd's MaxAuthTries. */

@@ -2,8 +2,14 @@
  * The wire protocol between ssh and a node's ssh server: frames with a type, a length and a payload. Nothing
  * is encrypted. The rest of the simulator sees an ordinary TCP connection to port 22.
  */
-import { concatBytes, decodeGoJson, decodeUtf8, encodeUtf8, recordOf } from '../../../../lib/base';
-import { sys, type Sys } from '../../../kernel';
+import {
+  concatBytes,
+  decodeGoJson,
+  decodeUtf8,
+  encodeUtf8,
+  recordOf,
+} from '../../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../kernel/index.ts';
 
 export const SSH_PORT = 22;
 

@@ -1,9 +1,9 @@
 /** ssh client authentication: keys first, then a password (OpenSSH `sshconnect2.c`). Also sshpass. */
-import { decodeUtf8, fromBase64, toBase64 } from '../../../../lib/base';
-import { sys, SysError, type Sys } from '../../../kernel';
-import { findProgram } from '../../system/running';
-import type { Context, Options, Tool } from '../../tool';
-import { frame, nextFrame, type Frame, type SshRequest } from './frames';
+import { decodeUtf8, fromBase64, toBase64 } from '../../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { findProgram } from '../../system/running.ts';
+import type { Context, Options, Tool } from '../../tool.ts';
+import { frame, nextFrame, type Frame, type SshRequest } from './frames.ts';
 
 const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
 /**

@@ -2,12 +2,12 @@
  * scp: copies files between nodes. Each side runs scp, connected by ssh and speaking the rcp protocol. Models
  * OpenSSH 9.2 `scp.c -O`.
  */
-import { concatBytes, decodeUtf8, singleQuote } from '../../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../../kernel';
-import { joinPath, statOrNone } from '../../files/paths';
-import { eachChunk, SCANNING } from '../../stream';
-import { findProgram } from '../../system/running';
-import type { Context, Tool } from '../../tool';
+import { concatBytes, decodeUtf8, singleQuote } from '../../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { joinPath, statOrNone } from '../../files/paths.ts';
+import { eachChunk, SCANNING } from '../../stream.ts';
+import { findProgram } from '../../system/running.ts';
+import type { Context, Tool } from '../../tool.ts';
 
 const USAGE = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-F ssh_config]
            [-i identity_file] [-J destination] [-l limit] [-o ssh_option]

@@ -2,7 +2,7 @@
  * The ssh server's `sftp` subsystem, which performs the file operations that sshfs requests (OpenSSH
  * `sftp-server.c`).
  */
-import { SFTP_FILE_MAX, type SftpAnswer, type SftpRequest } from '../../../../api';
+import { SFTP_FILE_MAX, type SftpAnswer, type SftpRequest } from '../../../../api/index.ts';
 import {
   concatBytes,
   decodeGoJson,
@@ -10,9 +10,16 @@ import {
   fromBase64,
   recordOf,
   toBase64,
-} from '../../../../lib/base';
-import { sys, SysError, type DirEntry, type Errno, type FileStat, type Sys } from '../../../kernel';
-import type { Tool } from '../../tool';
+} from '../../../../lib/base/index.ts';
+import {
+  sys,
+  SysError,
+  type DirEntry,
+  type Errno,
+  type FileStat,
+  type Sys,
+} from '../../../kernel/index.ts';
+import type { Tool } from '../../tool.ts';
 
 type Answer = SftpAnswer<FileStat, DirEntry, Errno>;
 

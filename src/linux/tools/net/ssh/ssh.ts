@@ -3,11 +3,11 @@
  * nodes know each other's keys from the start, there is no host key prompt for other servers, and there is no
  * forwarding.
  */
-import { decodeUtf8, english } from '../../../../lib/base';
-import { errnoText, sys, SysError, type Sys, type Termios } from '../../../kernel';
-import { ToolExit, type Context, type Options, type Tool } from '../../tool';
-import { frame, nextFrame, SSH_PORT } from './frames';
-import { logIn, settingOf } from './log-in';
+import { decodeUtf8, english } from '../../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys, type Termios } from '../../../kernel/index.ts';
+import { ToolExit, type Context, type Options, type Tool } from '../../tool.ts';
+import { frame, nextFrame, SSH_PORT } from './frames.ts';
+import { logIn, settingOf } from './log-in.ts';
 
 const USAGE = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYy] [-B bind_interface] [-b bind_address]
            [-c cipher_spec] [-D [bind_address:]port] [-E log_file]

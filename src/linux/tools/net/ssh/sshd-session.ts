@@ -1,11 +1,11 @@
 /**
  * One sshd connection: authenticates the user, starts the shell and relays its streams (OpenSSH `session.c`).
  */
-import { decodeGoJson, decodeUtf8, recordOf } from '../../../../lib/base';
-import { signalNumber, sys, SysError, type Sys } from '../../../kernel';
-import { accountOf, isAdmitted, methodsOf, TRIES_MAX, type Account } from './admission';
-import { frame, nextFrame, requestOf, type Frame, type SshRequest } from './frames';
-import { serveSftp } from './sftp-server';
+import { decodeGoJson, decodeUtf8, recordOf } from '../../../../lib/base/index.ts';
+import { signalNumber, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { accountOf, isAdmitted, methodsOf, TRIES_MAX, type Account } from './admission.ts';
+import { frame, nextFrame, requestOf, type Frame, type SshRequest } from './frames.ts';
+import { serveSftp } from './sftp-server.ts';
 
 /** The file descriptor on which a per-connection sshd child process receives the client's socket. */
 export const CLIENT = 3;

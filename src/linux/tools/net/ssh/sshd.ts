@@ -2,12 +2,12 @@
  * sshd as installed by its package: listens and forks a child per client. Models OpenSSH 9.2 `sshd.c`. It
  * speaks the protocol in frames.ts, so only the simulated ssh can connect.
  */
-import { errnoText, sys, SysError, type SocketAddress, type Sys } from '../../../kernel';
-import type { Context, Tool } from '../../tool';
-import { settingOf, SSHD_CONFIG } from './admission';
-import { SSH_PORT } from './frames';
-import { isMachine } from './log-in';
-import { becomeUser, CLIENT, serveClient, textOr, type Login } from './sshd-session';
+import { errnoText, sys, SysError, type SocketAddress, type Sys } from '../../../kernel/index.ts';
+import type { Context, Tool } from '../../tool.ts';
+import { settingOf, SSHD_CONFIG } from './admission.ts';
+import { SSH_PORT } from './frames.ts';
+import { isMachine } from './log-in.ts';
+import { becomeUser, CLIENT, serveClient, textOr, type Login } from './sshd-session.ts';
 
 interface Settings {
   /** The sshd settings given on the command line, followed by those in the configuration file. */

@@ -2,12 +2,19 @@
  * tcpdump's filter expressions (pcap-filter(7)): protocols, hosts, networks, ports and TCP flags. Like the real
  * filter, it looks only at the outer packet of a tunnel.
  */
-import { wordTable } from '../../../../lib/base';
-import { cidrHas, parseAddress, parseAddress6, subnetOf, sys, SysError } from '../../../kernel';
-import type { Frame, Sys } from '../../../kernel';
-import type { Context } from '../../tool';
-import { PROTOCOLS } from '../firewall/rule';
-import { portOf } from '../services';
+import { wordTable } from '../../../../lib/base/index.ts';
+import {
+  cidrHas,
+  parseAddress,
+  parseAddress6,
+  subnetOf,
+  sys,
+  SysError,
+} from '../../../kernel/index.ts';
+import type { Frame, Sys } from '../../../kernel/index.ts';
+import type { Context } from '../../tool.ts';
+import { PROTOCOLS } from '../firewall/rule.ts';
+import { portOf } from '../services.ts';
 
 export type Filter = (frame: Frame) => boolean;
 

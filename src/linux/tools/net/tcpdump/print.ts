@@ -2,8 +2,8 @@
  * tcpdump's line for a packet. Differs: TCP options are left out, windows are typical values, and sequence numbers
  * are made up, although a connection has the same one on every interface.
  */
-import type { Frame } from '../../../kernel';
-import { SERVICES } from '../services';
+import type { Frame } from '../../../kernel/index.ts';
+import { SERVICES } from '../services.ts';
 
 export interface Style {
   /** Host names by address; undefined with `-n`. */

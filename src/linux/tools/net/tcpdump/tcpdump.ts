@@ -2,12 +2,12 @@
  * tcpdump 4.99, for the packets that kernel/net/capture.ts sees. Differs: it can't read or write capture files,
  * takes host names only from /etc/hosts, and never buffers its output.
  */
-import { english } from '../../../../lib/base';
-import { sys, SysError, type Sighting, type Sys } from '../../../kernel';
-import { formatTime } from '../../../shell';
-import type { Context, Options, Tool } from '../../tool';
-import { parseFilter, type Filter } from './filter';
-import { frameText, type Style } from './print';
+import { english } from '../../../../lib/base/index.ts';
+import { sys, SysError, type Sighting, type Sys } from '../../../kernel/index.ts';
+import { formatTime } from '../../../shell/index.ts';
+import type { Context, Options, Tool } from '../../tool.ts';
+import { parseFilter, type Filter } from './filter.ts';
+import { frameText, type Style } from './print.ts';
 
 /** Printed in place of the real hint about `-v`, so that a saved capture also says what it lacks. */
 const SCOPE =

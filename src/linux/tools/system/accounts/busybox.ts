@@ -1,13 +1,13 @@
 /**
  * The BusyBox versions of adduser, addgroup, deluser, delgroup, passwd and chpasswd. Models its `loginutils`.
  */
-import { errnoText, sys, type Sys } from '../../../kernel';
-import { textOf } from '../../../shell';
-import { eachLine } from '../../text/lines';
-import { ToolExit, type Context, type Tool } from '../../tool';
-import { cryptPassword } from './crypt';
-import { makeHome } from './home';
-import { readAccounts, saveAccounts, type Accounts, type User } from './tables';
+import { errnoText, sys, type Sys } from '../../../kernel/index.ts';
+import { textOf } from '../../../shell/index.ts';
+import { eachLine } from '../../text/lines.ts';
+import { ToolExit, type Context, type Tool } from '../../tool.ts';
+import { cryptPassword } from './crypt.ts';
+import { makeHome } from './home.ts';
+import { readAccounts, saveAccounts, type Accounts, type User } from './tables.ts';
 
 const LAST_ID = 60_000;
 const SYSTEM_IDS = [100, 999] as const;

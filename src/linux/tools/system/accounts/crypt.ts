@@ -3,8 +3,8 @@
  * SHA-512". Debian defaults to yescrypt and BusyBox to DES, but both can read this format.
  */
 import { sha512 } from '@noble/hashes/sha2.js';
-import { concatBytes, encodeUtf8 } from '../../../../lib/base';
-import { sys, type Sys } from '../../../kernel';
+import { concatBytes, encodeUtf8 } from '../../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../kernel/index.ts';
 
 const ALPHABET = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 const ROUNDS = 5000;

@@ -2,13 +2,13 @@
  * The Debian versions of adduser, addgroup, deluser and delgroup, built on shadow-utils. Models the adduser
  * 3.134 package with its default configuration.
  */
-import { wordTable } from '../../../../lib/base';
-import { errnoText, sys, type Sys } from '../../../kernel';
-import { type Context, type Options, type Tool } from '../../tool';
-import { readSecret } from './busybox';
-import { cryptPassword } from './crypt';
-import { makeHome } from './home';
-import { readAccounts, saveAccounts, type Accounts, type Group, type User } from './tables';
+import { wordTable } from '../../../../lib/base/index.ts';
+import { errnoText, sys, type Sys } from '../../../kernel/index.ts';
+import { type Context, type Options, type Tool } from '../../tool.ts';
+import { readSecret } from './busybox.ts';
+import { cryptPassword } from './crypt.ts';
+import { makeHome } from './home.ts';
+import { readAccounts, saveAccounts, type Accounts, type Group, type User } from './tables.ts';
 
 const LONG: Readonly<Record<string, string>> = wordTable({
   system: 'system',

@@ -1,7 +1,7 @@
 /** A new user's home directory, populated from /etc/skel. */
-import { sys, SysError, type Sys } from '../../../kernel';
-import { joinPath, statOrNone } from '../../files/paths';
-import type { User } from './tables';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { joinPath, statOrNone } from '../../files/paths.ts';
+import type { User } from './tables.ts';
 
 function* copyTree(from: string, to: string, owner: User): Sys<void> {
   const stat = yield* sys.lstat(from);

@@ -1,9 +1,9 @@
 /** newgrp and sg: run a shell or one command with another primary group. No group has a password. */
-import { sys, SysError, type Sys } from '../../../kernel';
-import type { Context, Tool } from '../../tool';
-import { becomeProgram } from '../running';
-import { readSecret } from './busybox';
-import { readAccounts } from './tables';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
+import type { Context, Tool } from '../../tool.ts';
+import { becomeProgram } from '../running.ts';
+import { readSecret } from './busybox.ts';
+import { readAccounts } from './tables.ts';
 
 function* runNewgrp(tool: Context): Sys<number> {
   const isSg = tool.name === 'sg';

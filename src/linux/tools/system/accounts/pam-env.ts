@@ -1,5 +1,5 @@
 /** pam_env: the variables that Debian adds to the sessions of cron and su. */
-import { sys, SysError, type Sys } from '../../../kernel';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
 
 export function* pamEnvironment(): Sys<Record<string, string>> {
   const env: Record<string, string> = {};

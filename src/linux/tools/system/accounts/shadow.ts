@@ -1,13 +1,13 @@
 /** useradd, usermod, userdel, groupadd, groupmod, groupdel, chpasswd and passwd. Models shadow-utils 4.13. */
-import { rejection } from '../../../../api';
-import { sys, type Sys } from '../../../kernel';
-import { textOf } from '../../../shell';
-import { eachLine } from '../../text/lines';
-import { ToolExit, type Context, type Options, type OptionSpec, type Tool } from '../../tool';
-import { readSecret } from './busybox';
-import { cryptPassword } from './crypt';
-import { makeHome } from './home';
-import { readAccounts, saveAccounts, type Accounts, type Group, type User } from './tables';
+import { rejection } from '../../../../api/index.ts';
+import { sys, type Sys } from '../../../kernel/index.ts';
+import { textOf } from '../../../shell/index.ts';
+import { eachLine } from '../../text/lines.ts';
+import { ToolExit, type Context, type Options, type OptionSpec, type Tool } from '../../tool.ts';
+import { readSecret } from './busybox.ts';
+import { cryptPassword } from './crypt.ts';
+import { makeHome } from './home.ts';
+import { readAccounts, saveAccounts, type Accounts, type Group, type User } from './tables.ts';
 
 const USER_OPTIONS: OptionSpec['long'] = {
   comment: '=c',

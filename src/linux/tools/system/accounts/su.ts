@@ -1,10 +1,10 @@
 /** su: runs a shell or one command as another user. Models util-linux and BusyBox `su.c`. */
-import { sys, SysError, type Sys } from '../../../kernel';
-import { becomeProgram } from '../running';
-import type { Context, Tool } from '../../tool';
-import { pamEnvironment } from './pam-env';
-import { knowsPassword } from './sudo';
-import { readAccounts, type User } from './tables';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { becomeProgram } from '../running.ts';
+import type { Context, Tool } from '../../tool.ts';
+import { pamEnvironment } from './pam-env.ts';
+import { knowsPassword } from './sudo.ts';
+import { readAccounts, type User } from './tables.ts';
 
 const PATH = {
   gnu: '/usr/local/bin:/usr/bin:/bin:/usr/local/games:/usr/games',

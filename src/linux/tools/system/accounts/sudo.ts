@@ -3,12 +3,12 @@
  * may run everything and whether a password is required. The sudo executable works only if it is set-uid root,
  * which is how its package installs it.
  */
-import { sys, SysError, type Sys } from '../../../kernel';
-import { becomeProgram } from '../running';
-import { ToolExit, type Context, type Tool } from '../../tool';
-import { readSecret } from './busybox';
-import { sha512Crypt } from './crypt';
-import { readAccounts, type Accounts, type User } from './tables';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { becomeProgram } from '../running.ts';
+import { ToolExit, type Context, type Tool } from '../../tool.ts';
+import { readSecret } from './busybox.ts';
+import { sha512Crypt } from './crypt.ts';
+import { readAccounts, type Accounts, type User } from './tables.ts';
 
 const USAGE = `usage: sudo -h | -K | -k | -V
 usage: sudo -v [-ABkNnS] [-g group] [-h host] [-p prompt] [-u user]

@@ -2,9 +2,9 @@
  * /etc/passwd, /etc/group and their shadow files, as tables that tools modify and write back. A file missing
  * from the root filesystem is not created.
  */
-import { errnoText, sys, SysError, type Sys } from '../../../kernel';
-import { formatTime, largest } from '../../../shell';
-import type { Context } from '../../tool';
+import { errnoText, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { formatTime, largest } from '../../../shell/index.ts';
+import type { Context } from '../../tool.ts';
 
 type Row = readonly string[];
 

@@ -1,13 +1,13 @@
 /** awk: options and messages. Models mawk 1.3.4 as in Debian, and BusyBox `editors/awk.c`. */
-import { errnoText, sys, SysError, type Sys } from '../../../kernel';
-import { typedBytes } from '../byte-text';
-import { ToolExit, type Context, type Tool } from '../../tool';
-import { unescapeAwk } from './lexer';
-import { AwkMachine } from './machine';
-import { parseAwk } from './parser';
-import { AwkFault, AwkStop, type AwkProgram } from './syntax';
-import { MAWK_VERSION } from './version';
-import { fromInput } from './values';
+import { errnoText, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { typedBytes } from '../byte-text.ts';
+import { ToolExit, type Context, type Tool } from '../../tool.ts';
+import { unescapeAwk } from './lexer.ts';
+import { AwkMachine } from './machine.ts';
+import { parseAwk } from './parser.ts';
+import { AwkFault, AwkStop, type AwkProgram } from './syntax.ts';
+import { MAWK_VERSION } from './version.ts';
+import { fromInput } from './values.ts';
 
 function problem(tool: Context, fault: AwkFault, text: string): string {
   if (fault.missing === 'few' || fault.missing === 'many') {

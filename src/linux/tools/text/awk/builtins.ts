@@ -1,6 +1,6 @@
 /** awk's built-in functions. */
-import { sys, type Sys } from '../../../kernel';
-import { formatTime, checkedElementCount, withinMemoryLimit } from '../../../shell';
+import { sys, type Sys } from '../../../kernel/index.ts';
+import { formatTime, checkedElementCount, withinMemoryLimit } from '../../../shell/index.ts';
 import {
   arcTangent,
   checkItems,
@@ -9,12 +9,12 @@ import {
   logarithm,
   sine,
   squareRoot,
-} from '../../../../lib/base';
-import type { AwkEvaluator } from './evaluate';
-import { awkRegex, splitByRegex, splitText } from './record';
-import type { Expr } from './syntax';
-import { isTarget } from './expressions';
-import { fromInput, toNumber, type Value } from './values';
+} from '../../../../lib/base/index.ts';
+import type { AwkEvaluator } from './evaluate.ts';
+import { awkRegex, splitByRegex, splitText } from './record.ts';
+import type { Expr } from './syntax.ts';
+import { isTarget } from './expressions.ts';
+import { fromInput, toNumber, type Value } from './values.ts';
 
 const MODULUS = 2147483647;
 

@@ -2,16 +2,16 @@
  * Evaluation of awk expressions. Models mawk 1.3.4 (Debian) and BusyBox awk, which differ in how they print
  * large integers, in random numbers and in messages.
  */
-import { deeper, sys, SysError, type Sys } from '../../../kernel';
-import { typedBytes } from '../byte-text';
-import { checkEntries, power } from '../../../../lib/base';
-import { MemoryExhausted, checkedLength } from '../../../shell';
-import { Effort } from '../../effort';
-import type { Context } from '../../tool';
-import { callBuiltin } from './builtins';
-import { AwkRecord, awkRegex } from './record';
-import { Streams } from './streams';
-import { AwkStop, type AwkProgram, type Expr, type Statement, type Target } from './syntax';
+import { deeper, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { typedBytes } from '../byte-text.ts';
+import { checkEntries, power } from '../../../../lib/base/index.ts';
+import { MemoryExhausted, checkedLength } from '../../../shell/index.ts';
+import { Effort } from '../../effort.ts';
+import type { Context } from '../../tool.ts';
+import { callBuiltin } from './builtins.ts';
+import { AwkRecord, awkRegex } from './record.ts';
+import { Streams } from './streams.ts';
+import { AwkStop, type AwkProgram, type Expr, type Statement, type Target } from './syntax.ts';
 import {
   Cell,
   compareValues,
@@ -22,7 +22,7 @@ import {
   toNumber,
   toText,
   type Value,
-} from './values';
+} from './values.ts';
 
 /** The control flow result of a statement. */
 export type Flow = undefined | 'next' | 'nextfile' | 'break' | 'continue' | 'exit' | 'return';

@@ -1,7 +1,7 @@
 /** Parser for awk expressions: one method per precedence level, as in the POSIX grammar. */
-import { Nesting } from '../../../../lib/base';
-import { AwkLexer, type AwkToken } from './lexer';
-import { AwkFault, builtinArguments, type Expr, type Target } from './syntax';
+import { Nesting } from '../../../../lib/base/index.ts';
+import { AwkLexer, type AwkToken } from './lexer.ts';
+import { AwkFault, builtinArguments, type Expr, type Target } from './syntax.ts';
 
 const COMPARISONS = new Set(['<', '<=', '==', '!=', '>', '>=']);
 const ASSIGNMENTS = new Set(['=', '+=', '-=', '*=', '/=', '%=', '^=']);

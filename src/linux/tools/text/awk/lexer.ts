@@ -2,9 +2,9 @@
  * The awk lexer. It yields one token at a time, because only the parser knows whether `/` starts a regular
  * expression.
  */
-import { wordTable } from '../../../../lib/base';
-import { behindBracket } from '../../../shell';
-import { AwkFault } from './syntax';
+import { wordTable } from '../../../../lib/base/index.ts';
+import { behindBracket } from '../../../shell/index.ts';
+import { AwkFault } from './syntax.ts';
 
 export type AwkToken =
   | { readonly kind: 'number'; readonly value: number; readonly text: string }

@@ -2,13 +2,13 @@
  * Runs awk's rules and statements. Loops make a system call periodically, so an infinite loop uses virtual
  * time and can be interrupted.
  */
-import { errnoText, sys, SysError, type Sys } from '../../../kernel';
-import { readableText } from '../byte-text';
-import { awkRegex } from './record';
-import { RecordReader } from './streams';
-import { AwkStop, type Expr, type Redirect, type Statement } from './syntax';
-import { fromInput, isTrue, toNumber, toText } from './values';
-import { AwkEvaluator, type Flow } from './evaluate';
+import { errnoText, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { readableText } from '../byte-text.ts';
+import { awkRegex } from './record.ts';
+import { RecordReader } from './streams.ts';
+import { AwkStop, type Expr, type Redirect, type Statement } from './syntax.ts';
+import { fromInput, isTrue, toNumber, toText } from './values.ts';
+import { AwkEvaluator, type Flow } from './evaluate.ts';
 
 const BYTES_PER_STEP = 20;
 const SAVED_EVERY_BYTES = 32_768;

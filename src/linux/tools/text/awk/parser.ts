@@ -1,5 +1,5 @@
 /** Parser for awk rules, functions and statements. */
-import { ExpressionReader } from './expressions';
+import { ExpressionReader } from './expressions.ts';
 import {
   type AwkFunction,
   type AwkProgram,
@@ -7,7 +7,7 @@ import {
   type Expr,
   type Redirect,
   type Statement,
-} from './syntax';
+} from './syntax.ts';
 
 class ProgramReader extends ExpressionReader {
   program(): AwkProgram {

@@ -1,7 +1,7 @@
 /** The current record and its fields, each computed lazily from the other. */
-import { compileRegex, RegexFault } from '../../../shell';
-import { AwkStop } from './syntax';
-import { fromInput, LooksNumeric, toText, type Value } from './values';
+import { compileRegex, RegexFault } from '../../../shell/index.ts';
+import { AwkStop } from './syntax.ts';
+import { fromInput, LooksNumeric, toText, type Value } from './values.ts';
 
 /** mawk has its own regex compiler and error messages. */
 const MAWK_TEXTS: Partial<Record<RegexFault['code'], string>> = {

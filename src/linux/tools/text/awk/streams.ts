@@ -1,8 +1,8 @@
 /** awk I/O: reads records from files and commands, and tracks open redirections by file name or command. */
-import { sys, type Sys } from '../../../kernel';
-import { fromByteText, readableText, toByteText } from '../byte-text';
-import type { Context } from '../../tool';
-import { awkRegex } from './record';
+import { sys, type Sys } from '../../../kernel/index.ts';
+import { fromByteText, readableText, toByteText } from '../byte-text.ts';
+import type { Context } from '../../tool.ts';
+import { awkRegex } from './record.ts';
 
 /** Splits the remaining input of a descriptor into records. */
 export class RecordReader {

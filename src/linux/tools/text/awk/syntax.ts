@@ -1,5 +1,5 @@
 /** The syntax tree of awk programs. */
-import { wordTable } from '../../../../lib/base';
+import { wordTable } from '../../../../lib/base/index.ts';
 
 export type Expr =
   | { readonly kind: 'number'; readonly value: number }

@@ -1,8 +1,8 @@
 /**
  * awk's value types: numbers, strings, and input text, which is treated as a number if it looks like one.
  */
-import { toRadix } from '../../../../lib/base';
-import { formatFloat, checkedLength } from '../../../shell';
+import { toRadix } from '../../../../lib/base/index.ts';
+import { formatFloat, checkedLength } from '../../../shell/index.ts';
 
 /** Text from the input that looks like a number (POSIX: a numeric string). */
 export class LooksNumeric {

@@ -1,12 +1,12 @@
 /** bc: an arbitrary-precision calculator. Models Howard's `bc`, as found in BusyBox and Alpine. */
-import { HUGE_INTEGERS, isIntegerTooLarge, wordTable } from '../../../../lib/base';
-import { deeper, errnoText, sys, SysError, type Sys } from '../../../kernel';
-import { MemoryExhausted } from '../../../shell';
-import { Effort } from '../../effort';
-import { LineReader } from '../lines';
-import { ToolExit, type Context, type Tool } from '../../tool';
-import { dc } from './dc';
-import { callLibrary } from './library';
+import { HUGE_INTEGERS, isIntegerTooLarge, wordTable } from '../../../../lib/base/index.ts';
+import { deeper, errnoText, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { MemoryExhausted } from '../../../shell/index.ts';
+import { Effort } from '../../effort.ts';
+import { LineReader } from '../lines.ts';
+import { ToolExit, type Context, type Tool } from '../../tool.ts';
+import { dc } from './dc.ts';
+import { callLibrary } from './library.ts';
 import {
   add,
   CalculatorFault,
@@ -25,7 +25,7 @@ import {
   withScale,
   ZERO,
   type Decimal,
-} from './number';
+} from './number.ts';
 import {
   Parser,
   SyntaxFault,
@@ -34,7 +34,7 @@ import {
   type Expression,
   type Assignable,
   type Statement,
-} from './parser';
+} from './parser.ts';
 
 type Flow = undefined | 'break' | 'continue' | 'quit' | 'return';
 const CALLS_MAX = 3000;

@@ -1,8 +1,13 @@
 /** dc: a stack-based calculator. Models Howard's `dc`, as found in BusyBox. */
-import { deeper, errnoText, sys, SysError, type Sys } from '../../../kernel';
-import { HUGE_INTEGERS, decodeUtf8, isIntegerTooLarge, wordTable } from '../../../../lib/base';
-import { Effort } from '../../effort';
-import { ToolExit, type Context, type Tool } from '../../tool';
+import { deeper, errnoText, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import {
+  HUGE_INTEGERS,
+  decodeUtf8,
+  isIntegerTooLarge,
+  wordTable,
+} from '../../../../lib/base/index.ts';
+import { Effort } from '../../effort.ts';
+import { ToolExit, type Context, type Tool } from '../../tool.ts';
 import {
   add,
   CalculatorFault,
@@ -20,7 +25,7 @@ import {
   withScale,
   ZERO,
   type Decimal,
-} from './number';
+} from './number.ts';
 
 type Value = Decimal | string;
 const ARITHMETIC: Readonly<Record<string, (a: Decimal, b: Decimal, scale: number) => Decimal>> =

@@ -1,5 +1,5 @@
 /** The `bc -l` math library: series computed with extra decimal places, then truncated. */
-import { wordTable } from '../../../../lib/base';
+import { wordTable } from '../../../../lib/base/index.ts';
 import {
   add,
   compare,
@@ -12,7 +12,7 @@ import {
   withScale,
   ZERO,
   type Decimal,
-} from './number';
+} from './number.ts';
 
 /** Extra decimal places used in calculations, so that truncation errors don't affect the printed digits. */
 const SPARE = 12;

@@ -1,6 +1,6 @@
 /** Numbers for bc and dc: arbitrary precision, truncated and never rounded. Models Howard's `bc` in BusyBox. */
-import { boundedInteger, integerPower } from '../../../../lib/base';
-import { checkedLength } from '../../../shell';
+import { boundedInteger, integerPower } from '../../../../lib/base/index.ts';
+import { checkedLength } from '../../../shell/index.ts';
 
 /** A decimal number whose value is `units / 10^scale`. */
 export interface Decimal {

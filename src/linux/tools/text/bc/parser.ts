@@ -1,6 +1,6 @@
 /** Parser for the bc language. Models POSIX and the extensions of Howard's `bc`. */
-import { Nesting } from '../../../../lib/base';
-import { MemoryExhausted } from '../../../shell';
+import { Nesting } from '../../../../lib/base/index.ts';
+import { MemoryExhausted } from '../../../shell/index.ts';
 
 export type Assignable =
   | { readonly k: 'variable'; readonly name: string }

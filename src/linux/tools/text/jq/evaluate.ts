@@ -2,8 +2,8 @@
  * Evaluates jq filters, each as a stream of results. As long as a filter only selects parts of the input,
  * each result carries its path, which assignments, `del` and `path` need.
  */
-import { callNative, NATIVE, pathOf } from './functions';
-import { isArray, isObject, JqError, toText, typeName, type Json } from './json';
+import { callNative, NATIVE, pathOf } from './functions.ts';
+import { isArray, isObject, JqError, toText, typeName, type Json } from './json.ts';
 import {
   binary,
   deletePaths,
@@ -12,7 +12,7 @@ import {
   indexValue,
   setPath,
   sliceValue,
-} from './operations';
+} from './operations.ts';
 import {
   NO_VALUES,
   PATIENCE,
@@ -21,8 +21,8 @@ import {
   type Path,
   type Result,
   type Results,
-} from './scope';
-import { descend, entriesOf, extend, follow, gathered } from './walks';
+} from './scope.ts';
+import { descend, entriesOf, extend, follow, gathered } from './walks.ts';
 import {
   apart,
   chained,
@@ -34,8 +34,8 @@ import {
   Wait,
   type Stream,
   type Waiting,
-} from './stream';
-import type { Filter, Pattern } from './syntax';
+} from './stream.ts';
+import type { Filter, Pattern } from './syntax.ts';
 
 const isTrue = (v: Json) => v !== null && v !== false;
 

@@ -8,8 +8,8 @@ import {
   power,
   squareRoot,
   wordTable,
-} from '../../../../lib/base';
-import { formatTime } from '../../../shell';
+} from '../../../../lib/base/index.ts';
+import { formatTime } from '../../../shell/index.ts';
 import {
   compareJson,
   DEEP_VALUES,
@@ -21,8 +21,8 @@ import {
   toText,
   typeName,
   type Json,
-} from './json';
-import { deletePaths, setPath, textOf } from './operations';
+} from './json.ts';
+import { deletePaths, setPath, textOf } from './operations.ts';
 
 type Native = (input: Json, args: readonly Json[]) => Json;
 

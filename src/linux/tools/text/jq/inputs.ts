@@ -1,11 +1,11 @@
 /** jq's inputs: JSON values or lines, read as the main loop or the filter asks for them. */
-import { countLines, decodeUtf8 } from '../../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../../kernel';
-import { checkedLength } from '../../../shell';
-import { BY_LINES, openInput, SHORT_BYTES, spendOn } from '../../stream';
-import type { Context } from '../../tool';
-import { wholeLines, type Rest } from '../lines';
-import { JqError, JsonReader, type Json } from './json';
+import { countLines, decodeUtf8 } from '../../../../lib/base/index.ts';
+import { errnoText, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { checkedLength } from '../../../shell/index.ts';
+import { BY_LINES, openInput, SHORT_BYTES, spendOn } from '../../stream.ts';
+import type { Context } from '../../tool.ts';
+import { wholeLines, type Rest } from '../lines.ts';
+import { JqError, JsonReader, type Json } from './json.ts';
 
 const FILTERING = { ...BY_LINES, line: 5 };
 

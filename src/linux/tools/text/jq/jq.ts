@@ -1,12 +1,12 @@
 /** jq: options and error messages. Models jq 1.6 as in Debian 12. */
-import { wordTable } from '../../../../lib/base';
-import { sys, type Sys } from '../../../kernel';
-import { ToolExit, type Context, type Tool } from '../../tool';
-import { JqError, JsonReader, type Json } from './json';
-import { baseScope, knows } from './names';
-import { Runner } from './runner';
-import type { Scope } from './scope';
-import { JqSyntaxError, parseJq, type Filter } from './syntax';
+import { wordTable } from '../../../../lib/base/index.ts';
+import { sys, type Sys } from '../../../kernel/index.ts';
+import { ToolExit, type Context, type Tool } from '../../tool.ts';
+import { JqError, JsonReader, type Json } from './json.ts';
+import { baseScope, knows } from './names.ts';
+import { Runner } from './runner.ts';
+import type { Scope } from './scope.ts';
+import { JqSyntaxError, parseJq, type Filter } from './syntax.ts';
 
 interface Settings {
   readonly flags: Set<string>;

@@ -1,6 +1,6 @@
 /** JSON values as jq represents them. Objects preserve key order, whatever the keys look like. */
-import { Nesting, wordTable } from '../../../../lib/base';
-import { MemoryExhausted } from '../../../shell';
+import { Nesting, wordTable } from '../../../../lib/base/index.ts';
+import { MemoryExhausted } from '../../../shell/index.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 export type JsonObject = ReadonlyMap<string, Json>;

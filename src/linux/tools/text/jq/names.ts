@@ -1,9 +1,9 @@
 /** The names predefined in every jq program. */
-import { NATIVE } from './functions';
-import type { Json } from './json';
-import { PRELUDE } from './prelude';
-import { NONE, NO_VALUES, Scope, type Closure, type Pace } from './scope';
-import { parseDefinitions } from './syntax';
+import { NATIVE } from './functions.ts';
+import type { Json } from './json.ts';
+import { PRELUDE } from './prelude.ts';
+import { NONE, NO_VALUES, Scope, type Closure, type Pace } from './scope.ts';
+import { parseDefinitions } from './syntax.ts';
 
 let prelude: Scope | undefined;
 

@@ -1,6 +1,12 @@
 /** jq's operations on values: arithmetic, indexing, paths, formats. */
-import { MemoryExhausted, checkedLength } from '../../../shell';
-import { checkBuffer, decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../../../lib/base';
+import { MemoryExhausted, checkedLength } from '../../../shell/index.ts';
+import {
+  checkBuffer,
+  decodeUtf8,
+  encodeUtf8,
+  fromBase64,
+  toBase64,
+} from '../../../../lib/base/index.ts';
 import {
   compareJson,
   DEEP_VALUES,
@@ -10,7 +16,7 @@ import {
   toText,
   typeName,
   type Json,
-} from './json';
+} from './json.ts';
 
 const describe = (v: Json) => {
   const text = toText(v);

@@ -1,14 +1,14 @@
 /** Application of a jq filter to one input at a time, and printing of its results. */
-import { sys, type Sys } from '../../../kernel';
-import { Effort } from '../../effort';
-import { SHORT_BYTES } from '../../stream';
-import type { Context } from '../../tool';
-import { values } from './evaluate';
-import { Inputs } from './inputs';
-import { JqError, toText, type Json, type Style } from './json';
-import type { Scope } from './scope';
-import { InputRequest, Outlet, Wait, type InputLoop } from './stream';
-import type { Filter } from './syntax';
+import { sys, type Sys } from '../../../kernel/index.ts';
+import { Effort } from '../../effort.ts';
+import { SHORT_BYTES } from '../../stream.ts';
+import type { Context } from '../../tool.ts';
+import { values } from './evaluate.ts';
+import { Inputs } from './inputs.ts';
+import { JqError, toText, type Json, type Style } from './json.ts';
+import type { Scope } from './scope.ts';
+import { InputRequest, Outlet, Wait, type InputLoop } from './stream.ts';
+import type { Filter } from './syntax.ts';
 
 /** CPU time to apply a filter once. */
 const STEP_US = 5;

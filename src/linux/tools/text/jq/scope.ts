@@ -1,7 +1,7 @@
 /** Results of jq filters, and the scopes that filters run in. */
-import { JqError, type Json } from './json';
-import type { Stream } from './stream';
-import type { Definition, Filter } from './syntax';
+import { JqError, type Json } from './json.ts';
+import type { Stream } from './stream.ts';
+import type { Definition, Filter } from './syntax.ts';
 
 export type Path = readonly Json[];
 export interface Result {

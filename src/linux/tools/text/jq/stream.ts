@@ -3,7 +3,7 @@
  * filter that reads the stream yields the `Wait` in turn, until it reaches the outermost reader, `Outlet`. This
  * lets an infinite filter be interrupted and keeps recursive functions from overflowing the JavaScript stack.
  */
-import type { JqError, Json } from './json';
+import type { JqError, Json } from './json.ts';
 
 export class Wait {
   /** A reader calls this if its own state, which must be plain data, changes with each result. */

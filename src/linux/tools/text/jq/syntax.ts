@@ -1,6 +1,6 @@
 /** Parser for jq filters. The grammar follows jq 1.6's `parser.y`, without modules and labels. */
-import { Nesting, refuseDeepTree } from '../../../../lib/base';
-import { unescapeJson, type Json } from './json';
+import { Nesting, refuseDeepTree } from '../../../../lib/base/index.ts';
+import { unescapeJson, type Json } from './json.ts';
 
 export type Filter =
   | { readonly kind: 'identity' | 'descend' }

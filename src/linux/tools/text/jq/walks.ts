@@ -1,10 +1,10 @@
 /** Traversal of values and of recursively generated results. */
-import { checkItems } from '../../../../lib/base';
-import { MemoryExhausted } from '../../../shell';
-import { isArray, isObject, type Json } from './json';
-import { PATH_MAX } from './operations';
-import type { Path, Result, Results, Scope } from './scope';
-import { InputRequest, Wait, type Stream, type Waiting } from './stream';
+import { checkItems } from '../../../../lib/base/index.ts';
+import { MemoryExhausted } from '../../../shell/index.ts';
+import { isArray, isObject, type Json } from './json.ts';
+import { PATH_MAX } from './operations.ts';
+import type { Path, Result, Results, Scope } from './scope.ts';
+import { InputRequest, Wait, type Stream, type Waiting } from './stream.ts';
 
 /**
  * Appends a key to a path. The length is limited, because the paths into a deep value take memory quadratic

@@ -1,7 +1,7 @@
 /** The input files of sed, read in sequence. */
-import { errnoText, sys, SysError, type Sys } from '../../../kernel';
-import { LineReader, type Line } from '../lines';
-import type { Context } from '../../tool';
+import { errnoText, sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { LineReader, type Line } from '../lines.ts';
+import type { Context } from '../../tool.ts';
 
 export class SedInput {
   private reader: LineReader | undefined;

@@ -1,13 +1,13 @@
 /** Runs a sed script. Models GNU sed 4.9 `execute.c` and BusyBox `sed.c`. */
-import { LinearRegExp, wordTable } from '../../../../lib/base';
-import { sys, SysError, type Sys } from '../../../kernel';
-import { bytesOf, checkedLength, textOf } from '../../../shell';
-import { Effort } from '../../effort';
-import { SHORT_BYTES } from '../../stream';
-import { linesOf, type Context } from '../../tool';
-import type { SedInput } from './input';
-import { SedFault, type Address, type Command, type Substitution } from './script';
-import { replaceIn } from './replacement';
+import { LinearRegExp, wordTable } from '../../../../lib/base/index.ts';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { bytesOf, checkedLength, textOf } from '../../../shell/index.ts';
+import { Effort } from '../../effort.ts';
+import { SHORT_BYTES } from '../../stream.ts';
+import { linesOf, type Context } from '../../tool.ts';
+import type { SedInput } from './input.ts';
+import { SedFault, type Address, type Command, type Substitution } from './script.ts';
+import { replaceIn } from './replacement.ts';
 
 /** Approximate number of characters searched per step of CPU accounting. */
 const CHARACTERS_A_STEP = 100;

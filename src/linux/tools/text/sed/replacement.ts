@@ -1,7 +1,7 @@
 /** `s`: replaces a match with text that may contain `&`, `\1` and GNU's case conversions. */
-import { checkedLength } from '../../../shell';
-import type { LinearRegExp } from '../../../../lib/base';
-import type { Substitution } from './script';
+import { checkedLength } from '../../../shell/index.ts';
+import type { LinearRegExp } from '../../../../lib/base/index.ts';
+import type { Substitution } from './script.ts';
 
 /** Applies a substitution and returns the new text, or undefined if nothing was replaced. */
 export function replaceIn(

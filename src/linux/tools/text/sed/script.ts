@@ -2,8 +2,8 @@
  * The sed script parser. Models GNU sed `compile.c`, whose error messages give the character position where
  * parsing stopped, and BusyBox `sed.c`, which is more lenient.
  */
-import type { LinearRegExp } from '../../../../lib/base';
-import { behindBracket, compileRegex, RegexFault, largest } from '../../../shell';
+import type { LinearRegExp } from '../../../../lib/base/index.ts';
+import { behindBracket, compileRegex, RegexFault, largest } from '../../../shell/index.ts';
 
 export type Address =
   | { readonly kind: 'line'; readonly line: number }

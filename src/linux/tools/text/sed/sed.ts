@@ -1,12 +1,12 @@
 /** sed: options, scripts from several sources, in-place editing. Models GNU sed 4.9 and BusyBox `sed.c`. */
-import { sys, SysError, type Sys } from '../../../kernel';
-import { ToolExit, type Context, type Options, type Tool } from '../../tool';
-import { SedInput } from './input';
-import { SedMachine } from './machine';
-import { ScriptReader, SedFault, type Command } from './script';
-import { VERSION_TEXT } from './version';
-import { printingTo, replaceFile, sibling } from '../../files/replace';
-import { resolvePath } from '../../files/paths';
+import { sys, SysError, type Sys } from '../../../kernel/index.ts';
+import { ToolExit, type Context, type Options, type Tool } from '../../tool.ts';
+import { SedInput } from './input.ts';
+import { SedMachine } from './machine.ts';
+import { ScriptReader, SedFault, type Command } from './script.ts';
+import { VERSION_TEXT } from './version.ts';
+import { printingTo, replaceFile, sibling } from '../../files/replace.ts';
+import { resolvePath } from '../../files/paths.ts';
 
 const LONG = {
   quiet: 'n',

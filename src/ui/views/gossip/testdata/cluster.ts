@@ -1,8 +1,8 @@
 /** Small clusters for the Gossip view's unit tests. */
-import type { XrayBelief } from '../../../../api';
-import type { LinkState, NodeState } from '../../../../host';
-import { modelOf } from '../../../../model';
-import { viewerOf, type Viewer } from '../members';
+import type { XrayBelief } from '../../../../api/index.ts';
+import type { LinkState, NodeState } from '../../../../host/index.ts';
+import { modelOf } from '../../../../model/index.ts';
+import { viewerOf, type Viewer } from '../members.ts';
 
 export const SECOND = 1_000_000;
 export const EPOCH_US = Date.parse('2026-01-15T09:00:00Z') * 1000;
