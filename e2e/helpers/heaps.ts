@@ -22,14 +22,16 @@ export interface Heap {
 
 /** A DevTools target and its attached child targets. */
 class Target {
+  readonly name: string;
+  private readonly post: (text: string) => void;
   readonly children = new Map<string, Target>();
   private readonly waiting = new Map<number, (answer: Answer) => void>();
   private lastId = 0;
 
-  constructor(
-    readonly name: string,
-    private readonly post: (text: string) => void,
-  ) {}
+  constructor(name: string, post: (text: string) => void) {
+    this.name = name;
+    this.post = post;
+  }
 
   readonly send: Send = (method, params = {}) => {
     const id = ++this.lastId;

@@ -66,13 +66,14 @@ function inspect(objects: readonly string[]): string[] {
  * in the diagram at the end must be visible then.
  */
 export class HighlightWatch {
+  private readonly page: Page;
+  private readonly step: LabStep;
   private readonly objects: readonly string[];
   private atStart: readonly string[] = [];
 
-  constructor(
-    private readonly page: Page,
-    private readonly step: LabStep,
-  ) {
+  constructor(page: Page, step: LabStep) {
+    this.page = page;
+    this.step = step;
     this.objects = step.show?.highlight ?? [];
   }
 

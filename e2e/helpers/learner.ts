@@ -66,6 +66,9 @@ function taskAfter({ parts }: LabStep, read: number): number {
 }
 
 export class Learner {
+  private readonly page: Page;
+  private readonly hands: Hands;
+  private readonly options: Options;
   private readonly guide: Locator;
   private speed = '1×';
   /** The simulation speed to use when the test isn't waiting for anything. */
@@ -73,11 +76,10 @@ export class Learner {
   private readonly language: string;
   private labTexts: string | undefined;
 
-  constructor(
-    private readonly page: Page,
-    private readonly hands: Hands,
-    private readonly options: Options = {},
-  ) {
+  constructor(page: Page, hands: Hands, options: Options = {}) {
+    this.page = page;
+    this.hands = hands;
+    this.options = options;
     this.language = options.language ?? 'en';
     // The element isn't located by ARIA role, because computing roles for the whole page on every poll would
     // take most of a lab's run time.

@@ -12,16 +12,15 @@ export const USER_ENV = Object.fromEntries(
 );
 
 export class Program {
+  private readonly line: string;
   private readonly child: ChildProcess;
   private raw = '';
   private hasEnded = false;
   /** The exit code, once every process that the line started has closed its output. */
   readonly ended: Promise<number | null>;
 
-  constructor(
-    private readonly line: string,
-    cwd: string,
-  ) {
+  constructor(line: string, cwd: string) {
+    this.line = line;
     // Runs in its own process group, so that `interrupt` reaches every process, as Ctrl-C does.
     const options = { cwd, env: USER_ENV, shell: true, detached: !IS_WINDOWS };
     this.child = spawn(line, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });

@@ -7,12 +7,14 @@ import { enter, front, prompt, rows } from '../helpers/terminal.ts';
 const REACTION_MS = 1000;
 
 export class Student {
+  readonly page: Page;
   readonly guide;
   readonly adviser;
   readonly story;
   private seen = 0;
 
-  constructor(readonly page: Page) {
+  constructor(page: Page) {
+    this.page = page;
     this.guide = page.getByRole('complementary', { name: 'Guide' });
     this.adviser = page.locator('.adviser-place');
     this.story = page.locator('.story');

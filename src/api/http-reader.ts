@@ -45,6 +45,7 @@ const LOCATION = headerPattern('location');
 const TRANSFER_ENCODING = headerPattern('transfer-encoding');
 
 export class HttpReader {
+  private readonly kind: 'answer' | 'no body' | 'request';
   head: HttpHead | undefined;
   done = false;
   private pending: Uint8Array = NO_BYTES;
@@ -57,7 +58,9 @@ export class HttpReader {
    * `kind` determines whether to expect a body. A `request` has one only if a length is given. `no body` is
    * for the response to a HEAD request.
    */
-  constructor(private readonly kind: 'answer' | 'no body' | 'request') {}
+  constructor(kind: 'answer' | 'no body' | 'request') {
+    this.kind = kind;
+  }
 
   /** Parses the next received bytes and returns those that belong to the body. */
   feed(bytes: Uint8Array): Uint8Array {

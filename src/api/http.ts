@@ -106,6 +106,9 @@ export function isApiError(value: unknown): value is ApiError {
  * disconnects are delivered through `receiver`.
  */
 export class ApiCall<Failure extends ApiError = ApiError> {
+  private readonly sink: ApiSink;
+  /** Version of the engine that handles the call. */
+  readonly engineVersion: string;
   readonly method: string;
   /** The API version in the request's path, or the engine's own version if the path has none. */
   readonly version: string;
@@ -133,12 +136,9 @@ export class ApiCall<Failure extends ApiError = ApiError> {
   readonly engineHeaders: Readonly<Record<string, string>>;
   private state: 'open' | 'begun' | 'ended' = 'open';
 
-  constructor(
-    request: ApiRequest,
-    private readonly sink: ApiSink,
-    /** Version of the engine that handles the call. */
-    readonly engineVersion = '20.10.24',
-  ) {
+  constructor(request: ApiRequest, sink: ApiSink, engineVersion = '20.10.24') {
+    this.sink = sink;
+    this.engineVersion = engineVersion;
     this.engineHeaders = engineHeaders(engineVersion);
     this.method = request.method;
     this.headers = request.headers;

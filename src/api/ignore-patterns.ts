@@ -98,7 +98,11 @@ interface IgnoreRule {
 
 /** A list of ignore rules in which the last match wins, like Docker's `fileutils.PatternMatcher`. */
 export class IgnoreRules {
-  constructor(private readonly rules: readonly IgnoreRule[]) {}
+  private readonly rules: readonly IgnoreRule[];
+
+  constructor(rules: readonly IgnoreRule[]) {
+    this.rules = rules;
+  }
 
   get hasExceptions(): boolean {
     return this.rules.some((rule) => rule.exception);

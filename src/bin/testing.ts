@@ -203,13 +203,12 @@ export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
 }
 
 export class Swarm {
+  private readonly server: ChildProcess;
   readonly nodes: readonly SwarmNode[];
 
   /** @internal */
-  constructor(
-    private readonly server: ChildProcess,
-    ports: Readonly<Record<string, number>>,
-  ) {
+  constructor(server: ChildProcess, ports: Readonly<Record<string, number>>) {
+    this.server = server;
     this.nodes = Object.entries(ports).map(([name, port]) => ({
       name,
       dockerHost: `tcp://127.0.0.1:${port}`,

@@ -96,9 +96,12 @@ const OTHER_IMPORT_MS = 3;
 
 /** The libraries that a process has paid for. A fork inherits them. */
 export class ImportBill {
+  private readonly language: keyof typeof IMPORTS;
   private readonly paid = new Set<string>();
 
-  constructor(private readonly language: keyof typeof IMPORTS) {}
+  constructor(language: keyof typeof IMPORTS) {
+    this.language = language;
+  }
 
   /** Returns the microseconds still to pay. An unlisted name is free if another library's time includes it. */
   add(name: string, isIncluded: boolean): number {

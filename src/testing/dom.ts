@@ -11,6 +11,7 @@ type Name = string | RegExp;
 
 /** A WebSocket whose server is played by the test. */
 export class FakeSocket {
+  readonly url: string;
   static latest: FakeSocket;
   readonly sent: unknown[] = [];
   readyState = 1;
@@ -18,7 +19,8 @@ export class FakeSocket {
   onmessage?: (event: { data: string }) => void;
   onclose?: (event: { code: number; reason: string }) => void;
 
-  constructor(readonly url: string) {
+  constructor(url: string) {
+    this.url = url;
     FakeSocket.latest = this;
     queueMicrotask(() => this.onopen?.());
   }

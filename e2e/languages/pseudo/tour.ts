@@ -16,10 +16,13 @@ export const [LAPTOP, , PHONE] = SIZES;
 const POPUP = 'dialog[open], :popover-open';
 
 export class Tour {
-  constructor(
-    readonly page: Page,
-    private readonly frame: Frame = page.mainFrame(),
-  ) {}
+  readonly page: Page;
+  private readonly frame: Frame;
+
+  constructor(page: Page, frame: Frame = page.mainFrame()) {
+    this.page = page;
+    this.frame = frame;
+  }
 
   /** Opens an address in the language, and checks the page once it has an element that matches `ready`. */
   async load(name: string, address: string, ready: string): Promise<void> {

@@ -133,9 +133,12 @@ export class HpackReader {
 }
 
 class Cursor {
+  private readonly data: Uint8Array;
   private at = 0;
   broken = false;
-  constructor(private readonly data: Uint8Array) {}
+  constructor(data: Uint8Array) {
+    this.data = data;
+  }
 
   get atEnd(): boolean {
     return this.at >= this.data.length;

@@ -57,6 +57,7 @@ interface Outgoing {
 }
 
 export class Http2Connection {
+  readonly role: 'client' | 'server';
   private input: Uint8Array = NO_BYTES;
   private output: Uint8Array[] = [];
   private readonly reader = new HpackReader();
@@ -76,7 +77,8 @@ export class Http2Connection {
   private awaitsPreface: boolean;
   private broken = false;
 
-  constructor(readonly role: 'client' | 'server') {
+  constructor(role: 'client' | 'server') {
+    this.role = role;
     this.awaitsPreface = role === 'server';
     if (role === 'client') this.output.push(PREFACE);
     this.frame(SETTINGS, 0, 0, NO_BYTES);

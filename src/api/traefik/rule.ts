@@ -9,11 +9,11 @@ import { MATCHERS, type RequestTest } from './matchers.ts';
 const DEPTH_MAX = 100;
 
 class RuleError extends Error {
-  constructor(
-    message: string,
-    readonly step: 'parsing' | 'adding' = 'parsing',
-  ) {
+  readonly step: 'parsing' | 'adding';
+
+  constructor(message: string, step: 'parsing' | 'adding' = 'parsing') {
     super(message);
+    this.step = step;
   }
 }
 
@@ -25,13 +25,14 @@ const spellingsOf = (name: string) => [
 ];
 
 class RuleParser {
+  private readonly text: string;
+  private readonly syntax: 2 | 3;
   private readonly tokens: readonly RegExpMatchArray[];
   private at = 0;
 
-  constructor(
-    private readonly text: string,
-    private readonly syntax: 2 | 3,
-  ) {
+  constructor(text: string, syntax: 2 | 3) {
+    this.text = text;
+    this.syntax = syntax;
     this.tokens = [...text.matchAll(/&&|\|\||`[^`]*`|"(?:[^"\\]|\\.)*"|[\w.]+|\S/g)];
   }
 

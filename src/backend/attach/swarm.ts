@@ -42,14 +42,16 @@ const UNNAMED: RealMachine = {
 };
 
 export class AttachedSwarm {
+  private readonly groups: ControlGroups;
+  private readonly folder: string;
   version = 0;
   private readonly engines: Engine[] = [];
   private readonly proxies: Server[] = [];
 
-  private constructor(
-    private readonly groups: ControlGroups,
-    private readonly folder: string,
-  ) {}
+  private constructor(groups: ControlGroups, folder: string) {
+    this.groups = groups;
+    this.folder = folder;
+  }
 
   /**
    * Connects to the engines at these addresses. Rejects with an error that has one line for each host that

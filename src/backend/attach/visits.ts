@@ -8,16 +8,19 @@ import type { Clusters, Listener } from '../server/clusters.ts';
 import type { AttachedSwarm } from './swarm.ts';
 
 export class Visits implements Clusters {
+  private readonly swarm: AttachedSwarm;
+  private readonly writable: boolean;
+  private readonly audit: Audit;
   readonly open = new Set<Listener>();
   readonly waiting = 0;
   started = 0;
   private readonly beganAt = Date.now();
 
-  constructor(
-    private readonly swarm: AttachedSwarm,
-    private readonly writable: boolean,
-    private readonly audit: Audit,
-  ) {}
+  constructor(swarm: AttachedSwarm, writable: boolean, audit: Audit) {
+    this.swarm = swarm;
+    this.writable = writable;
+    this.audit = audit;
+  }
 
   kindFor(role: Role | undefined) {
     return this.mayChange(role) ? 'shared' : 'visited';

@@ -99,16 +99,18 @@ echo @
 nsenter --net=/run/docker/netns/ingress_sbox cat /proc/net/nf_conntrack 2>/dev/null`;
 
 class ClusterNode implements ChaosNode {
+  readonly machine: Machine;
   readonly config: { readonly name: string; readonly address: string };
   readonly watch: EngineWatch;
   readonly mesh: Mesh;
   constructor(
-    readonly machine: Machine,
+    machine: Machine,
     changed: () => void,
     taskChanged: () => void,
     meshKnowledge: () => Omit<MeshKnowledge, 'networks'>,
     isClusterIdle: () => boolean,
   ) {
+    this.machine = machine;
     this.config = machine.plan;
     this.watch = new EngineWatch(machine, changed, taskChanged, isClusterIdle);
     const know = () => ({ networks: this.watch.overlays, ...meshKnowledge() });
@@ -135,6 +137,10 @@ export const tooManyNodes = (max: number): string =>
   `a cluster can have at most ${max} node${max === 1 ? '' : 's'}`;
 
 export class ManagedCluster {
+  private plan: ClusterPlan;
+  private readonly driver: Driver;
+  private readonly lan: Lan;
+  private readonly uplink: Uplink | undefined;
   /** Incremented whenever the state that the page shows changes. */
   version = 0;
   private readonly members: ClusterNode[] = [];
@@ -162,12 +168,11 @@ export class ManagedCluster {
   /** Called when the data needed to resume the cluster (its `ClusterRecord`) changes. */
   onChange: (() => void) | undefined;
 
-  private constructor(
-    private plan: ClusterPlan,
-    private readonly driver: Driver,
-    private readonly lan: Lan,
-    private readonly uplink: Uplink | undefined,
-  ) {
+  private constructor(plan: ClusterPlan, driver: Driver, lan: Lan, uplink: Uplink | undefined) {
+    this.plan = plan;
+    this.driver = driver;
+    this.lan = lan;
+    this.uplink = uplink;
     const seeds = new Set([driver.seed, plan.seed]);
     const hubBytes = plan.diskBytes && plan.diskBytes * HUB_PART;
     const hub = {

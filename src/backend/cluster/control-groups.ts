@@ -139,10 +139,13 @@ export function weightSetting(version: 1 | 2, cores: number): readonly [string, 
 }
 
 export class ControlGroups {
+  readonly name: string;
   readonly hierarchies = hierarchiesOf(readFileSync('/proc/mounts', 'utf8'));
 
   /** `name` is the name of the top-level cgroup that belongs to this backend. */
-  constructor(readonly name: string) {}
+  constructor(name: string) {
+    this.name = name;
+  }
 
   /** Sets the CPU weight of the cgroup that holds all clusters, unless the backend was started with `nice`. */
   weigh(): void {

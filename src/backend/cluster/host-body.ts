@@ -52,17 +52,18 @@ export function diskBytesIn(folder: string): number {
 }
 
 export class HostBody implements Body {
+  private readonly plan: MachinePlan;
+  private readonly ground: Ground;
+  private readonly site: Site;
   /** The host PID of the node's init process; 0 while the node is powered off. */
   private pid: number;
   private entrance: string;
   private diskMost = Infinity;
 
-  constructor(
-    private readonly plan: MachinePlan,
-    private readonly ground: Ground,
-    private readonly site: Site,
-    record?: BodyRecord,
-  ) {
+  constructor(plan: MachinePlan, ground: Ground, site: Site, record?: BodyRecord) {
+    this.plan = plan;
+    this.ground = ground;
+    this.site = site;
     this.pid = record?.process && isAlive(record.process) ? record.process.pid : 0;
     this.entrance = record?.entrance ?? '';
   }

@@ -9,6 +9,8 @@ import type { MachinePlan } from './machine.ts';
 import { UserNamespace, freeRoot } from './user-namespace.ts';
 
 export class HostDriver implements Driver {
+  private readonly ground: Ground;
+  readonly seed: string;
   readonly refuses: Refusals = {};
   private readonly sites = new Map<string, Site>();
   /**
@@ -18,10 +20,10 @@ export class HostDriver implements Driver {
   private readonly roots = new Map<string, number>();
 
   /** `seed` is the folder with the node disk and images that every cluster starts from (seed.ts). */
-  constructor(
-    private readonly ground: Ground,
-    readonly seed: string,
-  ) {}
+  constructor(ground: Ground, seed: string) {
+    this.ground = ground;
+    this.seed = seed;
+  }
 
   get netem(): boolean {
     return this.ground.netem;

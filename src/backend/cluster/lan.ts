@@ -79,6 +79,8 @@ table ip drydock_${port} {
 }
 
 export class Lan {
+  readonly pid: number;
+  private readonly reach: Reach;
   private dialled = 0;
   /** The link to nodes on the same host as the bridge: a veth pair. */
   private readonly short: Cable = {
@@ -90,10 +92,10 @@ export class Lan {
   };
 
   /** `pid` is a process in the LAN's network namespace. */
-  constructor(
-    readonly pid: number,
-    private readonly reach: Reach,
-  ) {}
+  constructor(pid: number, reach: Reach) {
+    this.pid = pid;
+    this.reach = reach;
+  }
 
   /** Creates the bridge in an empty namespace. */
   async build(): Promise<void> {

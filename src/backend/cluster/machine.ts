@@ -54,16 +54,19 @@ const STOP_MS = 15_000;
 class EngineFailure extends Error {}
 
 export class Machine {
+  readonly plan: MachinePlan;
+  private readonly body: Body;
+  /** The certificate authorities of public hosts, if the node can reach any. */
+  private readonly roots: string;
   power: 'on' | 'off' = 'off';
   frozen = false;
   private diskMost = Infinity;
 
-  constructor(
-    readonly plan: MachinePlan,
-    private readonly body: Body,
-    /** The certificate authorities of public hosts, if the node can reach any. */
-    private readonly roots = '',
-  ) {}
+  constructor(plan: MachinePlan, body: Body, roots = '') {
+    this.plan = plan;
+    this.body = body;
+    this.roots = roots;
+  }
 
   /** Reattaches to the node as an earlier backend left it. Returns whether it is still running. */
   async resume({ frozen }: MachineRecord): Promise<boolean> {

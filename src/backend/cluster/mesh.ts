@@ -201,6 +201,9 @@ function protocolsOf(services: readonly Service[], name: string, port: string): 
 
 /** Keeps one node's load-balancing rules in sync with its engine's state. */
 export class Mesh {
+  private readonly machine: Machine;
+  private readonly know: () => MeshKnowledge;
+  private readonly isIdle: (() => boolean) | undefined;
   /** The load balancing rules currently installed on the node, by network. */
   private readonly applied = new Map<string, MeshOrder>();
   private timer: NodeJS.Timeout | undefined;
@@ -209,11 +212,11 @@ export class Mesh {
   private lookedAt = 0;
   private way: MeshWay = 'filter';
 
-  constructor(
-    private readonly machine: Machine,
-    private readonly know: () => MeshKnowledge,
-    private readonly isIdle?: () => boolean,
-  ) {}
+  constructor(machine: Machine, know: () => MeshKnowledge, isIdle?: () => boolean) {
+    this.machine = machine;
+    this.know = know;
+    this.isIdle = isIdle;
+  }
 
   /** Starts keeping the node's load-balancing rules up to date. Call it after each boot of the node. */
   async start(): Promise<void> {

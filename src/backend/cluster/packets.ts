@@ -50,10 +50,13 @@ interface Listing {
 const numberOf = (port: string) => Number(port.replace('port', ''));
 
 export class PacketCounter {
+  private readonly lan: Lan;
   private isThere = false;
   private readonly list = new RepeatedCommand(LIST, (program) => this.lan.open(program));
 
-  constructor(private readonly lan: Lan) {}
+  constructor(lan: Lan) {
+    this.lan = lan;
+  }
 
   async read(): Promise<readonly PacketCount[]> {
     if (!this.isThere) await this.lan.change(['nft', '-f', '-'], COUNTERS);

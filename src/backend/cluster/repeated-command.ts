@@ -11,14 +11,16 @@ const LOOP = 'while read -r _; do "$@" || exit; done';
 const SILENCE_MS = 60_000;
 
 export class RepeatedCommand {
+  private readonly command: readonly string[];
+  private readonly open: (program: readonly string[]) => Duplex;
   private shell: Duplex | undefined;
   private readonly callers: { resolve(line: string): void; reject(error: Error): void }[] = [];
 
   /** `command` must print exactly one line. */
-  constructor(
-    private readonly command: readonly string[],
-    private readonly open: (program: readonly string[]) => Duplex,
-  ) {}
+  constructor(command: readonly string[], open: (program: readonly string[]) => Duplex) {
+    this.command = command;
+    this.open = open;
+  }
 
   run(): Promise<string> {
     return new Promise((resolve, reject) => {

@@ -26,11 +26,14 @@ export function freeRoot(taken: ReadonlySet<number>): number {
 }
 
 export class UserNamespace {
+  readonly pid: number;
+  readonly root: number;
+
   /** `pid` is a process in the namespace, and `root` is the host UID of its root. */
-  constructor(
-    readonly pid: number,
-    readonly root: number,
-  ) {}
+  constructor(pid: number, root: number) {
+    this.pid = pid;
+    this.root = root;
+  }
 
   static async create(groups: ControlGroups, group: string, root: number): Promise<UserNamespace> {
     groups.make(group);

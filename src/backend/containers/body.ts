@@ -79,17 +79,21 @@ const BEGIN_TERMINAL =
   'echo $$ >"/run/$0"; for try in $(seq 50); do [ "$(stty size)" = "0 0" ] || break; sleep 0.02; done; exec "$@"';
 
 export class ContainerBody implements Body {
+  private readonly plan: MachinePlan;
+  private readonly lan: Lan;
+  private readonly containerPlan: ContainerPlan;
+  private readonly left: BodyRecord | undefined;
   /** The PID of the node's init process on the Docker host; 0 while the node is powered off. */
   private pid = 0;
   private listener: Server | undefined;
   private site: Site | undefined;
 
-  constructor(
-    private readonly plan: MachinePlan,
-    private readonly lan: Lan,
-    private readonly containerPlan: ContainerPlan,
-    private readonly left?: BodyRecord,
-  ) {}
+  constructor(plan: MachinePlan, lan: Lan, containerPlan: ContainerPlan, left?: BodyRecord) {
+    this.plan = plan;
+    this.lan = lan;
+    this.containerPlan = containerPlan;
+    this.left = left;
+  }
 
   get record(): BodyRecord {
     const { pid, site } = this;

@@ -37,10 +37,13 @@ const REACH = 'for try in $(seq 40); do busybox ping -c1 -W1 "$0" && exit; sleep
 const VXLAN_IDS = 2 ** 24;
 
 export class Cables {
+  private readonly plan: CablesPlan;
   private near: Promise<Outlet> | undefined;
   private readonly ways = new Map<string, Promise<Cable>>();
 
-  constructor(private readonly plan: CablesPlan) {}
+  constructor(plan: CablesPlan) {
+    this.plan = plan;
+  }
 
   /**
    * Returns a `Cable`, which creates tunnels from the cluster's LAN to the given Swarm node. The overlay

@@ -29,7 +29,11 @@ export function labelFilters(labels: readonly string[]): string[] {
 }
 
 export class DockerHost {
-  constructor(private readonly environment: Readonly<Record<string, string | undefined>>) {}
+  private readonly environment: Readonly<Record<string, string | undefined>>;
+
+  constructor(environment: Readonly<Record<string, string | undefined>>) {
+    this.environment = environment;
+  }
 
   /** Builds the command line that runs `docker` with these arguments against this Docker host. */
   command(...words: readonly string[]): string[] {

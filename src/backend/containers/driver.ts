@@ -34,10 +34,13 @@ export const SHARED_DISK: Refusals = {
 export const ROOT_RISK = english`Warning: anyone with root on one of these nodes can take over the Docker host that runs it.`;
 
 export class ContainerDriver implements Driver {
+  private readonly target: ContainerTarget;
   readonly refuses = SHARED_DISK;
   readonly caution = ROOT_RISK;
 
-  constructor(private readonly target: ContainerTarget) {}
+  constructor(target: ContainerTarget) {
+    this.target = target;
+  }
 
   get seed(): string {
     return this.target.seed;

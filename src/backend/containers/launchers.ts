@@ -29,12 +29,14 @@ const ENGINE_TRIES = 40;
 const ANSWER_MS = 5000;
 
 export class Launchers {
+  private readonly plan: LaunchersPlan;
   private readonly listeners = new Map<string, Promise<Server>>();
   /** The address of the launcher (the container that exposes a Swarm node's engine) on each Swarm node. */
   private readonly addresses = new Map<string, string>();
   private readonly caller: Caller;
 
-  constructor(private readonly plan: LaunchersPlan) {
+  constructor(plan: LaunchersPlan) {
+    this.plan = plan;
     this.caller = new Caller(plan.host, this.gate);
   }
 

@@ -20,12 +20,14 @@ const program = (...words: readonly string[]) => ['/boot/node', '/boot/lines.mjs
  * networks.
  */
 export class Caller {
+  private readonly host: DockerHost;
+  private readonly container: string;
   private session: ClientHttp2Session | undefined;
 
-  constructor(
-    private readonly host: DockerHost,
-    private readonly container: string,
-  ) {}
+  constructor(host: DockerHost, container: string) {
+    this.host = host;
+    this.container = container;
+  }
 
   dial(address: string, port: string): Duplex {
     if (!this.session || this.session.closed || this.session.destroyed) {

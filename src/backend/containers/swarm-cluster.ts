@@ -43,6 +43,10 @@ const FULL_TRIES = 30;
 const TRY_MS = 250;
 
 export class SwarmCluster {
+  private readonly session: string;
+  private readonly target: SwarmTarget;
+  /** The real hosts that still have this cluster's containers or volumes, for example after a restart. */
+  private readonly left: readonly string[];
   /** The engines that host part of the cluster, by Swarm node. */
   private readonly engines = new Map<string, DockerHost>();
   private centre: Centre | undefined;
@@ -52,12 +56,11 @@ export class SwarmCluster {
    */
   private isFirstFree = true;
 
-  constructor(
-    private readonly session: string,
-    private readonly target: SwarmTarget,
-    /** The real hosts that still have this cluster's containers or volumes, for example after a restart. */
-    private readonly left: readonly string[] = [],
-  ) {}
+  constructor(session: string, target: SwarmTarget, left: readonly string[] = []) {
+    this.session = session;
+    this.target = target;
+    this.left = left;
+  }
 
   get site(): FarSite {
     return { driver: 'swarm', nodes: [...new Set([...this.left, ...this.engines.keys()])] };

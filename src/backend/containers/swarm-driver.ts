@@ -10,11 +10,14 @@ import { ROOT_RISK, SHARED_DISK } from './driver.ts';
 import { SwarmCluster, type SwarmTarget } from './swarm-cluster.ts';
 
 export class SwarmDriver implements Driver {
+  private readonly target: SwarmTarget;
   readonly refuses = SHARED_DISK;
   readonly caution = ROOT_RISK;
   private readonly clusters = new Map<string, SwarmCluster>();
 
-  constructor(private readonly target: SwarmTarget) {}
+  constructor(target: SwarmTarget) {
+    this.target = target;
+  }
 
   get seed(): string {
     return this.target.seed;

@@ -140,15 +140,27 @@ function ingressOf({ NetworkSettings: { Networks }, State }: ContainerSummary): 
 
 /** The path of one connection, as seen by the node that accepted it. */
 class Way {
+  private readonly connection: Tracked;
+  private readonly screen: NodeScreen;
+  private readonly screens: readonly NodeScreen[];
+  /** All newly tracked connections on this node. */
+  private readonly fresh: readonly Tracked[];
+  /** The connections that the node's ingress sandbox tracks. */
+  private readonly ingress: readonly Tracked[];
+
   constructor(
-    private readonly connection: Tracked,
-    private readonly screen: NodeScreen,
-    private readonly screens: readonly NodeScreen[],
-    /** All newly tracked connections on this node. */
-    private readonly fresh: readonly Tracked[],
-    /** The connections that the node's ingress sandbox tracks. */
-    private readonly ingress: readonly Tracked[],
-  ) {}
+    connection: Tracked,
+    screen: NodeScreen,
+    screens: readonly NodeScreen[],
+    fresh: readonly Tracked[],
+    ingress: readonly Tracked[],
+  ) {
+    this.connection = connection;
+    this.screen = screen;
+    this.screens = screens;
+    this.fresh = fresh;
+    this.ingress = ingress;
+  }
 
   hops(): FoundHop[] {
     const { to, port, answeredBy, answeredPort, answered } = this.connection;

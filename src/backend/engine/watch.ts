@@ -54,6 +54,10 @@ export interface Watched {
 }
 
 export class EngineWatch {
+  private readonly machine: Watched;
+  private readonly changed: () => void;
+  private readonly taskChanged: (() => void) | undefined;
+  private readonly isIdle: (() => boolean) | undefined;
   raft: RaftState | undefined;
   /** True if the engine didn't respond to the last poll. */
   silent = false;
@@ -77,11 +81,16 @@ export class EngineWatch {
    * an event may affect load balancing. Polls are rare while `isIdle` returns true (idleness.ts).
    */
   constructor(
-    private readonly machine: Watched,
-    private readonly changed: () => void,
-    private readonly taskChanged?: () => void,
-    private readonly isIdle?: () => boolean,
-  ) {}
+    machine: Watched,
+    changed: () => void,
+    taskChanged?: () => void,
+    isIdle?: () => boolean,
+  ) {
+    this.machine = machine;
+    this.changed = changed;
+    this.taskChanged = taskChanged;
+    this.isIdle = isIdle;
+  }
 
   /** The engine's latest system info. */
   get info(): SystemInfo | undefined {

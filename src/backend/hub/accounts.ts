@@ -20,6 +20,8 @@ const COST = 1024;
 const ACCOUNTS_MAX = 100;
 
 export class Accounts {
+  private readonly path: string;
+  private readonly librarian: Credentials | undefined;
   /**
    * The key that signs tokens. It isn't saved, so tokens become invalid when the process exits, and the
    * engines then request new ones.
@@ -28,10 +30,9 @@ export class Accounts {
   private readonly known: Map<string, string>;
 
   /** `librarian` is an account that may push to any repository. */
-  constructor(
-    private readonly path: string,
-    private readonly librarian: Credentials | undefined,
-  ) {
+  constructor(path: string, librarian: Credentials | undefined) {
+    this.path = path;
+    this.librarian = librarian;
     const text = existsSync(path) ? readFileSync(path, 'utf8') : '[]';
     this.known = new Map(JSON.parse(text) as [string, string][]);
   }

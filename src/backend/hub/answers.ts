@@ -56,17 +56,21 @@ interface Found extends Manifest {
 }
 
 export class Answers {
+  private readonly store: Store;
+  private readonly accounts: Accounts;
+  private readonly remote: Remote | undefined;
+  /** The images of `--images`, such as `nginx:1.27`. Like the cluster's pushes, they hide upstream's. */
+  private readonly loaded: readonly string[];
   readonly pulls = new PullRecord();
   /** If true, pulls without a login are rejected. */
   limited = false;
 
-  constructor(
-    private readonly store: Store,
-    private readonly accounts: Accounts,
-    private readonly remote?: Remote,
-    /** The images of `--images`, such as `nginx:1.27`. Like the cluster's pushes, they hide upstream's. */
-    private readonly loaded: readonly string[] = [],
-  ) {}
+  constructor(store: Store, accounts: Accounts, remote?: Remote, loaded: readonly string[] = []) {
+    this.store = store;
+    this.accounts = accounts;
+    this.remote = remote;
+    this.loaded = loaded;
+  }
 
   async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     response.setHeader('Docker-Distribution-Api-Version', 'registry/2.0');

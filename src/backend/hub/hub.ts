@@ -43,6 +43,7 @@ export function loadedImages(library: string): string[] {
 const PUSHED_MAX_BYTES = 4 * 2 ** 30;
 
 export class Hub {
+  private readonly listen: (port: number) => Promise<PortListener>;
   private readonly answers: Answers;
   private readonly server: HttpsServer;
   private listener: PortListener | undefined;
@@ -50,8 +51,9 @@ export class Hub {
   /** Creates a cluster's Docker Hub. `listen` opens a listening port on the cluster's LAN. */
   constructor(
     { folder, libraries, identity, librarian, remote, maxBytes = PUSHED_MAX_BYTES }: HubPlan,
-    private readonly listen: (port: number) => Promise<PortListener>,
+    listen: (port: number) => Promise<PortListener>,
   ) {
+    this.listen = listen;
     mkdirSync(folder, { recursive: true });
     const store = new Store(folder, libraries, maxBytes);
     const accounts = new Accounts(join(folder, 'accounts.json'), librarian);

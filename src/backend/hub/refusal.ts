@@ -17,17 +17,25 @@ const REASONS: Readonly<Record<number, Reason>> = {
 };
 
 export class RegistryRefusal extends Error {
+  readonly status: number;
+  readonly code: string;
+  /** Always send a detail, because an engine treats an error without one as a different kind of error. */
+  readonly detail: unknown;
+  readonly headers: Readonly<Record<string, string>>;
   reason: Reason;
 
   constructor(
-    readonly status: number,
-    readonly code: string,
+    status: number,
+    code: string,
     message: string,
-    /** Always send a detail, because an engine treats an error without one as a different kind of error. */
-    readonly detail: unknown = {},
-    readonly headers: Readonly<Record<string, string>> = {},
+    detail: unknown = {},
+    headers: Readonly<Record<string, string>> = {},
   ) {
     super(message);
+    this.status = status;
+    this.code = code;
+    this.detail = detail;
+    this.headers = headers;
     this.reason = REASONS[status] ?? 'unreachable';
   }
 }

@@ -43,15 +43,17 @@ const BORROWED = 'borrowed';
 export class StoreFull extends Error {}
 
 export class Store {
+  private readonly folder: string;
+  private readonly below: readonly string[];
+  private readonly maxBytes: number;
   private readonly uploads = new Map<string, Upload>();
   private used: number;
 
   /** `below` lists the read-only fallback stores, in lookup order. */
-  constructor(
-    private readonly folder: string,
-    private readonly below: readonly string[],
-    private readonly maxBytes: number,
-  ) {
+  constructor(folder: string, below: readonly string[], maxBytes: number) {
+    this.folder = folder;
+    this.below = below;
+    this.maxBytes = maxBytes;
     rmSync(join(folder, 'uploads'), { recursive: true, force: true });
     for (const part of ['blobs', 'uploads', 'repositories']) {
       mkdirSync(join(folder, part), { recursive: true });

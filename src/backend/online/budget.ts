@@ -16,15 +16,19 @@ export class OverBudget extends OwnRefusal {
 }
 
 class Allowance {
+  private readonly max: number;
+  private readonly why: string;
+  private readonly reason: Reason;
+  private readonly periodMs;
   private used = 0;
   private until = 0;
 
-  constructor(
-    private readonly max: number,
-    private readonly why: string,
-    private readonly reason: Reason = 'budget',
-    private readonly periodMs = PERIOD_MS,
-  ) {}
+  constructor(max: number, why: string, reason: Reason = 'budget', periodMs = PERIOD_MS) {
+    this.max = max;
+    this.why = why;
+    this.reason = reason;
+    this.periodMs = periodMs;
+  }
 
   /** Throws unless this much is left. A period starts with the first use after the previous one has ended. */
   take(amount = 1): void {

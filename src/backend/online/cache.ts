@@ -13,16 +13,17 @@ export const cacheIsFull = () =>
   new OwnRefusal(507, 'UNKNOWN', "the server's image cache has no room for this layer (--cache)");
 
 export class Cache {
+  private readonly folder: string;
+  readonly limitBytes: number;
   /** Each blob's size, the least recently used first. */
   private readonly sizes = new Map<string, number>();
   private stored = 0;
   /** The room that is promised to downloads in progress. */
   private reserved = 0;
 
-  constructor(
-    private readonly folder: string,
-    readonly limitBytes: number,
-  ) {
+  constructor(folder: string, limitBytes: number) {
+    this.folder = folder;
+    this.limitBytes = limitBytes;
     rmSync(join(folder, 'partial'), { recursive: true, force: true });
     for (const part of ['blobs', 'partial']) mkdirSync(join(folder, part), { recursive: true });
     const found = readdirSync(join(folder, 'blobs'))

@@ -23,11 +23,13 @@ export interface DialerPlan {
 
 /** A name that the rules don't let through. */
 export class Refused extends Error {
-  constructor(
-    readonly host: string,
-    readonly why: string,
-  ) {
+  readonly host: string;
+  readonly why: string;
+
+  constructor(host: string, why: string) {
     super(`${host} is refused, because ${why}`);
+    this.host = host;
+    this.why = why;
   }
 }
 
@@ -40,16 +42,17 @@ const LOOKUP_MS = 2000;
 const UNANSWERED_MS = 5 * 60_000;
 
 export class Dialer {
+  readonly wire: Wire;
+  private readonly plan: DialerPlan;
   private readonly publicHost: string;
   /** Every address that the public name has had. */
   private readonly publicAddresses = new Set<string>();
   private publicUntil = 0;
   private readonly unanswered = new Recent<true>(UNANSWERED_MS);
 
-  constructor(
-    readonly wire: Wire,
-    private readonly plan: DialerPlan,
-  ) {
+  constructor(wire: Wire, plan: DialerPlan) {
+    this.wire = wire;
+    this.plan = plan;
     this.publicHost = plan.publicOrigin && endpointOf(new URL(plan.publicOrigin))[0];
   }
 

@@ -68,6 +68,10 @@ export function cachedBlob(cache: Cache, digest: string): RemoteBlob | undefined
 }
 
 export class Download implements RemoteBlob {
+  private readonly digest: string;
+  readonly size: number | undefined;
+  private readonly cache: Cache;
+  private readonly budget: Budget;
   /** Resolves once the blob is in the cache. */
   readonly done: Promise<void>;
   private readonly news = new EventEmitter().setMaxListeners(0);
@@ -78,12 +82,16 @@ export class Download implements RemoteBlob {
 
   /** Throws if the cache or the budget has no room for the announced size. */
   constructor(
-    private readonly digest: string,
-    readonly size: number | undefined,
+    digest: string,
+    size: number | undefined,
     source: AsyncIterable<Buffer>,
-    private readonly cache: Cache,
-    private readonly budget: Budget,
+    cache: Cache,
+    budget: Budget,
   ) {
+    this.digest = digest;
+    this.size = size;
+    this.cache = cache;
+    this.budget = budget;
     this.claim(size ?? 0);
     this.done = this.store(source);
   }

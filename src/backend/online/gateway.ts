@@ -41,6 +41,10 @@ interface Account {
 }
 
 export class Gateway {
+  private readonly options: Options;
+  private readonly dialer: Dialer;
+  private readonly note: (member: string, what: string, about: string) => void;
+  private readonly upstream;
   readonly images: PullThrough;
   readonly preloads: Preloads;
   refusals = 0;
@@ -49,11 +53,15 @@ export class Gateway {
   private readonly refused = new Recent<RefusedName>(PERIOD_MS, REFUSED_MAX);
 
   constructor(
-    private readonly options: Options,
-    private readonly dialer: Dialer,
-    private readonly note: (member: string, what: string, about: string) => void,
-    private readonly upstream = new Upstream(dialer, options.hub),
+    options: Options,
+    dialer: Dialer,
+    note: (member: string, what: string, about: string) => void,
+    upstream = new Upstream(dialer, options.hub),
   ) {
+    this.options = options;
+    this.dialer = dialer;
+    this.note = note;
+    this.upstream = upstream;
     this.images = new PullThrough(cacheFolder(options.state), options.cache, upstream);
     this.preloads = new Preloads(this.images, options.pull);
   }

@@ -29,12 +29,11 @@ function lineFor({ image, state, why }: Preload): string {
 }
 
 export class Preloads {
+  private readonly images: PullThrough;
   private readonly byImage = new Map<string, Preload>();
 
-  constructor(
-    private readonly images: PullThrough,
-    names: readonly string[],
-  ) {
+  constructor(images: PullThrough, names: readonly string[]) {
+    this.images = images;
     for (const image of names) this.byImage.set(image, { image, state: 'pulling', why: '' });
   }
 

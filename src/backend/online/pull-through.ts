@@ -51,6 +51,7 @@ const hasStatus = (error: unknown, status: number) =>
   error instanceof RegistryRefusal && error.status === status;
 
 export class PullThrough {
+  private readonly upstream: Upstream;
   readonly cache: Cache;
   /** Why the latest request to upstream failed; '' if it didn't. */
   problem = '';
@@ -63,11 +64,8 @@ export class PullThrough {
   private readonly checks = new Map<string, Promise<string>>();
   private readonly downloads = new Map<string, Promise<Download>>();
 
-  constructor(
-    folder: string,
-    limitBytes: number,
-    private readonly upstream: Upstream,
-  ) {
+  constructor(folder: string, limitBytes: number, upstream: Upstream) {
+    this.upstream = upstream;
     this.cache = new Cache(folder, limitBytes);
     this.tagsPath = join(folder, 'tags.json');
     const isSaved = existsSync(this.tagsPath);

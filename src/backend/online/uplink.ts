@@ -54,13 +54,15 @@ export interface UplinkPlan {
 }
 
 export class Uplink {
+  private readonly plan: UplinkPlan;
   readonly images: Remote;
   /** The certificate authorities that nodes need for public hosts; '' if they can't reach any. */
   readonly roots: string;
   private readonly answers = new Recent<Promise<string | undefined>>(ANSWER_MS, 200);
   private readonly opened = new Set<{ close(): void }>();
 
-  constructor(private readonly plan: UplinkPlan) {
+  constructor(plan: UplinkPlan) {
+    this.plan = plan;
     this.images = plan.images;
     this.roots = plan.hasWeb ? plan.dialer.wire.roots : '';
   }

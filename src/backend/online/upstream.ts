@@ -80,17 +80,19 @@ interface Hop {
 }
 
 export class Upstream {
+  private readonly dialer: Dialer;
+  readonly mirror: string;
+  readonly patienceMs;
   /** Each repository's latest token. It is used until the registry rejects it. */
   private readonly tokens = new Map<string, string>();
   private readonly mirrorOrigin: string;
   private allowance: { readonly pulls: HubPulls; readonly until: number } | undefined;
 
   /** `mirror` is the URL of `--hub`, or ''. */
-  constructor(
-    private readonly dialer: Dialer,
-    readonly mirror: string,
-    readonly patienceMs = PATIENCE_MS,
-  ) {
+  constructor(dialer: Dialer, mirror: string, patienceMs = PATIENCE_MS) {
+    this.dialer = dialer;
+    this.mirror = mirror;
+    this.patienceMs = patienceMs;
     this.mirrorOrigin = mirror && new URL(mirror).origin;
   }
 

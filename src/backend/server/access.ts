@@ -24,14 +24,17 @@ const USERS_MS = 400 * DAY_MS;
 const TOKEN_LENGTH = 22;
 
 export class Access {
+  private readonly secret: Uint8Array;
+  readonly roster;
+
   /**
    * All link tokens and cookies are derived from the secret and the student roster, so they stay valid after
    * a backend restart.
    */
-  constructor(
-    private readonly secret: Uint8Array,
-    readonly roster = new Roster(),
-  ) {}
+  constructor(secret: Uint8Array, roster = new Roster()) {
+    this.secret = secret;
+    this.roster = roster;
+  }
 
   /** The tokens of the shared, anonymous links. */
   get tokens(): Readonly<Record<Role, string>> {

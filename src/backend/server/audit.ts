@@ -9,9 +9,11 @@ const FILE_MAX_BYTES = 50 << 20;
 const TEXT_MAX = 500;
 
 export class Audit {
+  private readonly path: string;
   private written = 0;
 
-  constructor(private readonly path: string) {
+  constructor(path: string) {
+    this.path = path;
     this.written = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   }
 

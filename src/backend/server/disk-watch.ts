@@ -14,13 +14,20 @@ const SHORT_PART = 0.9;
 export type DiskUser = Pick<Session, 'diskBytes'>;
 
 export class DiskWatch {
+  private readonly folder: string;
+  readonly share: DiskShare;
+  private readonly cache: Pick<Cache, 'bytes' | 'limitBytes'>;
   private isNearlyFull = false;
 
   constructor(
-    private readonly folder: string,
-    readonly share: DiskShare,
-    private readonly cache: Pick<Cache, 'bytes' | 'limitBytes'> = { bytes: 0, limitBytes: 0 },
-  ) {}
+    folder: string,
+    share: DiskShare,
+    cache: Pick<Cache, 'bytes' | 'limitBytes'> = { bytes: 0, limitBytes: 0 },
+  ) {
+    this.folder = folder;
+    this.share = share;
+    this.cache = cache;
+  }
 
   /** Whether the cache and these clusters can all grow to their limits. */
   hasRoom(running: readonly DiskUser[]): boolean {

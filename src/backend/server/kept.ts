@@ -26,14 +26,15 @@ interface Server {
 }
 
 export class KeptClusters extends Map<string, KeptRecord> {
+  private readonly terms: Pick<Options, 'keep' | 'protect'>;
+  private readonly server: Server;
   /** The latest search for disk space. They take turns, so that none deletes more than it needs. */
   private clearing = Promise.resolve(true);
 
-  constructor(
-    private readonly terms: Pick<Options, 'keep' | 'protect'>,
-    private readonly server: Server,
-  ) {
+  constructor(terms: Pick<Options, 'keep' | 'protect'>, server: Server) {
     super();
+    this.terms = terms;
+    this.server = server;
   }
 
   expire(): void {

@@ -58,6 +58,8 @@ const EXCHANGES_MAX = 200;
 const PACKETS_MS = 1000;
 
 export class PageLink {
+  private readonly socket: PageSocket;
+  private readonly session: PageSession;
   private cluster: RealCluster | undefined;
   /** Messages that arrived before the cluster was ready. */
   private early: ToCluster[] = [];
@@ -94,10 +96,10 @@ export class PageLink {
   /** The shells in which the guide runs its scripts. */
   private readonly purposes = new Map<string, TerminalPurpose>();
 
-  constructor(
-    private readonly socket: PageSocket,
-    private readonly session: PageSession,
-  ) {}
+  constructor(socket: PageSocket, session: PageSession) {
+    this.socket = socket;
+    this.session = session;
+  }
 
   receive(text: string): void {
     const message = readMessage(text);

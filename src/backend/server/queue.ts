@@ -25,12 +25,15 @@ interface Server {
 }
 
 export class Queue {
+  private readonly server: Server;
   private readonly waiters = new Map<Listener, Waiter>();
   /** The places of users whose page has just closed. They hold nobody up. */
   private readonly kept = new Map<string, { ticket: number; until: number }>();
   private lastTicket = 0;
 
-  constructor(private readonly server: Server) {}
+  constructor(server: Server) {
+    this.server = server;
+  }
 
   /** A user with several tabs has one place. */
   get length(): number {

@@ -29,6 +29,8 @@ const URL_WORD = /^(?:http:\/\/)?(localhost|node\d+|(?:\d+\.){3}\d+)(?::(\d+))?(
 const NOT_CONNECTED = 7;
 
 export class RequestWatch {
+  private readonly commands: CommandLog;
+  private readonly screens: () => readonly NodeScreen[];
   private readonly finder = new RequestFinder();
   private hops: XrayEvent[] = [];
   private clients: Client[] = [];
@@ -40,10 +42,10 @@ export class RequestWatch {
   private dueUntil = 0;
   private polledAt: number | undefined;
 
-  constructor(
-    private readonly commands: CommandLog,
-    private readonly screens: () => readonly NodeScreen[],
-  ) {}
+  constructor(commands: CommandLog, screens: () => readonly NodeScreen[]) {
+    this.commands = commands;
+    this.screens = screens;
+  }
 
   noteReturn(node: string, id: number, at: number): void {
     this.returns.set(node, id);

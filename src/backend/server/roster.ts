@@ -57,6 +57,7 @@ export const newMemberId = () => randomBytes(ID_BYTES).toString('hex');
 export const TIME_USED_UP = english`You have used all your time. Ask your teacher for more`;
 
 export class Roster {
+  private readonly path: string | undefined;
   private book: Book = { pupils: [], open: { isOpen: true, link: 0 } };
   private savedAt = 0;
   /** Listeners that are called when a link for joining the class may have become invalid. */
@@ -66,7 +67,8 @@ export class Roster {
    * Loads the roster from `path`; without a path, nothing is saved. Throws if the file can't be read, because
    * starting with an empty roster would make revoked links work again.
    */
-  constructor(private readonly path?: string) {
+  constructor(path?: string) {
+    this.path = path;
     if (path === undefined || !existsSync(path)) return;
     try {
       this.book = BOOK.parse(JSON.parse(decodeTextFile(readFileSync(path))));

@@ -37,6 +37,12 @@ export const RETURN_MS = 30_000;
 const WORK_MS = 120_000;
 
 export class Session {
+  readonly member: string;
+  readonly number: number;
+  readonly cluster: Promise<ManagedCluster>;
+  readonly beganAt;
+  /** The disk space that the cluster used before this session. */
+  private readonly earlierBytes: number;
   usedAt = Date.now();
   private readonly admittedAt = Date.now();
   private leftAt = Date.now();
@@ -55,13 +61,17 @@ export class Session {
   caution = '';
 
   constructor(
-    readonly member: string,
-    readonly number: number,
-    readonly cluster: Promise<ManagedCluster>,
-    readonly beganAt = Date.now(),
-    /** The disk space that the cluster used before this session. */
-    private readonly earlierBytes = 0,
+    member: string,
+    number: number,
+    cluster: Promise<ManagedCluster>,
+    beganAt = Date.now(),
+    earlierBytes = 0,
   ) {
+    this.member = member;
+    this.number = number;
+    this.cluster = cluster;
+    this.beganAt = beganAt;
+    this.earlierBytes = earlierBytes;
     cluster.then((made) => (this.ready = made)).catch(() => undefined);
   }
 

@@ -35,6 +35,12 @@ export const TIME_LIMIT = english`The cluster reached its time limit`;
 export const NO_ROOM = english`This server has no disk space for a new cluster. Ask your teacher to delete old ones`;
 
 export class Sessions implements Clusters {
+  private readonly options: Options;
+  private readonly driver: Driver;
+  private readonly seed: string;
+  private readonly audit: Audit;
+  private readonly roster: Roster;
+  readonly gateway: Gateway | undefined;
   private readonly sessions = new Map<string, Session>();
   private readonly queue = new Queue({
     hold: () => this.hold,
@@ -61,15 +67,21 @@ export class Sessions implements Clusters {
   started = 0;
 
   constructor(
-    private readonly options: Options,
-    private readonly driver: Driver,
-    private readonly seed: string,
-    private readonly audit: Audit,
-    private readonly roster: Roster,
+    options: Options,
+    driver: Driver,
+    seed: string,
+    audit: Audit,
+    roster: Roster,
     /** The disk quotas for clusters, if their nodes are stored on this host's disk. */
     share?: DiskShare,
-    readonly gateway?: Gateway,
+    gateway?: Gateway,
   ) {
+    this.options = options;
+    this.driver = driver;
+    this.seed = seed;
+    this.audit = audit;
+    this.roster = roster;
+    this.gateway = gateway;
     this.disk = share && new DiskWatch(options.state, share, gateway?.images.cache);
     this.resting = new KeptClusters(options, {
       hasRoom: (running) => this.disk?.hasRoom(running) ?? true,

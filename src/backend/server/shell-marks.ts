@@ -40,6 +40,7 @@ interface Running {
 }
 
 export class ShellMarks {
+  private readonly record: (id: number, pid: number, event: CommandEvent) => void;
   /** The ID of the latest input that ended a line. */
   input = 0;
   private readonly opening: string;
@@ -51,10 +52,8 @@ export class ShellMarks {
   private reported: { readonly input: number; length: number } | undefined;
 
   /** Only the shell knows `key`, so printed text can't pass for a mark. */
-  constructor(
-    key: string,
-    private readonly record: (id: number, pid: number, event: CommandEvent) => void,
-  ) {
+  constructor(key: string, record: (id: number, pid: number, event: CommandEvent) => void) {
+    this.record = record;
     this.opening = `\x1b]7717;${key};`;
   }
 

@@ -68,15 +68,18 @@ export function othersCookies(header: string | undefined): string | undefined {
 }
 
 export class WebSites {
+  private readonly plan: SitesPlan;
+  private readonly access: Access;
+  private readonly clusters: Clusters;
   /** The proxied websites that each user has opened, in port order. */
   private readonly opened = new Map<string, { readonly sites: Site[]; next: number }>();
   private readonly servers: Promise<Server>[] = [];
 
-  constructor(
-    private readonly plan: SitesPlan,
-    private readonly access: Access,
-    private readonly clusters: Clusters,
-  ) {}
+  constructor(plan: SitesPlan, access: Access, clusters: Clusters) {
+    this.plan = plan;
+    this.access = access;
+    this.clusters = clusters;
+  }
 
   /** `/port/NODE/PORT/` redirects to that port's site. */
   serve(server: FastifyInstance): void {

@@ -8,12 +8,13 @@ import { matchPath } from '../../lib/go-compat/index.ts';
 const partsOf = (path: string) => path.split(sep).filter(Boolean);
 
 export class Included {
+  private readonly paths: readonly string[];
+  private readonly base: string;
   private readonly unmatched: Set<string>;
 
-  constructor(
-    private readonly paths: readonly string[] = [],
-    private readonly base = '',
-  ) {
+  constructor(paths: readonly string[] = [], base = '') {
+    this.paths = paths;
+    this.base = base;
     this.unmatched = new Set(paths);
   }
 

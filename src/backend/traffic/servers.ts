@@ -43,6 +43,7 @@ interface Server {
 export type Routes = (request: FinishedRequest) => string | undefined;
 
 export class Servers {
+  readonly port: number;
   /** The containers seen so far, most recent first. */
   private known: readonly Server[] = [];
   /** The service that publishes the port on the routing mesh, as a manager last reported it. */
@@ -51,7 +52,9 @@ export class Servers {
   private outsiders: readonly string[] = [];
   private updatedAt = 0;
 
-  constructor(readonly port: number) {}
+  constructor(port: number) {
+    this.port = port;
+  }
 
   update(screens: readonly NodeScreen[], now: number): void {
     if (screens.some(({ cluster }) => cluster)) this.service = this.serviceIn(screens);

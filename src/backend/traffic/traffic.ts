@@ -64,6 +64,7 @@ interface Uncounted extends FinishedRequest, Attempt {
 const nowUs = () => Date.now() * 1000;
 
 export class RealTraffic implements TrafficSource {
+  private readonly target: TrafficTarget;
   readonly maxRate = MAX_RATE;
   plan: TrafficPlan | undefined;
   private tally = new Tally();
@@ -79,7 +80,9 @@ export class RealTraffic implements TrafficSource {
   private countTimer: NodeJS.Timeout | undefined;
   private sent = 0;
 
-  constructor(private readonly target: TrafficTarget) {}
+  constructor(target: TrafficTarget) {
+    this.target = target;
+  }
 
   /** Starts traffic with new settings. The request counts are kept if the port is unchanged. */
   start(plan: TrafficPlan): void {

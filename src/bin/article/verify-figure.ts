@@ -42,16 +42,18 @@ export function clusterWith(attributes: Figure['attributes']): InlineCluster {
 
 /** A figure, as a reader has left it. */
 class Run {
+  private readonly figure: Figure;
+  private cluster: InlineCluster;
+  private positions: Positions;
   /** Once a node has been off, a command may rightly fail. */
   hasCrashed = false;
   /** Claims about commands see only those of the latest move. */
   private movedAt: number;
 
-  private constructor(
-    private readonly figure: Figure,
-    private cluster: InlineCluster,
-    private positions: Positions,
-  ) {
+  private constructor(figure: Figure, cluster: InlineCluster, positions: Positions) {
+    this.figure = figure;
+    this.cluster = cluster;
+    this.positions = positions;
     this.movedAt = cluster.now;
   }
 

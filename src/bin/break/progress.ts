@@ -4,11 +4,14 @@ import { printError, visible } from '../labs/print.ts';
 const LOG_EVERY_MS = 10_000;
 
 export class Progress {
+  private readonly count: number;
   private readonly states = new Map<string, string>();
   private finished = 0;
   private loggedAt = performance.now();
 
-  constructor(private readonly count: number) {}
+  constructor(count: number) {
+    this.count = count;
+  }
 
   show(folder: string, state: string): void {
     this.states.set(folder, state);

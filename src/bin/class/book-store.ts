@@ -21,6 +21,9 @@ interface Content {
 const recordsIn = ({ records }: Content) => [...records.values()].map(([record]) => record);
 
 export class BookStore {
+  private readonly file: string;
+  private readonly scope: () => ClassScope;
+  private readonly lock: Lock | undefined;
   private content: Content = { records: new Map(), removed: new Map() };
   private saves = 0;
   /** Changes whenever the browsers must start over, because records are gone without a removal. */
@@ -29,11 +32,11 @@ export class BookStore {
   private stamp = '';
   private turn: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    private readonly file: string,
-    private readonly scope: () => ClassScope,
-    private readonly lock?: Lock,
-  ) {}
+  constructor(file: string, scope: () => ClassScope, lock?: Lock) {
+    this.file = file;
+    this.scope = scope;
+    this.lock = lock;
+  }
 
   /** Saves a browser's changes, and returns what it lacks. Throws an error for the teacher. */
   exchange(since: string, records: readonly BookRecord[], edits: Edits): Promise<FromFolder> {

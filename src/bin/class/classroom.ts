@@ -45,6 +45,7 @@ const isSame = (a: string, b: string) => timingSafeEqual(digest(a), digest(b));
 const plainCode = (code: string) => code.toUpperCase().replace(/[\s-]/g, '');
 
 export class Classroom {
+  private readonly store: ClassStore;
   private addresses: readonly string[] = [];
   private readonly state: ClassState;
   private readonly students = new Map<Peer<ToStudent>, Student>();
@@ -57,7 +58,8 @@ export class Classroom {
   /** The assignments as every student gets them. */
   private assigned: Buffer | undefined;
 
-  constructor(private readonly store: ClassStore) {
+  constructor(store: ClassStore) {
+    this.store = store;
     this.state = store.state;
   }
 

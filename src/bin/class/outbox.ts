@@ -17,11 +17,14 @@ export const sharedFields = (fields: object): Buffer =>
   Buffer.from(`,${JSON.stringify(fields).slice(1)}`);
 
 export class Outbox {
+  private readonly socket: WebSocket;
   isClosed = false;
   private unsent = 0;
   private last = Promise.resolve();
 
-  constructor(private readonly socket: WebSocket) {}
+  constructor(socket: WebSocket) {
+    this.socket = socket;
+  }
 
   /** `shared` comes from `sharedFields`, and is added to the message. */
   send(message: unknown, shared?: Buffer): void {

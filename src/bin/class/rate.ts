@@ -1,11 +1,13 @@
 /** A limit on how often something may happen within a sliding window. */
 export class Rate {
+  private readonly max: number;
+  private readonly windowMs: number;
   private times: number[] = [];
 
-  constructor(
-    private readonly max: number,
-    private readonly windowMs: number,
-  ) {}
+  constructor(max: number, windowMs: number) {
+    this.max = max;
+    this.windowMs = windowMs;
+  }
 
   get count(): number {
     const oldest = performance.now() - this.windowMs;

@@ -70,6 +70,7 @@ function newState(): ClassState {
 }
 
 export class ClassStore {
+  private readonly lock: Lock | undefined;
   readonly state: ClassState;
   readonly work: WorkStore;
   readonly book: BookStore;
@@ -90,10 +91,8 @@ export class ClassStore {
   }
 
   /** Loads the class from `class.json` in `folder`. Throws if that file exists but can't be read or parsed. */
-  constructor(
-    folder: string,
-    private readonly lock?: Lock,
-  ) {
+  constructor(folder: string, lock?: Lock) {
+    this.lock = lock;
     this.file = join(folder, FILE);
     this.work = new WorkStore(join(folder, 'work'), lock);
     const scope = () => ({

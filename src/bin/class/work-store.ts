@@ -17,13 +17,15 @@ const pathsIn = (folder: string, assignment: string): [handedIn: string, latest:
 ];
 
 export class WorkStore {
+  private readonly folder: string;
+  private readonly lock: Lock | undefined;
   /** Each student's latest operation, because two tabs can send their work at once. */
   private readonly turns = new Map<string, Promise<unknown>>();
 
-  constructor(
-    private readonly folder: string,
-    private readonly lock?: Lock,
-  ) {}
+  constructor(folder: string, lock?: Lock) {
+    this.folder = folder;
+    this.lock = lock;
+  }
 
   /** The copy that the student last handed in, and then the latest one if the student has gone on since. */
   read(student: string, assignment: string): Promise<string[]> {

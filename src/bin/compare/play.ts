@@ -39,6 +39,8 @@ export async function play(
 }
 
 class Player {
+  private readonly cluster: LabCluster;
+  private readonly options: PlayOptions;
   readonly results = new Map<number, Result>();
   isStopped = false;
   private readonly nodes: NodeMap;
@@ -50,10 +52,9 @@ class Player {
   /** Facts that never came true here. They aren't awaited twice. */
   private readonly missed = new Set<string>();
 
-  constructor(
-    private readonly cluster: LabCluster,
-    private readonly options: PlayOptions,
-  ) {
+  constructor(cluster: LabCluster, options: PlayOptions) {
+    this.cluster = cluster;
+    this.options = options;
     this.nodes = new NodeMap(screensOf(cluster));
   }
 

@@ -12,13 +12,14 @@ import { CommandLog } from '../../sim/loop/index.ts';
 const TRY_MS = 50;
 
 class RealTerminal implements LabTerminal {
+  readonly shell: IPty;
+  readonly marks: ShellMarks;
   text = '';
   closed = false;
 
-  constructor(
-    readonly shell: IPty,
-    readonly marks: ShellMarks,
-  ) {
+  constructor(shell: IPty, marks: ShellMarks) {
+    this.shell = shell;
+    this.marks = marks;
     shell.onData((data) => (this.text += marks.take(data)));
     shell.onExit(() => (this.closed = true));
   }

@@ -20,13 +20,15 @@ export interface Result {
 }
 
 export class Shell {
+  private readonly cluster: LabCluster;
+  private readonly terminal: LabTerminal;
   /** Where the latest command starts in the terminal's text, and how many lines it has. */
   private command = { from: 0, lines: 0 };
 
-  private constructor(
-    private readonly cluster: LabCluster,
-    private readonly terminal: LabTerminal,
-  ) {}
+  private constructor(cluster: LabCluster, terminal: LabTerminal) {
+    this.cluster = cluster;
+    this.terminal = terminal;
+  }
 
   static async open(cluster: LabCluster, node: string): Promise<Shell> {
     const terminal = cluster.openTerminal(node, COLUMNS, ROWS);

@@ -28,6 +28,8 @@ const LINK = /(?<=\]\(|^\[[^\]\n]{1,200}\]: )[^\s()]+/m;
 
 /** Everything that reading a course collects. */
 export class Findings {
+  readonly root: string;
+  readonly id: string;
   /** The files to publish, by their paths in the site. */
   readonly files = new Map<string, string | Uint8Array>();
   /** The course's own labs and demos, by path. */
@@ -36,22 +38,24 @@ export class Findings {
   readonly talks = new Map<string, string>();
   readonly problems: (readonly LabProblem[])[] = [];
 
-  constructor(
-    readonly root: string,
-    readonly id: string,
-  ) {}
+  constructor(root: string, id: string) {
+    this.root = root;
+    this.id = id;
+  }
 }
 
 type LabUse = 'practice' | 'assignment' | 'exam';
 type Fail = (text: string) => undefined;
 
 export class CourseFolder {
+  private readonly found: Findings;
+  private readonly name: string;
   private slideCount = 0;
 
-  constructor(
-    private readonly found: Findings,
-    private readonly name: string,
-  ) {}
+  constructor(found: Findings, name: string) {
+    this.found = found;
+    this.name = name;
+  }
 
   has(file: string): boolean {
     return !/^(\/|\.\.?(\/|$))/.test(plainPath(file)) && existsSync(this.pathOf(file));

@@ -44,11 +44,14 @@ export async function playInline(lab: Lab, engine: string, start: Start) {
 }
 
 export class VerdictReport {
+  private readonly found: FoundLab;
   readonly records: object[] = [];
   /** The reason why the lesson couldn't be played. */
   error: { text: string; file: string; line?: number } | undefined;
 
-  constructor(private readonly found: FoundLab) {}
+  constructor(found: FoundLab) {
+    this.found = found;
+  }
 
   /** Notes the first such reason. The importer's messages start with a page and a line. */
   refuse(message: string): void {

@@ -23,6 +23,9 @@ const PAUSE_MS = 250;
 const PAUSES = 20;
 
 export class Folders {
+  private readonly host: SimulatedHost;
+  private readonly nodes: readonly string[];
+  private readonly say: (line: string) => void;
   private readonly writable: readonly string[];
   /**
    * If true, containers may mount any local folder. Anyone who can reach the engines can then read everything
@@ -33,11 +36,14 @@ export class Folders {
   private timer: NodeJS.Timeout | undefined;
 
   constructor(
-    private readonly host: SimulatedHost,
-    private readonly nodes: readonly string[],
+    host: SimulatedHost,
+    nodes: readonly string[],
     lent: { readonly writable: readonly string[]; readonly lendsAll: boolean },
-    private readonly say: (line: string) => void,
+    say: (line: string) => void,
   ) {
+    this.host = host;
+    this.nodes = nodes;
+    this.say = say;
     this.writable = lent.writable.map(resolvePath);
     this.lendsAll = lent.lendsAll;
   }

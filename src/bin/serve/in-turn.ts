@@ -3,9 +3,12 @@
  * and runs immediately if there is nothing to wait for.
  */
 export class InTurn {
+  private readonly needs: () => Promise<unknown> | undefined;
   private last: Promise<void> | undefined;
 
-  constructor(private readonly needs: () => Promise<unknown> | undefined) {}
+  constructor(needs: () => Promise<unknown> | undefined) {
+    this.needs = needs;
+  }
 
   do(work: () => void): void {
     const need = this.needs();

@@ -47,6 +47,13 @@ export type Lending = 'writable' | 'read-only' | 'copy';
 const UNCOPIED = ['.git', 'node_modules'];
 
 export class MountedFolder {
+  private readonly host: SimulatedHost;
+  /** The folder's path on the nodes. */
+  readonly source: string;
+  /** Its real path on this computer. */
+  private readonly place: string;
+  readonly lending: Lending;
+  private readonly say: (line: string) => void;
   /**
    * True if the folder is the storage of a volume, so that containers refer to it by volume name rather than
    * by path.
@@ -60,14 +67,18 @@ export class MountedFolder {
   private readonly withheld = new Set<string>();
 
   constructor(
-    private readonly host: SimulatedHost,
-    /** The folder's path on the nodes. */
-    readonly source: string,
-    /** Its real path on this computer. */
-    private readonly place: string,
-    readonly lending: Lending,
-    private readonly say: (line: string) => void,
-  ) {}
+    host: SimulatedHost,
+    source: string,
+    place: string,
+    lending: Lending,
+    say: (line: string) => void,
+  ) {
+    this.host = host;
+    this.source = source;
+    this.place = place;
+    this.lending = lending;
+    this.say = say;
+  }
 
   get isWritable(): boolean {
     return this.lending === 'writable';

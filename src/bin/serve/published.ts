@@ -21,6 +21,10 @@ interface Published {
 }
 
 export class PublishedPorts {
+  private readonly host: SimulatedHost;
+  private readonly folders: Folders;
+  private readonly say: (line: string) => void;
+  private readonly address: string;
   private readonly servers = new Map<number, Published>();
   /** Ports that other programs on this computer are using. Each is reported once. */
   private readonly refused = new Set<number>();
@@ -28,11 +32,15 @@ export class PublishedPorts {
   private readonly stopListening: () => void;
 
   constructor(
-    private readonly host: SimulatedHost,
-    private readonly folders: Folders,
-    private readonly say: (line: string) => void,
-    private readonly address = '127.0.0.1',
+    host: SimulatedHost,
+    folders: Folders,
+    say: (line: string) => void,
+    address = '127.0.0.1',
   ) {
+    this.host = host;
+    this.folders = folders;
+    this.say = say;
+    this.address = address;
     this.stopListening = host.subscribe(
       ({ screens, nodes }) => {
         for (const [name, screen] of Object.entries(screens)) this.screens.set(name, screen);

@@ -24,11 +24,11 @@ const USUAL_NAMES = ['docker-stack', 'stack', 'compose', 'docker-compose'].flatM
 
 /** A file that gets no report. `details` are further fields for `--json`. */
 export class NoReport extends Error {
-  constructor(
-    message: string,
-    readonly details: object,
-  ) {
+  readonly details: object;
+
+  constructor(message: string, details: object) {
     super(message);
+    this.details = details;
   }
 }
 

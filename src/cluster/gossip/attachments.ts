@@ -11,15 +11,17 @@ import { isGone, type Member, type Roster } from './roster.ts';
 const LISTED_MAX = 32;
 
 export class Attachments {
+  private readonly roster: Roster;
+  private readonly random: RandomStream;
   readonly byNode = new SharedMap<readonly NetworkAttachmentRecord[]>();
   /** The number of nodes on each network. */
   private readonly counts = new Map<string, number>();
   private baselineNetwork: string | undefined;
 
-  constructor(
-    private readonly roster: Roster,
-    private readonly random: RandomStream,
-  ) {}
+  constructor(roster: Roster, random: RandomStream) {
+    this.roster = roster;
+    this.random = random;
+  }
 
   get(node: string, networkId: string): NetworkAttachmentRecord | undefined {
     return this.byNode.get(node)?.find((record) => record.networkId === networkId);

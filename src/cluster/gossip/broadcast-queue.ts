@@ -21,6 +21,7 @@ const bytesOf = (rank: number) => Math.floor(rank / SERIALS);
 const SPARE_SUBJECTS = 64;
 
 export class BroadcastQueue<M> {
+  private readonly retransmitMult;
   /** Queued items, by transmit count. */
   private readonly tiers: Tier<M>[] = [];
   /** The rank of each subject's latest item, which may have left the queue. */
@@ -30,7 +31,9 @@ export class BroadcastQueue<M> {
   /** Size in bytes of the smallest message queued so far. */
   private leastBytes = Infinity;
 
-  constructor(private readonly retransmitMult = LAN_CONFIG.retransmitMult) {}
+  constructor(retransmitMult = LAN_CONFIG.retransmitMult) {
+    this.retransmitMult = retransmitMult;
+  }
 
   get size(): number {
     return this.count;

@@ -37,18 +37,17 @@ interface Parcel {
 }
 
 export class CrowdMember implements GossipTransport, MemberDelegate {
+  private readonly crowd: Crowd;
+  readonly index: number;
   readonly list: Memberlist;
   alive = true;
   /** While true, the member's incoming and outgoing messages are held back, but its timers keep running. */
   held = false;
   readonly waiting: Parcel[] = [];
 
-  constructor(
-    private readonly crowd: Crowd,
-    readonly index: number,
-    runtime: Runtime,
-    config: GossipConfig,
-  ) {
+  constructor(crowd: Crowd, index: number, runtime: Runtime, config: GossipConfig) {
+    this.crowd = crowd;
+    this.index = index;
     const name = `m${index}`;
     const address = String(index);
     this.list = new Memberlist({ runtime, transport: this, name, address, config }, this);
@@ -72,6 +71,7 @@ export class CrowdMember implements GossipTransport, MemberDelegate {
 }
 
 export class Crowd implements Wakeable {
+  private readonly options: CrowdOptions;
   readonly members: CrowdMember[] = [];
   readonly events: CrowdEvent[] = [];
   /** Message counts by label. `sent` includes lost messages, and `arrived` counts only delivered ones. */
@@ -80,7 +80,8 @@ export class Crowd implements Wakeable {
   private readonly runtime: Runtime;
   private readonly lossRandom: RandomStream;
 
-  constructor(private readonly options: CrowdOptions) {
+  constructor(options: CrowdOptions) {
+    this.options = options;
     const { members: count, seed, config = LAN_CONFIG, acquainted = true } = options;
     const { swarms = 1 } = options;
     this.runtime = new Runtime(seed, 'crowd');

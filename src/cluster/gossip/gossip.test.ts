@@ -8,16 +8,16 @@ import type { EntryEvent, GossipListener } from './options.ts';
 const SECOND = 1_000_000;
 
 class Node implements GossipTransport, GossipListener {
+  private readonly net: Net;
+  readonly address: string;
   readonly db: NetworkDb;
   readonly told: string[] = [];
   readonly entries = new Map<string, unknown>();
   alive = true;
 
-  constructor(
-    private readonly net: Net,
-    readonly address: string,
-    name: string,
-  ) {
+  constructor(net: Net, address: string, name: string) {
+    this.net = net;
+    this.address = address;
     const { runtime } = net;
     this.db = new NetworkDb({ runtime, transport: this, listener: this, name, address });
     this.db.start();

@@ -55,6 +55,8 @@ type Sign = MemberNews & { news: 'alive' };
 const LISTS = { alive: 'lists-alive', suspect: 'lists-suspect', dead: 'lists-dead' } as const;
 
 export class Memberlist implements Wakeable, ProbingNode {
+  private readonly options: MemberlistOptions;
+  private readonly delegate: MemberDelegate;
   readonly roster: Roster;
   readonly queue: BroadcastQueue<News>;
   readonly prober: Prober;
@@ -74,10 +76,9 @@ export class Memberlist implements Wakeable, ProbingNode {
   /** The sender of the update being processed; '' if this node detected the change itself. */
   private teller = '';
 
-  constructor(
-    private readonly options: MemberlistOptions,
-    private readonly delegate: MemberDelegate,
-  ) {
+  constructor(options: MemberlistOptions, delegate: MemberDelegate) {
+    this.options = options;
+    this.delegate = delegate;
     const { runtime, transport, name, config = LAN_CONFIG } = options;
     this.name = name;
     this.config = config;

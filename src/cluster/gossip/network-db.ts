@@ -33,6 +33,7 @@ const GOODBYE_US_MAX = SECOND_US;
 const SYNC_PEERS = 3;
 
 export class NetworkDb implements MemberDelegate, Wakeable {
+  private readonly options: GossipOptions;
   readonly memberlist: Memberlist;
   readonly tables: Tables;
   /**
@@ -52,7 +53,8 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   private bootstrap: readonly string[] = [];
   private reconnectTimer: TimerHandle | undefined;
 
-  constructor(private readonly options: GossipOptions) {
+  constructor(options: GossipOptions) {
+    this.options = options;
     this.random = options.runtime.random('networkdb');
     this.memberlist = new Memberlist(options, this);
     this.attachments = new Attachments(this.memberlist.roster, this.random);

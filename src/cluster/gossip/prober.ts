@@ -56,6 +56,9 @@ interface Errand {
 }
 
 export class Prober implements Wakeable {
+  private readonly runtime: Runtime;
+  private readonly config: GossipConfig;
+  private readonly node: ProbingNode;
   /** The probe in progress. */
   current: Probe | undefined;
   /** The probe in progress, or else the most recent one. */
@@ -73,11 +76,11 @@ export class Prober implements Wakeable {
   private late = false;
   private running = false;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly config: GossipConfig,
-    private readonly node: ProbingNode,
-  ) {}
+  constructor(runtime: Runtime, config: GossipConfig, node: ProbingNode) {
+    this.runtime = runtime;
+    this.config = config;
+    this.node = node;
+  }
 
   start(): void {
     this.running = true;

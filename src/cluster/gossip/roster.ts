@@ -59,6 +59,8 @@ export function sharedRecord(wanted: MemberRecord): MemberRecord {
 }
 
 export class Roster {
+  private readonly random: RandomStream;
+  readonly own: string;
   readonly byName = new SharedMap<Member>();
   /** Member names in probe order, excluding the initial members that all nodes of a large swarm share. */
   private list: string[] = [];
@@ -73,10 +75,10 @@ export class Roster {
   private told: readonly MemberRecord[] | undefined;
   private anySuspect = false;
 
-  constructor(
-    private readonly random: RandomStream,
-    readonly own: string,
-  ) {}
+  constructor(random: RandomStream, own: string) {
+    this.random = random;
+    this.own = own;
+  }
 
   /** Adds the members that all nodes of a large swarm start with, other than those in `except`. */
   adopt(members: SharedBase<Member>, except?: Mask): void {

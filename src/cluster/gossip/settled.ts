@@ -11,9 +11,12 @@ const ALL = BITS.suspect | BITS.dead;
 const MEMBERS_PER_WORD = 15;
 
 export class Settled {
+  private readonly roster: Roster;
   private readonly words: number[] = [];
 
-  constructor(private readonly roster: Roster) {}
+  constructor(roster: Roster) {
+    this.roster = roster;
+  }
 
   has(node: string, accusation: keyof typeof BITS): boolean {
     if (this.words.length === 0) return false;

@@ -20,16 +20,23 @@ export interface Suspicion {
 }
 
 export class Suspicions implements Wakeable {
+  private readonly runtime: Runtime;
+  private readonly config: GossipConfig;
+  private readonly owner: { onSuspicionEnd(node: string): void };
   private readonly running = new Map<string, Suspicion>();
   /** One timer serves all suspicions, because a rack failure starts hundreds of them on every node. */
   private timer: TimerHandle | undefined;
   private timerAt = Infinity;
 
   constructor(
-    private readonly runtime: Runtime,
-    private readonly config: GossipConfig,
-    private readonly owner: { onSuspicionEnd(node: string): void },
-  ) {}
+    runtime: Runtime,
+    config: GossipConfig,
+    owner: { onSuspicionEnd(node: string): void },
+  ) {
+    this.runtime = runtime;
+    this.config = config;
+    this.owner = owner;
+  }
 
   of(node: string): Suspicion | undefined {
     return this.running.get(node);

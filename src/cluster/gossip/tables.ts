@@ -26,6 +26,12 @@ const REAP_US = 1800 * SECOND_US;
 const BASELINE_ENTRY_BYTES = 256;
 
 export class Tables implements Wakeable {
+  private readonly options: GossipOptions;
+  private readonly db: {
+    readonly memberlist: Memberlist;
+    readonly baseline: Baseline | undefined;
+  };
+  private readonly attachments: Attachments;
   /** Keyed by "network/table/key". */
   readonly entries = new SharedMap<TableEntry>();
   /** The networks that this node is on. */
@@ -35,13 +41,17 @@ export class Tables implements Wakeable {
   private tableTimer: TimerHandle | undefined;
 
   constructor(
-    private readonly options: GossipOptions,
-    private readonly db: {
+    options: GossipOptions,
+    db: {
       readonly memberlist: Memberlist;
       readonly baseline: Baseline | undefined;
     },
-    private readonly attachments: Attachments,
-  ) {}
+    attachments: Attachments,
+  ) {
+    this.options = options;
+    this.db = db;
+    this.attachments = attachments;
+  }
 
   private get name(): string {
     return this.options.name;

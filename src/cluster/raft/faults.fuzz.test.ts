@@ -16,6 +16,9 @@ import {
 import { Invariants, type Observed } from './testdata/invariants.ts';
 
 class Member implements Observed {
+  readonly id: string;
+  private readonly seed: number;
+  private readonly options: { readonly preVote: boolean; readonly checkQuorum: boolean };
   raft: RaftNode;
   up = true;
   applied: Entry[] = [];
@@ -24,11 +27,14 @@ class Member implements Observed {
   private saved: Entry[] = [];
 
   constructor(
-    readonly id: string,
+    id: string,
     voters: readonly string[],
-    private readonly seed: number,
-    private readonly options: { readonly preVote: boolean; readonly checkQuorum: boolean },
+    seed: number,
+    options: { readonly preVote: boolean; readonly checkQuorum: boolean },
   ) {
+    this.id = id;
+    this.seed = seed;
+    this.options = options;
     this.snapshot = { ...EMPTY_SNAPSHOT, membership: { voters, learners: [] } };
     this.raft = this.make();
   }

@@ -7,6 +7,8 @@
  */
 
 export class Progress {
+  public isLearner: boolean;
+  private readonly maxInflight: number;
   state: 'probe' | 'replicate' | 'snapshot' = 'probe';
   /** Highest index known to be in the member's log. match < next. */
   match: number;
@@ -23,12 +25,9 @@ export class Progress {
   /** The last index of each in-flight append, ascending. */
   private inflights: number[] = [];
 
-  constructor(
-    match: number,
-    next: number,
-    public isLearner: boolean,
-    private readonly maxInflight: number,
-  ) {
+  constructor(match: number, next: number, isLearner: boolean, maxInflight: number) {
+    this.isLearner = isLearner;
+    this.maxInflight = maxInflight;
     this.match = match;
     this.next = next;
   }

@@ -78,6 +78,7 @@ export interface ReadState {
 }
 
 export class Raft {
+  private config: RaftConfig;
   role: Role = 'follower';
   term: number;
   votedFor: RaftId;
@@ -102,10 +103,8 @@ export class Raft {
   /** Reads that are waiting for this leader's first commit. */
   private earlyReads: RaftMessage[] = [];
 
-  constructor(
-    private config: RaftConfig,
-    stored: StoredState,
-  ) {
+  constructor(config: RaftConfig, stored: StoredState) {
+    this.config = config;
     this.term = stored.hardState.term;
     this.votedFor = stored.hardState.votedFor;
     this.log = new RaftLog(stored.snapshot, stored.entries, stored.hardState.commit);

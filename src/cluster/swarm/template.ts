@@ -21,11 +21,13 @@ export interface TemplateNode {
 }
 
 class Fields implements GoObject {
+  readonly goType: string;
+  private readonly fields: Readonly<Record<string, unknown>>;
   readonly isGoObject = true;
-  constructor(
-    readonly goType: string,
-    private readonly fields: Readonly<Record<string, unknown>>,
-  ) {}
+  constructor(goType: string, fields: Readonly<Record<string, unknown>>) {
+    this.goType = goType;
+    this.fields = fields;
+  }
 
   get(name: string): unknown {
     return Object.hasOwn(this.fields, name) ? this.fields[name] : NO_FIELD;

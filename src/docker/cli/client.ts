@@ -240,10 +240,13 @@ export const remove = <T = undefined>(path: string, options: RequestOptions = {}
 
 /** Reads a stream of JSON objects one at a time. Its read methods return undefined at the end of the stream. */
 export class JsonStream {
+  readonly fd: number;
   private buffer: Uint8Array = NO_BYTES;
   private ended = false;
 
-  constructor(readonly fd: number) {}
+  constructor(fd: number) {
+    this.fd = fd;
+  }
 
   *next<T>(): Sys<T | undefined> {
     const text = yield* this.nextText();

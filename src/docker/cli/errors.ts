@@ -6,17 +6,17 @@ import { refusalText, type FatalReason, type SwarmRefusal } from '../../api/inde
 import { sys, type Sys } from '../../linux/kernel/index.ts';
 
 export class CliError extends Error {
+  readonly exitCode: number;
+  /** The HTTP status, if the error came from a daemon. */
+  readonly status: number | undefined;
   override readonly name = 'CliError';
   /** The reason as data, for code that can't make system calls. */
   evidence: FatalReason | undefined;
 
-  constructor(
-    message: string,
-    readonly exitCode = 1,
-    /** The HTTP status, if the error came from a daemon. */
-    readonly status?: number,
-  ) {
+  constructor(message: string, exitCode = 1, status?: number) {
     super(message);
+    this.exitCode = exitCode;
+    this.status = status;
   }
 
   because(evidence: FatalReason): this {
@@ -30,11 +30,11 @@ export class ConnectionError extends CliError {}
 
 /** One of swarm mode's rules, which the client applies itself. */
 export class RefusalError extends CliError {
-  constructor(
-    readonly refusal: SwarmRefusal,
-    prefix = '',
-  ) {
+  readonly refusal: SwarmRefusal;
+
+  constructor(refusal: SwarmRefusal, prefix = '') {
     super(prefix + refusalText(refusal));
+    this.refusal = refusal;
   }
 }
 

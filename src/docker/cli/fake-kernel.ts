@@ -37,6 +37,7 @@ export interface FakeResult {
 const CALLS_MAX = 100_000;
 
 class FakeKernel {
+  private readonly options: FakeOptions;
   private readonly out: Uint8Array[] = [];
   private readonly err: Uint8Array[] = [];
   private readonly requests: string[] = [];
@@ -45,7 +46,8 @@ class FakeKernel {
   private nowUs: number;
   private input: Uint8Array;
 
-  constructor(private readonly options: FakeOptions) {
+  constructor(options: FakeOptions) {
+    this.options = options;
     this.nowUs = options.nowUs ?? 1_795_000_000_000_000;
     this.input = encodeUtf8(options.stdin ?? '');
   }

@@ -18,6 +18,7 @@ export class FlagError extends Error {
 
 /** The flag values of one command line. */
 export class FlagSet {
+  readonly flags: readonly Flag[];
   private readonly values = new Map<string, unknown>();
   private readonly given = new Set<string>();
   /** The flags on the command line, with their values as text. */
@@ -30,7 +31,8 @@ export class FlagSet {
    */
   readonly pemFiles: (readonly [name: string, file: string])[] = [];
 
-  constructor(readonly flags: readonly Flag[]) {
+  constructor(flags: readonly Flag[]) {
+    this.flags = flags;
     for (const flag of flags) {
       const type = valueType(flag.type);
       const preset = flag.preset === undefined ? zeroValue(flag.type) : type.parse(flag.preset);
@@ -127,15 +129,15 @@ export interface ParsedLine {
 const HELP: Flag = { name: 'help', type: 'bool', help: 'Print usage' };
 
 class LineParser {
+  private readonly words: readonly string[];
+  private readonly flagsEndAtArgs: boolean;
   readonly set: FlagSet;
   readonly args: string[] = [];
   help = false;
 
-  constructor(
-    flags: readonly Flag[],
-    private readonly words: readonly string[],
-    private readonly flagsEndAtArgs: boolean,
-  ) {
+  constructor(flags: readonly Flag[], words: readonly string[], flagsEndAtArgs: boolean) {
+    this.words = words;
+    this.flagsEndAtArgs = flagsEndAtArgs;
     this.set = new FlagSet(flags);
   }
 

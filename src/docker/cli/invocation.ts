@@ -7,24 +7,46 @@ import type { Command } from './command.ts';
 import type { FlagSet } from './flags.ts';
 
 export class Invocation {
+  /** The full command name, such as "docker service create". */
+  readonly path: string;
+  readonly command: Command;
+  readonly flags: FlagSet;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  /** The global flags of `docker`, and the context and host that those flags and the environment select. */
+  readonly client: {
+    readonly flags: FlagSet;
+    readonly context: string;
+    readonly host: string;
+    /** Set if DOCKER_API_VERSION chooses the version. */
+    readonly apiVersion?: string | undefined;
+  };
+  /** Flags of the enclosing command groups, outermost first. */
+  readonly groups: readonly FlagSet[];
+
   constructor(
-    /** The full command name, such as "docker service create". */
-    readonly path: string,
-    readonly command: Command,
-    readonly flags: FlagSet,
-    readonly args: readonly string[],
-    readonly env: Readonly<Record<string, string>>,
-    /** The global flags of `docker`, and the context and host that those flags and the environment select. */
-    readonly client: {
+    path: string,
+    command: Command,
+    flags: FlagSet,
+    args: readonly string[],
+    env: Readonly<Record<string, string>>,
+    client: {
       readonly flags: FlagSet;
       readonly context: string;
       readonly host: string;
       /** Set if DOCKER_API_VERSION chooses the version. */
       readonly apiVersion?: string | undefined;
     },
-    /** Flags of the enclosing command groups, outermost first. */
-    readonly groups: readonly FlagSet[] = [],
-  ) {}
+    groups: readonly FlagSet[] = [],
+  ) {
+    this.path = path;
+    this.command = command;
+    this.flags = flags;
+    this.args = args;
+    this.env = env;
+    this.client = client;
+    this.groups = groups;
+  }
 
   /** The first positional argument. A command that reads it must declare the argument as required. */
   get name(): string {

@@ -65,13 +65,16 @@ export interface MessageSink {
 }
 
 export class MessageDisplay implements MessageSink {
+  private readonly fd: number;
+  private readonly terminal: boolean;
+  private readonly width: number;
   private ids: string[] = [];
 
-  constructor(
-    private readonly fd: number,
-    private readonly terminal: boolean,
-    private readonly width: number,
-  ) {}
+  constructor(fd: number, terminal: boolean, width: number) {
+    this.fd = fd;
+    this.terminal = terminal;
+    this.width = width;
+  }
 
   static *onStdout(): Sys<MessageDisplay> {
     return yield* MessageDisplay.on(1);

@@ -100,13 +100,15 @@ function* finish(run: Sys<number | void>): Sys<number> {
 }
 
 class Run {
+  private readonly start: ProcessStart;
   private readonly home: string;
   private env: Environment;
   private globals = new FlagSet([]);
   private connection: Connection | undefined;
   private isReported = false;
 
-  constructor(private readonly start: ProcessStart) {
+  constructor(start: ProcessStart) {
+    this.start = start;
     this.home = start.env['HOME'] ?? '';
     this.env = start.env;
   }

@@ -18,10 +18,13 @@ function checked(frame: Frame): Frame {
 }
 
 export class FrameReader {
+  readonly fd: number;
   private buffer: Uint8Array = NO_BYTES;
   private ended = false;
 
-  constructor(readonly fd: number) {}
+  constructor(fd: number) {
+    this.fd = fd;
+  }
 
   /** Returns all complete frames available, waiting for at least one; empty at the end of the stream. */
   *some(): Sys<readonly Frame[]> {

@@ -76,10 +76,13 @@ const taskColumns: Columns<TaskRow> = {
 
 /** Resolves IDs to names, with one request per ID. An unknown ID resolves to itself. */
 export class NameResolver {
+  private readonly resolve: boolean;
   private readonly services = new Map<string, string>();
   private readonly nodes = new Map<string, string>();
 
-  constructor(private readonly resolve: boolean) {}
+  constructor(resolve: boolean) {
+    this.resolve = resolve;
+  }
 
   *service(id: string): Sys<string> {
     if (!this.resolve || id === '') return id;

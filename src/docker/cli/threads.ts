@@ -36,13 +36,16 @@ interface Waiting {
 }
 
 export class Thread<T = unknown> {
+  readonly work: Sys<T>;
   outcome: Outcome | undefined;
   waiting: Waiting | undefined;
   /** The value or error that the thread receives when it next resumes. */
   next: Outcome | undefined = { value: undefined };
   readonly ready: PollEntry[] = [];
 
-  constructor(readonly work: Sys<T>) {}
+  constructor(work: Sys<T>) {
+    this.work = work;
+  }
 
   /** Interrupts the thread with an error the next time it is scheduled. */
   cancel(why: unknown = new Cancelled()): void {
@@ -206,13 +209,15 @@ export function* join<T>(thread: Thread<T>): Sys<T> {
  * `isBound`, it also cancels the other threads.
  */
 export class Group {
+  private readonly threads: Threads;
+  private readonly isBound: boolean;
   private readonly members: Thread[] = [];
   private failure: { readonly error: unknown } | undefined;
 
-  constructor(
-    private readonly threads: Threads,
-    private readonly isBound = true,
-  ) {}
+  constructor(threads: Threads, isBound = true) {
+    this.threads = threads;
+    this.isBound = isBound;
+  }
 
   go(work: Sys<unknown>): void {
     this.members.push(this.threads.go(this.watched(work)));

@@ -52,9 +52,12 @@ export function shapesHere(shapes: Shapes): Shapes {
 
 /** A nil pointer to a struct. Accessing any field is an error. */
 class NilPointer implements GoObject {
+  readonly goType: string;
   readonly isGoObject = true;
   readonly isNil = true;
-  constructor(readonly goType: string) {}
+  constructor(goType: string) {
+    this.goType = goType;
+  }
   get(): unknown {
     return NO_FIELD;
   }
@@ -68,12 +71,13 @@ class NilPointer implements GoObject {
 
 /** A `netip.Addr` or `netip.Prefix`. It is a struct, so it counts as true even when it is empty. */
 class NetIp implements GoObject {
+  readonly goType: 'netip.Addr' | 'netip.Prefix';
+  private readonly value: string;
   readonly isGoObject = true;
   readonly text: string;
-  constructor(
-    readonly goType: 'netip.Addr' | 'netip.Prefix',
-    private readonly value: string,
-  ) {
+  constructor(goType: 'netip.Addr' | 'netip.Prefix', value: string) {
+    this.goType = goType;
+    this.value = value;
     this.text = value || (goType === 'netip.Addr' ? 'invalid IP' : 'invalid Prefix');
   }
   get(name: string): unknown {
@@ -122,19 +126,32 @@ function isEmpty(value: unknown): boolean {
 
 /** API data viewed as a Go struct, whose fields are described by one of the field tables. */
 export class TypedStruct implements GoObject {
+  private readonly shapes: Shapes;
+  readonly goType: string;
+  private readonly shape: string;
+  private readonly data: Readonly<Record<string, unknown>>;
+  /**
+   * The object's ID plus the field path to this struct. Go templates print nested pointers as memory
+   * addresses, and the simulator derives fake addresses from this string.
+   */
+  private way: string;
+  readonly address: string | undefined;
   readonly isGoObject = true;
   constructor(
-    private readonly shapes: Shapes,
-    readonly goType: string,
-    private readonly shape: string,
-    private readonly data: Readonly<Record<string, unknown>>,
-    /**
-     * The object's ID plus the field path to this struct. Go templates print nested pointers as memory
-     * addresses, and the simulator derives fake addresses from this string.
-     */
-    private way: string = textOf(data['Id'] ?? data['ID']),
-    readonly address?: string,
-  ) {}
+    shapes: Shapes,
+    goType: string,
+    shape: string,
+    data: Readonly<Record<string, unknown>>,
+    way: string = textOf(data['Id'] ?? data['ID']),
+    address?: string,
+  ) {
+    this.shapes = shapes;
+    this.goType = goType;
+    this.shape = shape;
+    this.data = data;
+    this.way = way;
+    this.address = address;
+  }
 
   /** Makes the printed pointer addresses depend on the PID, because each real process has its own heap. */
   moveTo(pid: number): void {
@@ -305,12 +322,19 @@ const MAP_FIELDS = new Set([
  * `inspect` tries the raw JSON, as the real client does.
  */
 export class LooseStruct implements GoObject {
+  readonly goType: string;
+  private readonly data: Readonly<Record<string, unknown>>;
+  private readonly times: readonly string[];
   readonly isGoObject = true;
   constructor(
-    readonly goType: string,
-    private readonly data: Readonly<Record<string, unknown>>,
-    private readonly times: readonly string[] = [],
-  ) {}
+    goType: string,
+    data: Readonly<Record<string, unknown>>,
+    times: readonly string[] = [],
+  ) {
+    this.goType = goType;
+    this.data = data;
+    this.times = times;
+  }
 
   get(name: string): unknown {
     const key = GO_NAMES[name] !== undefined && !(name in this.data) ? GO_NAMES[name] : name;

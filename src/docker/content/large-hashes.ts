@@ -18,11 +18,15 @@ export interface LayersTaker {
 }
 
 class Sealing implements Computed {
-  constructor(
-    private readonly trees: readonly LayerNode[],
-    private readonly large: readonly LayerNode[],
-    private readonly taker: LayersTaker,
-  ) {}
+  private readonly trees: readonly LayerNode[];
+  private readonly large: readonly LayerNode[];
+  private readonly taker: LayersTaker;
+
+  constructor(trees: readonly LayerNode[], large: readonly LayerNode[], taker: LayersTaker) {
+    this.trees = trees;
+    this.large = large;
+    this.taker = taker;
+  }
 
   computed(result: unknown): void {
     const hashes = result as readonly Uint8Array[];
@@ -51,10 +55,13 @@ export interface HashesTaker {
 }
 
 class Noting implements Computed {
-  constructor(
-    private readonly contents: readonly Uint8Array[],
-    private readonly taker: HashesTaker,
-  ) {}
+  private readonly contents: readonly Uint8Array[];
+  private readonly taker: HashesTaker;
+
+  constructor(contents: readonly Uint8Array[], taker: HashesTaker) {
+    this.contents = contents;
+    this.taker = taker;
+  }
 
   computed(result: unknown): void {
     const hashes = result as readonly Uint8Array[];

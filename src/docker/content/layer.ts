@@ -42,9 +42,11 @@ interface OpenNode {
 
 /** Collects files, then freezes the tree. Parent directories are created as needed (root, 0755). */
 export class LayerBuilder {
+  private readonly mtimeUs: number;
   private readonly root: OpenNode;
 
-  constructor(private readonly mtimeUs: number) {
+  constructor(mtimeUs: number) {
+    this.mtimeUs = mtimeUs;
     this.root = this.directory(0o755, 0, 0);
   }
 

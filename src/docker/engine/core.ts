@@ -196,6 +196,9 @@ export interface EngineOptions {
 }
 
 export class EngineCore implements ContainerDirectory, NetworkEventSink, RegistryHost {
+  readonly runtime: Runtime;
+  readonly kernel: Kernel;
+  readonly disk: EngineDisk;
   readonly events: Events;
   readonly puller: Puller;
   readonly volumes: Volumes;
@@ -223,12 +226,10 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
   readonly hubName: HubName;
   private readonly outside: OutsideWorld | undefined;
 
-  constructor(
-    readonly runtime: Runtime,
-    readonly kernel: Kernel,
-    options: EngineOptions,
-    readonly disk: EngineDisk,
-  ) {
+  constructor(runtime: Runtime, kernel: Kernel, options: EngineOptions, disk: EngineDisk) {
+    this.runtime = runtime;
+    this.kernel = kernel;
+    this.disk = disk;
     const { wallClock } = kernel;
     this.name = options.name;
     this.engineVersion = options.engineVersion;
@@ -382,10 +383,13 @@ export interface Completion {
  * operation's error.
  */
 export class AnswerEmpty implements Completion {
-  constructor(
-    private readonly call: ApiCall,
-    private readonly status: number,
-  ) {}
+  private readonly call: ApiCall;
+  private readonly status: number;
+
+  constructor(call: ApiCall, status: number) {
+    this.call = call;
+    this.status = status;
+  }
   done(error: ApiError | undefined): void {
     if (error) this.call.fail(error);
     else this.call.empty(this.status);

@@ -269,11 +269,13 @@ export class Engine implements EngineParts, ImagePreparer, Wakeable {
 
 /** Calls back once a given number of operations have completed. */
 class Gathering implements Completion {
+  private left: number;
+  private readonly completion: Completion;
   private told = false;
-  constructor(
-    private left: number,
-    private readonly completion: Completion,
-  ) {}
+  constructor(left: number, completion: Completion) {
+    this.left = left;
+    this.completion = completion;
+  }
   done(): void {
     this.left--;
     this.check();

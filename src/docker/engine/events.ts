@@ -35,6 +35,8 @@ export interface EngineEvent {
 const EVENTS_LIMIT = 256;
 
 export class Events {
+  private readonly runtime: Runtime;
+  private readonly clock: WallClock;
   private past: EngineEvent[] = [];
   private readonly streams = new Set<EventStream>();
   /**
@@ -43,10 +45,10 @@ export class Events {
    */
   silent = false;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly clock: WallClock,
-  ) {}
+  constructor(runtime: Runtime, clock: WallClock) {
+    this.runtime = runtime;
+    this.clock = clock;
+  }
 
   get listeners(): number {
     return this.streams.size;
@@ -125,12 +127,15 @@ export class Events {
 }
 
 class EventStream implements ApiReceiver, Wakeable {
+  private readonly events: Events;
+  private readonly call: ApiCall;
+  private readonly filters: Filters;
   timer: TimerHandle | undefined;
-  constructor(
-    private readonly events: Events,
-    private readonly call: ApiCall,
-    private readonly filters: Filters,
-  ) {}
+  constructor(events: Events, call: ApiCall, filters: Filters) {
+    this.events = events;
+    this.call = call;
+    this.filters = filters;
+  }
 
   offer(event: EngineEvent): void {
     if (isKnownTo(this.call, event) && matches(event, this.filters))

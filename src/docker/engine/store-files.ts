@@ -14,7 +14,11 @@ import { overlayFolders } from './overlay-tree.ts'; // deferred
 const METADATA = `${CONTAINERD_ROOT}/${METADATA_STORE}`;
 
 class ContainerdListings implements Listings {
-  constructor(private readonly disk: EngineDisk) {}
+  private readonly disk: EngineDisk;
+
+  constructor(disk: EngineDisk) {
+    this.disk = disk;
+  }
 
   entries(name: string): ReadonlyMap<string, Shown> {
     return new Map(containerdEntries(this.disk.snapshots, name));
@@ -22,7 +26,11 @@ class ContainerdListings implements Listings {
 }
 
 class OverlayListings implements Listings {
-  constructor(private readonly disk: EngineDisk) {}
+  private readonly disk: EngineDisk;
+
+  constructor(disk: EngineDisk) {
+    this.disk = disk;
+  }
 
   entries(): ReadonlyMap<string, Shown> {
     return overlayFolders(this.disk);

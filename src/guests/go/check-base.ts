@@ -72,6 +72,8 @@ const MODES: Readonly<Record<string, string>> = {
 };
 
 export abstract class CheckBase {
+  readonly all: Compilation;
+  public package_: Package;
   scope: Scope;
   around: Around | undefined;
   /** The name of the package whose declaration is looked at. */
@@ -80,10 +82,9 @@ export abstract class CheckBase {
   /** It is made anew for other types, after all was found to be right. */
   isQuiet = false;
 
-  constructor(
-    readonly all: Compilation,
-    public package_: Package,
-  ) {
+  constructor(all: Compilation, package_: Package) {
+    this.all = all;
+    this.package_ = package_;
     this.scope = package_.scope;
   }
 

@@ -133,18 +133,33 @@ export interface Code {
 
 /** A function of the program. Its code is made when it is called first. */
 export class Func {
+  /** `main.(*Shop).Total` */
+  readonly name: string;
+  readonly params: number;
+  readonly entity: Entity | undefined;
+  readonly types: readonly Type[] | undefined;
+  readonly native: Native | undefined;
+  /** Of a method: its receiver is copied for a call through an interface. */
+  readonly receiver: Type | undefined;
+  readonly results: number;
   code: Code | undefined;
   constructor(
-    /** `main.(*Shop).Total` */
-    readonly name: string,
-    readonly params: number,
-    readonly entity: Entity | undefined,
-    readonly types: readonly Type[] | undefined,
-    readonly native: Native | undefined,
-    /** Of a method: its receiver is copied for a call through an interface. */
-    readonly receiver: Type | undefined,
-    readonly results: number,
-  ) {}
+    name: string,
+    params: number,
+    entity: Entity | undefined,
+    types: readonly Type[] | undefined,
+    native: Native | undefined,
+    receiver: Type | undefined,
+    results: number,
+  ) {
+    this.name = name;
+    this.params = params;
+    this.entity = entity;
+    this.types = types;
+    this.native = native;
+    this.receiver = receiver;
+    this.results = results;
+  }
   [CLONE](): this {
     return this;
   }

@@ -2,10 +2,13 @@
 import { integerPower } from '../../lib/base/index.ts';
 
 export class Ratio {
-  private constructor(
-    readonly num: bigint,
-    readonly den: bigint,
-  ) {}
+  readonly num: bigint;
+  readonly den: bigint;
+
+  private constructor(num: bigint, den: bigint) {
+    this.num = num;
+    this.den = den;
+  }
 
   static of(num: bigint, den: bigint): Ratio {
     let a = num < 0n ? -num : num;

@@ -9,6 +9,10 @@ import type { Type } from './type.ts';
 export type EntityKind = 'var' | 'const' | 'type' | 'func' | 'package' | 'builtin' | 'nil';
 
 export class Entity {
+  readonly kind: EntityKind;
+  readonly name: string;
+  readonly at: number;
+  readonly package_: Package | undefined;
   type: Type | undefined;
   value: Constant | undefined;
   decl: VarDecl | ConstDecl | TypeDecl | FuncDecl | undefined;
@@ -31,12 +35,12 @@ export class Entity {
   /** Names of the package that it needs, for the order in which variables begin. */
   readonly needs = new Set<Entity>();
 
-  constructor(
-    readonly kind: EntityKind,
-    readonly name: string,
-    readonly at: number,
-    readonly package_: Package | undefined,
-  ) {}
+  constructor(kind: EntityKind, name: string, at: number, package_: Package | undefined) {
+    this.kind = kind;
+    this.name = name;
+    this.at = at;
+    this.package_ = package_;
+  }
 
   /** Part of a program's text, which all clones share. */
   [CLONE](): this {

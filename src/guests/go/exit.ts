@@ -1,6 +1,9 @@
 /** `os.Exit`, past all that was deferred. */
 export class Exit extends Error {
-  constructor(readonly code: number) {
+  readonly code: number;
+
+  constructor(code: number) {
     super('exit');
+    this.code = code;
   }
 }

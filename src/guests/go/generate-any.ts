@@ -4,8 +4,11 @@ import { CodeWriter, type Linker } from './generate-base.ts';
 import { Interface, under, type Signature } from './type.ts';
 
 export class CallWriter extends CodeWriter {
-  constructor(private readonly linker: Linker) {
+  private readonly linker: Linker;
+
+  constructor(linker: Linker) {
     super();
+    this.linker = linker;
   }
 
   /** Its first parameter is the function; it returns the first result and an error. */

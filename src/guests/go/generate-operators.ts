@@ -55,14 +55,17 @@ function placeOf(x: Expr): number {
 }
 
 export abstract class OperatorWriter extends CodeWriter {
+  protected readonly linker: Linker;
+
   protected abstract plain(x: Expr, into: number | undefined): number;
   protected abstract addressOf(given: Expr, into?: number): number;
 
   /** Where variables lie. */
   protected readonly registers = new Map<Entity, number>();
 
-  constructor(protected readonly linker: Linker) {
+  constructor(linker: Linker) {
     super();
+    this.linker = linker;
   }
 
   protected isBoxed(entity: Entity): boolean {

@@ -27,11 +27,11 @@ export interface Naming {
 }
 
 export class FunctionWriter extends StatementWriter {
-  constructor(
-    linker: Linker,
-    private readonly naming: Naming,
-  ) {
+  private readonly naming: Naming;
+
+  constructor(linker: Linker, naming: Naming) {
     super(linker);
+    this.naming = naming;
     this.sharesLoops = naming.version < 22;
   }
 
@@ -118,8 +118,11 @@ export class NativeWriter extends CodeWriter {
 
 /** `runtime.main`: all that comes before a program's own `main`, and that. */
 export class StartWriter extends CodeWriter {
-  constructor(private readonly linker: Linker) {
+  private readonly linker: Linker;
+
+  constructor(linker: Linker) {
     super();
+    this.linker = linker;
   }
   write(functions: readonly Func[]): Func {
     this.take();

@@ -21,6 +21,9 @@ export interface Panicking {
 }
 
 export class Frame {
+  readonly fn: Func;
+  readonly code: Code;
+  readonly registers: unknown[];
   pc = 0;
   /** Where the results go in the registers of the frame below. */
   into = 0;
@@ -34,11 +37,11 @@ export class Frame {
   /** Where it stood then. */
   panickedAt = 0;
 
-  constructor(
-    readonly fn: Func,
-    readonly code: Code,
-    readonly registers: unknown[],
-  ) {}
+  constructor(fn: Func, code: Code, registers: unknown[]) {
+    this.fn = fn;
+    this.code = code;
+    this.registers = registers;
+  }
 }
 
 export interface Work {
@@ -47,6 +50,7 @@ export interface Work {
 const NO_WORK = Object.freeze({ strand: NO_STRAND });
 
 export class Goroutine {
+  readonly id: number;
   readonly frames: Frame[] = [];
   /** As a trace calls it: `chan receive`. */
   waiting = '';
@@ -57,7 +61,9 @@ export class Goroutine {
   /** The request that it works for: the latest on the connection that it reads, or else its creator's. */
   work: Work = NO_WORK;
 
-  constructor(readonly id: number) {}
+  constructor(id: number) {
+    this.id = id;
+  }
 }
 
 /** A goroutine that waits at a channel. */
@@ -74,13 +80,15 @@ export interface Waiter {
 }
 
 export class Channel {
+  readonly room: number;
+  readonly zero: unknown;
   readonly items: unknown[] = [];
   receivers: Waiter[] = [];
   senders: Waiter[] = [];
   isClosed = false;
 
-  constructor(
-    readonly room: number,
-    readonly zero: unknown,
-  ) {}
+  constructor(room: number, zero: unknown) {
+    this.room = room;
+    this.zero = zero;
+  }
 }

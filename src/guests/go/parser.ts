@@ -18,6 +18,8 @@ const WORDS: ReadonlyMap<string, string> = new Map([
 const nameOf = (text: string) => WORDS.get(text) ?? text;
 
 export abstract class Tokens {
+  protected readonly file: SourceFile;
+  protected readonly complaints: Complaint[];
   protected token: Token;
   private readonly scanner: Scanner;
   /** Functions around this place. */
@@ -30,10 +32,9 @@ export abstract class Tokens {
     () => new NotSimulated('very deeply nested code'),
   );
 
-  constructor(
-    protected readonly file: SourceFile,
-    protected readonly complaints: Complaint[],
-  ) {
+  constructor(file: SourceFile, complaints: Complaint[]) {
+    this.file = file;
+    this.complaints = complaints;
     this.scanner = new Scanner(file, complaints);
     this.token = this.scanner.next();
   }

@@ -35,6 +35,10 @@ export type FindPackage = (path: string) => PackageText | undefined;
 export type Natives = ReadonlyMap<string, Native>;
 
 export class Program implements Compilation, Linker {
+  private readonly find: FindPackage;
+  private readonly natives: Natives;
+  readonly release: string;
+  readonly given: Readonly<Record<string, string>>;
   readonly sources = new Sources();
   readonly table = new TypeTable();
   readonly universe = makeUniverse(this.table);
@@ -46,11 +50,16 @@ export class Program implements Compilation, Linker {
   private slots = 0;
 
   constructor(
-    private readonly find: FindPackage,
-    private readonly natives: Natives,
-    readonly release: string,
-    readonly given: Readonly<Record<string, string>>,
-  ) {}
+    find: FindPackage,
+    natives: Natives,
+    release: string,
+    given: Readonly<Record<string, string>>,
+  ) {
+    this.find = find;
+    this.natives = natives;
+    this.release = release;
+    this.given = given;
+  }
 
   [CLONE](): this {
     return this;

@@ -35,13 +35,15 @@ function match(pattern: RegExp, text: string, at: number): string | undefined {
 }
 
 export class Scanner {
+  private readonly file: SourceFile;
+  private readonly complaints: Complaint[];
   private at = 0;
   private ends = false;
 
-  constructor(
-    private readonly file: SourceFile,
-    private readonly complaints: Complaint[],
-  ) {}
+  constructor(file: SourceFile, complaints: Complaint[]) {
+    this.file = file;
+    this.complaints = complaints;
+  }
 
   private complain(at: number, text: string): void {
     this.complaints.push({ at: this.file.base + at, text });

@@ -2,9 +2,12 @@
 import type { Entity } from './entities.ts';
 
 export class Scope {
+  readonly outer: Scope | undefined;
   readonly names = new Map<string, Entity>();
 
-  constructor(readonly outer: Scope | undefined) {}
+  constructor(outer: Scope | undefined) {
+    this.outer = outer;
+  }
 
   find(name: string): Entity | undefined {
     let found = this.names.get(name);

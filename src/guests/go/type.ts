@@ -49,28 +49,38 @@ export type BasicKind =
   | 'invalid';
 
 export class Basic extends Type {
-  constructor(
-    readonly name: string,
-    readonly kind: BasicKind,
-    readonly isUntyped = false,
-    same?: Basic,
-  ) {
+  readonly name: string;
+  readonly kind: BasicKind;
+  readonly isUntyped: boolean;
+
+  constructor(name: string, kind: BasicKind, isUntyped = false, same?: Basic) {
     super(same?.id);
+    this.name = name;
+    this.kind = kind;
+    this.isUntyped = isUntyped;
   }
 }
 export class Named extends Type {
+  readonly name: string;
+  readonly package_: Package | undefined;
+  readonly entity: Entity | undefined;
+  readonly args: readonly Type[];
   private found: Type | undefined;
   /** Declared with it as receiver. */
   readonly methods = new Map<string, Entity>();
   resolve: (() => Type) | undefined;
 
   constructor(
-    readonly name: string,
-    readonly package_: Package | undefined,
-    readonly entity: Entity | undefined,
-    readonly args: readonly Type[] = [],
+    name: string,
+    package_: Package | undefined,
+    entity: Entity | undefined,
+    args: readonly Type[] = [],
   ) {
     super();
+    this.name = name;
+    this.package_ = package_;
+    this.entity = entity;
+    this.args = args;
   }
   get underlying(): Type {
     if (!this.found && this.resolve) {
@@ -85,46 +95,49 @@ export class Named extends Type {
   }
 }
 export class Pointer extends Type {
-  constructor(
-    readonly of: Type,
-    id?: number,
-  ) {
+  readonly of: Type;
+
+  constructor(of: Type, id?: number) {
     super(id);
+    this.of = of;
   }
 }
 export class Slice extends Type {
-  constructor(
-    readonly of: Type,
-    id?: number,
-  ) {
+  readonly of: Type;
+
+  constructor(of: Type, id?: number) {
     super(id);
+    this.of = of;
   }
 }
 export class ArrayType extends Type {
-  constructor(
-    readonly length: number,
-    readonly of: Type,
-    id?: number,
-  ) {
+  readonly length: number;
+  readonly of: Type;
+
+  constructor(length: number, of: Type, id?: number) {
     super(id);
+    this.length = length;
+    this.of = of;
   }
 }
 export class MapType extends Type {
-  constructor(
-    readonly key: Type,
-    readonly of: Type,
-    id?: number,
-  ) {
+  readonly key: Type;
+  readonly of: Type;
+
+  constructor(key: Type, of: Type, id?: number) {
     super(id);
+    this.key = key;
+    this.of = of;
   }
 }
 export class Chan extends Type {
-  constructor(
-    readonly way: 'both' | 'send' | 'receive',
-    readonly of: Type,
-    id?: number,
-  ) {
+  readonly way: 'both' | 'send' | 'receive';
+  readonly of: Type;
+
+  constructor(way: 'both' | 'send' | 'receive', of: Type, id?: number) {
     super(id);
+    this.way = way;
+    this.of = of;
   }
 }
 export interface StructField {
@@ -135,23 +148,34 @@ export interface StructField {
   readonly package_: Package | undefined;
 }
 export class Struct extends Type {
-  constructor(
-    readonly fields: readonly StructField[],
-    id?: number,
-  ) {
+  readonly fields: readonly StructField[];
+
+  constructor(fields: readonly StructField[], id?: number) {
     super(id);
+    this.fields = fields;
   }
 }
 export class Signature extends Type {
+  readonly params: readonly Type[];
+  readonly results: readonly Type[];
+  readonly isVariadic: boolean;
+  readonly names: readonly string[];
+  readonly resultNames: readonly string[];
+
   constructor(
-    readonly params: readonly Type[],
-    readonly results: readonly Type[],
-    readonly isVariadic: boolean,
-    readonly names: readonly string[] = [],
-    readonly resultNames: readonly string[] = [],
+    params: readonly Type[],
+    results: readonly Type[],
+    isVariadic: boolean,
+    names: readonly string[] = [],
+    resultNames: readonly string[] = [],
     id?: number,
   ) {
     super(id);
+    this.params = params;
+    this.results = results;
+    this.isVariadic = isVariadic;
+    this.names = names;
+    this.resultNames = resultNames;
   }
 }
 export interface Method {
@@ -164,15 +188,22 @@ export interface Term {
   readonly type: Type;
 }
 export class Interface extends Type {
+  /** In the order of their names. */
+  readonly methods: readonly Method[];
+  /** What may stand for it as a constraint: all of these unions. */
+  readonly terms: readonly (readonly Term[])[];
+  readonly isComparable: boolean;
+
   constructor(
-    /** In the order of their names. */
-    readonly methods: readonly Method[],
-    /** What may stand for it as a constraint: all of these unions. */
-    readonly terms: readonly (readonly Term[])[],
-    readonly isComparable: boolean,
+    methods: readonly Method[],
+    terms: readonly (readonly Term[])[],
+    isComparable: boolean,
     id?: number,
   ) {
     super(id);
+    this.methods = methods;
+    this.terms = terms;
+    this.isComparable = isComparable;
   }
 }
 export const EMPTY = new Interface([], [], false);
@@ -180,14 +211,19 @@ export const EMPTY = new Interface([], [], false);
 export const ANY = new Interface([], [], false, EMPTY.id);
 /** Several results. */
 export class Tuple extends Type {
-  constructor(readonly items: readonly Type[]) {
+  readonly items: readonly Type[];
+
+  constructor(items: readonly Type[]) {
     super();
+    this.items = items;
   }
 }
 export class Parameter extends Type {
+  readonly name: string;
   constraint: Type = INVALID;
-  constructor(readonly name: string) {
+  constructor(name: string) {
     super();
+    this.name = name;
   }
 }
 

@@ -10,19 +10,27 @@ import type { MapType, Type } from './type.ts';
 
 /** A pointer to what is no struct and no array: a place in some list. */
 export class Ref {
-  constructor(
-    readonly list: unknown[],
-    readonly at: number,
-  ) {}
+  readonly list: unknown[];
+  readonly at: number;
+
+  constructor(list: unknown[], at: number) {
+    this.list = list;
+    this.at = at;
+  }
 }
 
 export class GoSlice {
-  constructor(
-    readonly list: unknown[],
-    readonly from: number,
-    readonly length: number,
-    readonly room: number,
-  ) {}
+  readonly list: unknown[];
+  readonly from: number;
+  readonly length: number;
+  readonly room: number;
+
+  constructor(list: unknown[], from: number, length: number, room: number) {
+    this.list = list;
+    this.from = from;
+    this.length = length;
+    this.room = room;
+  }
 }
 const NOTHING: unknown[] = Object.freeze([]) as unknown as unknown[];
 export const NIL_SLICE: GoSlice = Object.freeze(new GoSlice(NOTHING, 0, 0, 0));
@@ -50,38 +58,57 @@ export const sliceOfBytes = (text: string): GoSlice => {
 
 /** A value in an interface. */
 export class Iface {
-  constructor(
-    readonly type: Type,
-    readonly value: unknown,
-  ) {}
+  readonly type: Type;
+  readonly value: unknown;
+
+  constructor(type: Type, value: unknown) {
+    this.type = type;
+    this.value = value;
+  }
 }
 
 export class Closure {
+  readonly fn: Func;
+  /** Variables of functions around it. */
+  readonly free: readonly unknown[];
+  /** Of a method value, in a list. */
+  readonly self: readonly [unknown] | undefined;
+  /** It is the body of a `range f`, which runs on the registers of that frame. */
+  readonly body: { readonly home: Frame; readonly pc: number; readonly into: number } | undefined;
+
   constructor(
-    readonly fn: Func,
-    /** Variables of functions around it. */
-    readonly free: readonly unknown[],
-    /** Of a method value, in a list. */
-    readonly self?: readonly [unknown],
-    /** It is the body of a `range f`, which runs on the registers of that frame. */
-    readonly body?: { readonly home: Frame; readonly pc: number; readonly into: number },
-  ) {}
+    fn: Func,
+    free: readonly unknown[],
+    self?: readonly [unknown],
+    body?: { readonly home: Frame; readonly pc: number; readonly into: number },
+  ) {
+    this.fn = fn;
+    this.free = free;
+    this.self = self;
+    this.body = body;
+  }
 }
 
 export type Entry = [key: unknown, value: unknown];
 export class GoMap {
+  readonly type: MapType;
   readonly entries = new Map<unknown, Entry>();
-  constructor(readonly type: MapType) {}
+  constructor(type: MapType) {
+    this.type = type;
+  }
 }
 
 /** What goes through a panic. */
 export class GoPanic extends Error {
-  constructor(
-    readonly value: Iface | null,
-    readonly isRuntime = false,
-    readonly isExit = false,
-  ) {
+  readonly value: Iface | null;
+  readonly isRuntime: boolean;
+  readonly isExit: boolean;
+
+  constructor(value: Iface | null, isRuntime = false, isExit = false) {
     super('panic');
+    this.value = value;
+    this.isRuntime = isRuntime;
+    this.isExit = isExit;
   }
 }
 /** A mistake that the runtime notices: `index out of range [5] with length 3`. */
@@ -92,11 +119,13 @@ export class RuntimeError extends Error {
 }
 /** `fatal error: ...`, past all that the program could recover from. */
 export class FatalError extends Error {
-  constructor(
-    readonly text: string,
-    readonly code = 2,
-  ) {
+  readonly text: string;
+  readonly code: number;
+
+  constructor(text: string, code = 2) {
     super(text);
+    this.text = text;
+    this.code = code;
   }
 }
 export const nilDereference = (): RuntimeError =>

@@ -45,6 +45,9 @@ interface Watch {
 }
 
 export class Vm {
+  readonly program: Program;
+  readonly argv: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
   readonly globals: unknown[];
   readonly pace = new Pace(BASE_BYTES, SLICE_US, SLICE, EFFORT);
   current!: Goroutine;
@@ -70,10 +73,13 @@ export class Vm {
   readonly held = new Map<string, unknown>();
 
   constructor(
-    readonly program: Program,
-    readonly argv: readonly string[],
-    readonly environment: Readonly<Record<string, string>>,
+    program: Program,
+    argv: readonly string[],
+    environment: Readonly<Record<string, string>>,
   ) {
+    this.program = program;
+    this.argv = argv;
+    this.environment = environment;
     this.globals = program.firstValues();
   }
 
@@ -374,8 +380,11 @@ export class Vm {
 }
 
 export class Uncaught extends Error {
-  constructor(readonly panicking: Panicking) {
+  readonly panicking: Panicking;
+
+  constructor(panicking: Panicking) {
     super('uncaught');
+    this.panicking = panicking;
   }
 }
 

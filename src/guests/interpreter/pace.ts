@@ -23,6 +23,14 @@ const ALLOWANCE_MAX = 128 << 20;
 export const LONG_TEXT = 256;
 
 export class Pace {
+  /** Memory of the interpreter itself. */
+  private readonly baseBytes: number;
+  /** What a slice costs. */
+  private readonly sliceUs: number;
+  /** Instructions in one. */
+  private readonly slice;
+  /** Above 1 for an interpreter that is slow to simulate, whose busy loops are slowed sooner. */
+  private readonly effort: number;
   private passes = 0;
   private patience = PASSES;
   private made = 0;
@@ -34,16 +42,11 @@ export class Pace {
   private allowance = ALLOWANCE_MIN;
   private lastJoined = 0;
 
-  constructor(
-    /** Memory of the interpreter itself. */
-    private readonly baseBytes: number,
-    /** What a slice costs. */
-    private readonly sliceUs: number,
-    /** Instructions in one. */
-    private readonly slice = SLICE,
-    /** Above 1 for an interpreter that is slow to simulate, whose busy loops are slowed sooner. */
-    private readonly effort = 1,
-  ) {
+  constructor(baseBytes: number, sliceUs: number, slice = SLICE, effort = 1) {
+    this.baseBytes = baseBytes;
+    this.sliceUs = sliceUs;
+    this.slice = slice;
+    this.effort = effort;
     this.left = slice;
   }
 

@@ -45,6 +45,11 @@ export interface Text {
 }
 
 export class Unit {
+  readonly text: Text;
+  readonly kind: FunctionKind;
+  readonly isAsync: boolean;
+  readonly generates: boolean;
+  readonly strict: boolean;
   private readonly ops: number[] = [];
   private readonly args: unknown[] = [];
   private readonly places: number[] = [];
@@ -59,13 +64,18 @@ export class Unit {
   readonly variables: Variables;
 
   constructor(
-    readonly text: Text,
+    text: Text,
     outer: Names | undefined,
-    readonly kind: FunctionKind,
-    readonly isAsync: boolean,
-    readonly generates: boolean,
-    readonly strict: boolean,
+    kind: FunctionKind,
+    isAsync: boolean,
+    generates: boolean,
+    strict: boolean,
   ) {
+    this.text = text;
+    this.kind = kind;
+    this.isAsync = isAsync;
+    this.generates = generates;
+    this.strict = strict;
     this.variables = new Variables(outer?.variables);
     this.names = new Names(this.variables, outer);
   }

@@ -90,8 +90,11 @@ export class Loop {
 
 /** `process.exit`, past all that the program could catch. */
 export class Exit extends Error {
-  constructor(readonly code: number) {
+  readonly code: number;
+
+  constructor(code: number) {
     super('exit');
+    this.code = code;
   }
 }
 

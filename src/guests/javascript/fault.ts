@@ -9,18 +9,29 @@ export type ErrorName =
   | 'EvalError';
 
 export class Fault extends Error {
+  readonly type: ErrorName;
+  readonly code: string | undefined;
+  /** More properties, which stand before `code`. */
+  readonly more: Readonly<Record<string, string | number>>;
+  /** Lines of Node itself at the top of its trace. */
+  public above: readonly string[];
+  /** The line of Node's text that is shown when nobody catches it. */
+  public arrow: string;
+
   constructor(
-    readonly type: ErrorName,
+    type: ErrorName,
     message: string,
-    readonly code?: string,
-    /** More properties, which stand before `code`. */
-    readonly more: Readonly<Record<string, string | number>> = {},
-    /** Lines of Node itself at the top of its trace. */
-    public above: readonly string[] = [],
-    /** The line of Node's text that is shown when nobody catches it. */
-    public arrow = '',
+    code?: string,
+    more: Readonly<Record<string, string | number>> = {},
+    above: readonly string[] = [],
+    arrow = '',
   ) {
     super(message);
+    this.type = type;
+    this.code = code;
+    this.more = more;
+    this.above = above;
+    this.arrow = arrow;
   }
 
   /** Node's own errors show their code with their name: "TypeError [ERR_INVALID_ARG_TYPE]". */

@@ -16,6 +16,12 @@ export interface Block {
 }
 
 export class Frame {
+  readonly code: Code;
+  public scope: Scope;
+  public self: Value;
+  readonly fn: JsFunction | undefined;
+  readonly args: readonly Value[];
+  readonly stack: Value[];
   at = 0;
   /** The innermost `try` that is under way. */
   block: Block | undefined;
@@ -36,13 +42,20 @@ export class Frame {
   receiver: Value = undefined;
 
   constructor(
-    readonly code: Code,
-    public scope: Scope,
-    public self: Value,
-    readonly fn: JsFunction | undefined,
-    readonly args: readonly Value[],
-    readonly stack: Value[] = [],
-  ) {}
+    code: Code,
+    scope: Scope,
+    self: Value,
+    fn: JsFunction | undefined,
+    args: readonly Value[],
+    stack: Value[] = [],
+  ) {
+    this.code = code;
+    this.scope = scope;
+    this.self = self;
+    this.fn = fn;
+    this.args = args;
+    this.stack = stack;
+  }
 
   /** Where in the text it is. */
   get place(): number {

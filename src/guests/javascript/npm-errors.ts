@@ -5,12 +5,15 @@ import { ERRNO_NUMBERS } from '../interpreter/errno-numbers.ts';
 import { pathErrorText } from './system/failures.ts';
 
 export class NpmError extends Error {
-  constructor(
-    readonly lines: readonly string[],
-    readonly exitCode = 1,
-    readonly reason?: FatalReason,
-  ) {
+  readonly lines: readonly string[];
+  readonly exitCode: number;
+  readonly reason: FatalReason | undefined;
+
+  constructor(lines: readonly string[], exitCode = 1, reason?: FatalReason) {
     super(lines[0]);
+    this.lines = lines;
+    this.exitCode = exitCode;
+    this.reason = reason;
   }
 }
 

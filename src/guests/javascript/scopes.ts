@@ -205,9 +205,12 @@ function use(name: string, from: Place | undefined, depth: number): void {
 
 /** Variables that exist together at run time. */
 export class Variables {
+  readonly outer: Variables | undefined;
   readonly values: unknown[] = [];
   readonly names: string[] = [];
-  constructor(readonly outer: Variables | undefined) {}
+  constructor(outer: Variables | undefined) {
+    this.outer = outer;
+  }
 
   add(name: string, kind: VariableKind): number {
     this.names.push(name);
@@ -227,12 +230,13 @@ export const WITH = '\0with';
 
 /** Names as they are seen from a place in the text. */
 export class Names {
+  readonly variables: Variables;
+  readonly outer: Names | undefined;
   readonly known = new Map<string, Variable>();
   private inWith: boolean;
-  constructor(
-    readonly variables: Variables,
-    readonly outer: Names | undefined,
-  ) {
+  constructor(variables: Variables, outer: Names | undefined) {
+    this.variables = variables;
+    this.outer = outer;
     this.inWith = outer?.inWith ?? false;
   }
 

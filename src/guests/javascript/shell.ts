@@ -27,10 +27,13 @@ export type Entry =
   | { readonly kind: 'over'; readonly code: number };
 
 export class Shell {
-  private constructor(
-    private readonly vm: Vm,
-    private readonly made: JsObject,
-  ) {}
+  private readonly vm: Vm;
+  private readonly made: JsObject;
+
+  private constructor(vm: Vm, made: JsObject) {
+    this.vm = vm;
+    this.made = made;
+  }
 
   /** `source` answers `{ shown, failed }`, which make texts of values. */
   static *open(

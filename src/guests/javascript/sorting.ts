@@ -17,6 +17,8 @@ function shortestRun(length: number): number {
 }
 
 export class Sorting {
+  public items: Value[];
+  readonly compare: Value;
   /** The items to compare next. */
   readonly pair: Value[] = [undefined, undefined];
   private phase: 'start' | 'run' | 'insertion' | 'merge' = 'start';
@@ -35,10 +37,9 @@ export class Sorting {
   private joined: Value[] = [];
   private joinedStarts: number[] = [];
 
-  constructor(
-    public items: Value[],
-    readonly compare: Value,
-  ) {
+  constructor(items: Value[], compare: Value) {
+    this.items = items;
+    this.compare = compare;
     this.shortest = shortestRun(items.length);
   }
 

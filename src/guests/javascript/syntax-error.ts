@@ -5,14 +5,15 @@ import { placeOf, type Source } from './code.ts';
 import { COMPILED_MARK, featureError, featuresIn, NEWEST } from './newer-syntax.ts';
 
 export class JsSyntaxError extends Error {
-  constructor(
-    message: string,
-    /** Where it is, how long, and in which text. */
-    readonly arrow: string,
-    /** The text stops too early: at the prompt, more lines may follow. */
-    readonly isUnfinished: boolean,
-  ) {
+  /** Where it is, how long, and in which text. */
+  readonly arrow: string;
+  /** The text stops too early: at the prompt, more lines may follow. */
+  readonly isUnfinished: boolean;
+
+  constructor(message: string, arrow: string, isUnfinished: boolean) {
     super(message);
+    this.arrow = arrow;
+    this.isUnfinished = isUnfinished;
   }
 }
 

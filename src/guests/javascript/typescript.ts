@@ -19,12 +19,13 @@ export interface TypeScriptOptions {
   readonly isJavaScript?: boolean;
 }
 export class TypeScriptError extends Error {
-  constructor(
-    text: string,
-    readonly line: number,
-    readonly column: number,
-  ) {
+  readonly line: number;
+  readonly column: number;
+
+  constructor(text: string, line: number, column: number) {
     super(text);
+    this.line = line;
+    this.column = column;
   }
 }
 

@@ -14,22 +14,41 @@ export type Value = undefined | null | boolean | number | bigint | string | symb
 
 /** A property that is not just a value that everybody may write. */
 export class Slot {
+  public value: Value;
+  public get: JsObject | undefined;
+  public set: JsObject | undefined;
+  public isAccessor: boolean;
+  public writable: boolean;
+  public enumerable: boolean;
+  public configurable: boolean;
+
   constructor(
-    public value: Value,
-    public get: JsObject | undefined,
-    public set: JsObject | undefined,
-    public isAccessor: boolean,
-    public writable: boolean,
-    public enumerable: boolean,
-    public configurable: boolean,
-  ) {}
+    value: Value,
+    get: JsObject | undefined,
+    set: JsObject | undefined,
+    isAccessor: boolean,
+    writable: boolean,
+    enumerable: boolean,
+    configurable: boolean,
+  ) {
+    this.value = value;
+    this.get = get;
+    this.set = set;
+    this.isAccessor = isAccessor;
+    this.writable = writable;
+    this.enumerable = enumerable;
+    this.configurable = configurable;
+  }
 }
 /** A live binding of a module's export. */
 export class Binding {
-  constructor(
-    readonly scope: Scope,
-    readonly at: number,
-  ) {}
+  readonly scope: Scope;
+  readonly at: number;
+
+  constructor(scope: Scope, at: number) {
+    this.scope = scope;
+    this.at = at;
+  }
 }
 export type Property = Value | Slot | Binding;
 
@@ -65,26 +84,31 @@ const EMPTY = HOLE as unknown as Value;
 export { EMPTY };
 
 export class JsArray extends JsObject {
+  public items: Value[];
   /** Frozen or sealed arrays keep that here, since their items are no slots. */
   frozen = false;
-  constructor(
-    proto: JsObject | null,
-    public items: Value[],
-  ) {
+  constructor(proto: JsObject | null, items: Value[]) {
     super(proto, true);
+    this.items = items;
   }
 }
 /** What `arguments` is. */
 export class JsArguments extends JsArray {}
 /** Variables of a function or block, and those around it. */
 export class Scope {
-  constructor(
-    readonly vars: Value[],
-    readonly outer: Scope | undefined,
-    readonly names: readonly string[],
-  ) {}
+  readonly vars: Value[];
+  readonly outer: Scope | undefined;
+  readonly names: readonly string[];
+
+  constructor(vars: Value[], outer: Scope | undefined, names: readonly string[]) {
+    this.vars = vars;
+    this.outer = outer;
+    this.names = names;
+  }
 }
 export class JsFunction extends JsObject {
+  readonly code: Code;
+  readonly scope: Scope | undefined;
   /** `this` of an arrow function. */
   self: Value = undefined;
   /** `new.target` of an arrow function. */
@@ -96,12 +120,10 @@ export class JsFunction extends JsObject {
   name: string | undefined;
   /** Of a class: where in the text it stands. */
   span: readonly [number, number] | undefined;
-  constructor(
-    proto: JsObject | null,
-    readonly code: Code,
-    readonly scope: Scope | undefined,
-  ) {
+  constructor(proto: JsObject | null, code: Code, scope: Scope | undefined) {
     super(proto, true);
+    this.code = code;
+    this.scope = scope;
   }
 }
 /** Answered by a native function that has begun a call whose result is its own. */
@@ -125,53 +147,66 @@ export interface Native {
   readonly constructs: boolean;
 }
 export class JsNative extends JsObject {
-  constructor(
-    proto: JsObject | null,
-    readonly native: Native,
-    readonly held: readonly Value[] = NOTHING_HELD,
-  ) {
+  readonly native: Native;
+  readonly held: readonly Value[];
+
+  constructor(proto: JsObject | null, native: Native, held: readonly Value[] = NOTHING_HELD) {
     super(proto, true);
+    this.native = native;
+    this.held = held;
   }
 }
 const NOTHING_HELD: readonly Value[] = Object.freeze([]);
 /** What `fn.bind` makes. */
 export class JsBound extends JsObject {
+  readonly target: JsObject;
+  readonly self: Value;
+  readonly args: readonly Value[];
+  readonly name: string;
+  readonly length: number;
+
   constructor(
     proto: JsObject | null,
-    readonly target: JsObject,
-    readonly self: Value,
-    readonly args: readonly Value[],
-    readonly name: string,
-    readonly length: number,
+    target: JsObject,
+    self: Value,
+    args: readonly Value[],
+    name: string,
+    length: number,
   ) {
     super(proto, true);
+    this.target = target;
+    this.self = self;
+    this.args = args;
+    this.name = name;
+    this.length = length;
   }
 }
 export class JsProxy extends JsObject {
+  readonly target: JsObject;
+  readonly handler: JsObject;
   readonly callable: boolean;
-  constructor(
-    readonly target: JsObject,
-    readonly handler: JsObject,
-  ) {
+  constructor(target: JsObject, handler: JsObject) {
     super(null, true);
+    this.target = target;
+    this.handler = handler;
     this.callable = isCallable(target);
   }
 }
 /** `new Number(1)` and the like. */
 export class JsBox extends JsObject {
-  constructor(
-    proto: JsObject | null,
-    readonly value: Value,
-  ) {
+  readonly value: Value;
+
+  constructor(proto: JsObject | null, value: Value) {
     super(proto, true);
+    this.value = value;
   }
 }
 export class JsDate extends JsObject {
-  constructor(
-    proto: JsObject | null,
-    public time: number,
-  ) {
+  public time: number;
+
+  constructor(proto: JsObject | null, time: number) {
     super(proto);
+    this.time = time;
   }
 }
 export class JsError extends JsObject {
@@ -181,39 +216,44 @@ export class JsError extends JsObject {
   arrow = '';
 }
 export class JsRegExp extends JsObject {
-  constructor(
-    proto: JsObject | null,
-    readonly source: string,
-    readonly flags: string,
-  ) {
+  readonly source: string;
+  readonly flags: string;
+
+  constructor(proto: JsObject | null, source: string, flags: string) {
     super(proto);
+    this.source = source;
+    this.flags = flags;
     this.props.set('lastIndex', new Slot(0, undefined, undefined, false, true, false, false));
   }
 }
 /** Entries in order of insertion; iterators that stand on a removed one find back. */
 export class MapEntry {
+  readonly key: Value;
+  public value: Value;
+  public previous: MapEntry | undefined;
   next: MapEntry | undefined;
   removed = false;
-  constructor(
-    readonly key: Value,
-    public value: Value,
-    public previous: MapEntry | undefined,
-  ) {}
+  constructor(key: Value, value: Value, previous: MapEntry | undefined) {
+    this.key = key;
+    this.value = value;
+    this.previous = previous;
+  }
 }
 export class JsMap extends JsObject {
+  readonly kind: 'Map' | 'Set' | 'WeakMap' | 'WeakSet';
   entries = new Map<Value, MapEntry>();
   /** Before the first. */
   readonly head = new MapEntry(undefined, undefined, undefined);
   last: MapEntry = this.head;
-  constructor(
-    proto: JsObject | null,
-    readonly kind: 'Map' | 'Set' | 'WeakMap' | 'WeakSet',
-  ) {
+  constructor(proto: JsObject | null, kind: 'Map' | 'Set' | 'WeakMap' | 'WeakSet') {
     super(proto);
+    this.kind = kind;
   }
 }
 /** Iterators of built-in types, and the record of any other one that a loop goes through. */
 export class JsIterator extends JsObject {
+  readonly source: JsObject | string;
+  readonly kind: 'items' | 'keys' | 'entries' | 'other';
   at = 0;
   entry: MapEntry | undefined;
   over = false;
@@ -221,21 +261,22 @@ export class JsIterator extends JsObject {
   next: Value = undefined;
   constructor(
     proto: JsObject | null,
-    readonly source: JsObject | string,
-    readonly kind: 'items' | 'keys' | 'entries' | 'other',
+    source: JsObject | string,
+    kind: 'items' | 'keys' | 'entries' | 'other',
   ) {
     super(proto);
+    this.source = source;
+    this.kind = kind;
   }
 }
 export class JsGenerator extends JsObject {
+  readonly frame: Frame;
   state: 'new' | 'waiting' | 'running' | 'over' = 'new';
   /** Requests to an asynchronous generator that it has not answered yet. */
   readonly queue: { kind: 'next' | 'throw' | 'return'; value: Value; promise: JsPromise }[] = [];
-  constructor(
-    proto: JsObject | null,
-    readonly frame: Frame,
-  ) {
+  constructor(proto: JsObject | null, frame: Frame) {
     super(proto);
+    this.frame = frame;
   }
 }
 export interface Reaction {
@@ -258,37 +299,52 @@ export class JsPromise extends JsObject {
 }
 /** Bytes that change; the machine's other byte arrays are values. */
 export class Memory {
-  constructor(public bytes: Uint8Array) {}
+  public bytes: Uint8Array;
+
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
   [CLONE](): Memory {
     return new Memory(this.bytes.slice());
   }
 }
 export class JsBuffer extends JsObject {
-  constructor(
-    proto: JsObject | null,
-    readonly memory: Memory,
-  ) {
+  readonly memory: Memory;
+
+  constructor(proto: JsObject | null, memory: Memory) {
     super(proto);
+    this.memory = memory;
   }
 }
 /** A typed array; Node's `Buffer` is one of `Uint8Array`. */
 export class JsBytes extends JsObject {
+  readonly kind: string;
+  readonly buffer: JsBuffer;
+  readonly offset: number;
+  readonly length: number;
+
   constructor(
     proto: JsObject | null,
-    readonly kind: string,
-    readonly buffer: JsBuffer,
-    readonly offset: number,
-    readonly length: number,
+    kind: string,
+    buffer: JsBuffer,
+    offset: number,
+    length: number,
   ) {
     super(proto, true);
+    this.kind = kind;
+    this.buffer = buffer;
+    this.offset = offset;
+    this.length = length;
   }
 }
 
 /** An exception of JavaScript on its way through our own code. */
 export class Thrown extends Error {
+  readonly value: Value;
   override readonly name = 'Thrown';
-  constructor(readonly value: Value) {
+  constructor(value: Value) {
     super('thrown by a program');
+    this.value = value;
   }
 }
 

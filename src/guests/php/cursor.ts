@@ -18,6 +18,8 @@ const SCALARS = new Set(
 );
 
 export abstract class Cursor {
+  private readonly tokens: readonly Token[];
+  protected readonly file: string;
   protected token: Token;
   protected namespace = '';
   protected readonly uses = new Map<string, string>();
@@ -28,10 +30,9 @@ export abstract class Cursor {
   );
   private at = 0;
 
-  constructor(
-    private readonly tokens: readonly Token[],
-    protected readonly file: string,
-  ) {
+  constructor(tokens: readonly Token[], file: string) {
+    this.tokens = tokens;
+    this.file = file;
     this.token = tokens[0]!;
   }
 

@@ -3,25 +3,33 @@ import type { PhpObject } from './values.ts';
 
 /** A mistake in the text, or one that nothing can catch. */
 export class PhpError extends Error {
-  constructor(
-    readonly kind: 'Parse error' | 'Fatal error',
-    text: string,
-    readonly line: number,
-    public file = '',
-  ) {
+  readonly kind: 'Parse error' | 'Fatal error';
+  readonly line: number;
+  public file: string;
+
+  constructor(kind: 'Parse error' | 'Fatal error', text: string, line: number, file = '') {
     super(text);
+    this.kind = kind;
+    this.line = line;
+    this.file = file;
   }
 }
 /** An exception of the program. */
 export class Thrown extends Error {
-  constructor(readonly object: PhpObject) {
+  readonly object: PhpObject;
+
+  constructor(object: PhpObject) {
     super('thrown');
+    this.object = object;
   }
 }
 /** `exit` */
 export class Exit extends Error {
-  constructor(readonly code: number) {
+  readonly code: number;
+
+  constructor(code: number) {
     super('exit');
+    this.code = code;
   }
 }
 export class NotSimulated extends Error {}

@@ -24,11 +24,19 @@ const after = (n: Int): Int =>
   n < Number.MAX_SAFE_INTEGER && typeof n === 'number' ? n + 1 : wrapped(BigInt(n) + 1n);
 
 export class Float {
-  constructor(readonly n: number) {}
+  readonly n: number;
+
+  constructor(n: number) {
+    this.n = n;
+  }
 }
 /** A place that several names may stand for. */
 export class Ref {
-  constructor(public v: Value) {}
+  public v: Value;
+
+  constructor(v: Value) {
+    this.v = v;
+  }
 }
 /** A place that is written to without being one that others could have. */
 export abstract class Place extends Ref {
@@ -101,12 +109,13 @@ export class PhpArray {
   }
 }
 export class Element extends Place {
-  constructor(
-    private readonly array: PhpArray,
-    private readonly key: Key,
-    value: Value,
-  ) {
+  private readonly array: PhpArray;
+  private readonly key: Key;
+
+  constructor(array: PhpArray, key: Key, value: Value) {
     super(value);
+    this.array = array;
+    this.key = key;
   }
   protected write(value: Value): void {
     this.array.set(this.key, value);
@@ -116,11 +125,13 @@ export class Element extends Place {
   }
 }
 export class Property extends Place {
-  constructor(
-    private readonly of: PhpObject,
-    private readonly name: string,
-  ) {
+  private readonly of: PhpObject;
+  private readonly name: string;
+
+  constructor(of: PhpObject, name: string) {
     super(of.get(name) ?? null);
+    this.of = of;
+    this.name = name;
   }
   protected write(value: Value): void {
     this.of.set(this.name, value);
@@ -158,26 +169,31 @@ export interface Prop {
   readonly isReadonly: boolean;
 }
 export class PhpClass {
+  readonly name: string;
+  readonly parent: PhpClass | undefined;
+  readonly decl: ClassDecl;
   readonly methods = new Map<string, Method>();
   readonly constants = new Map<string, Value | undefined>();
   readonly statics = new Map<string, Ref>();
   readonly props = new Map<string, Prop>();
   /** All that it is, in lower case. */
   readonly kinds = new Set<string>();
-  constructor(
-    readonly name: string,
-    readonly parent: PhpClass | undefined,
-    readonly decl: ClassDecl,
-  ) {}
+  constructor(name: string, parent: PhpClass | undefined, decl: ClassDecl) {
+    this.name = name;
+    this.parent = parent;
+    this.decl = decl;
+  }
 }
 export class PhpObject {
+  readonly class_: PhpClass;
+  readonly id: number;
   readonly props = new Map<string, Value | Ref>();
   /** What our own code keeps with it. */
   held: unknown;
-  constructor(
-    readonly class_: PhpClass,
-    readonly id: number,
-  ) {}
+  constructor(class_: PhpClass, id: number) {
+    this.class_ = class_;
+    this.id = id;
+  }
   get(name: string): Value | undefined {
     const found = this.props.get(name);
     return found instanceof Ref ? found.v : found;

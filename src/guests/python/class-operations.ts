@@ -72,12 +72,17 @@ interface ClassShape {
 }
 /** A class whose body runs: what `BUILT` makes it of. */
 class ClassBody {
-  constructor(
-    readonly name: string,
-    readonly bases: readonly PyClass[],
-    readonly named: Map<string, Value>,
-    readonly names: Names,
-  ) {}
+  readonly name: string;
+  readonly bases: readonly PyClass[];
+  readonly named: Map<string, Value>;
+  readonly names: Names;
+
+  constructor(name: string, bases: readonly PyClass[], named: Map<string, Value>, names: Names) {
+    this.name = name;
+    this.bases = bases;
+    this.named = named;
+    this.names = names;
+  }
 }
 
 /** The body runs with the class's own names as its variables. */

@@ -45,6 +45,11 @@ const IN_CELL: Readonly<Record<string, OpName>> = wordTable({
 
 /** One block of code on its way to be `Code`. */
 export abstract class Unit {
+  readonly kind: UnitKind;
+  readonly name: string;
+  readonly file: string;
+  readonly bound: Bound;
+  readonly outer: Unit | undefined;
   private readonly ops: OpName[] = [];
   private readonly args: unknown[] = [];
   private readonly lines: number[] = [];
@@ -56,13 +61,12 @@ export abstract class Unit {
   line = 1;
   place: Place | undefined;
 
-  constructor(
-    readonly kind: UnitKind,
-    readonly name: string,
-    readonly file: string,
-    readonly bound: Bound,
-    readonly outer: Unit | undefined,
-  ) {
+  constructor(kind: UnitKind, name: string, file: string, bound: Bound, outer: Unit | undefined) {
+    this.kind = kind;
+    this.name = name;
+    this.file = file;
+    this.bound = bound;
+    this.outer = outer;
     // What `super()` asks for.
     if (kind === 'class') this.variable('__class__').held = true;
     for (const names of [bound.names, bound.globals, bound.outers])

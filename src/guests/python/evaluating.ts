@@ -20,12 +20,15 @@ const ONLY_TREE = 1024;
 
 /** What `compile()` answers. A text is compiled for where it runs; a tree as a whole file. */
 class Compiled extends PyObject {
-  constructor(
-    readonly source: string | Code,
-    readonly file: string,
-    readonly mode: 'eval' | 'exec',
-  ) {
+  readonly source: string | Code;
+  readonly file: string;
+  readonly mode: 'eval' | 'exec';
+
+  constructor(source: string | Code, file: string, mode: 'eval' | 'exec') {
     super(CODE);
+    this.source = source;
+    this.file = file;
+    this.mode = mode;
     this.names.set('co_filename', file);
     this.names.set('co_name', '<module>');
     this.names.set('co_firstlineno', 1);

@@ -33,6 +33,8 @@ export const BLOCKS_MAX = 60;
 export const TOO_MANY_BLOCKS = 'too many statically nested blocks';
 
 export class ExpressionReader {
+  protected readonly tokens: readonly Token[];
+  private readonly nesting;
   /** The syntax is that of Python 3.`minor`. */
   minor = Infinity;
   protected at = 0;
@@ -41,10 +43,10 @@ export class ExpressionReader {
   /** Where the expression began that was read last. */
   private lastBegan = 0;
 
-  constructor(
-    protected readonly tokens: readonly Token[],
-    private readonly nesting = new Nesting(DEPTH_MAX, tooDeep),
-  ) {}
+  constructor(tokens: readonly Token[], nesting = new Nesting(DEPTH_MAX, tooDeep)) {
+    this.tokens = tokens;
+    this.nesting = nesting;
+  }
 
   get token(): Token {
     return this.tokens[this.at] ?? this.tokens.at(-1)!;

@@ -286,13 +286,15 @@ function* conversion(
 
 /** Which argument a field means: by its name, its number, or the next one. */
 class Numbering {
+  private readonly args: readonly Value[];
+  private readonly named: ReadonlyMap<string, Value>;
   private next = 0;
   private style: 'automatic field numbering' | 'manual field specification' | undefined;
 
-  constructor(
-    private readonly args: readonly Value[],
-    private readonly named: ReadonlyMap<string, Value>,
-  ) {}
+  constructor(args: readonly Value[], named: ReadonlyMap<string, Value>) {
+    this.args = args;
+    this.named = named;
+  }
 
   value(name: string): Value {
     if (name !== '' && !/^\d+$/.test(name)) {

@@ -17,6 +17,16 @@ export interface Handled {
 const NO_CELLS: readonly Cell[] = Object.freeze([]);
 
 export class Frame {
+  readonly code: Code;
+  readonly globals: Names;
+  /** Variables of a file or class body. */
+  readonly names: Names | undefined;
+  /** Variables of functions around it. */
+  readonly cells: readonly Cell[];
+  /** The variables of a function, and above them what it is at work on. */
+  readonly stack: Value[];
+  /** How much of the stack is in use. */
+  public sp: number;
   at = 0;
   /** The innermost `try` that is under way. */
   block: Block | undefined;
@@ -32,17 +42,20 @@ export class Frame {
   declare mapping?: PyObject;
 
   constructor(
-    readonly code: Code,
-    readonly globals: Names,
-    /** Variables of a file or class body. */
-    readonly names: Names | undefined,
-    /** Variables of functions around it. */
-    readonly cells: readonly Cell[] = NO_CELLS,
-    /** The variables of a function, and above them what it is at work on. */
-    readonly stack: Value[] = [],
-    /** How much of the stack is in use. */
-    public sp = 0,
-  ) {}
+    code: Code,
+    globals: Names,
+    names: Names | undefined,
+    cells: readonly Cell[] = NO_CELLS,
+    stack: Value[] = [],
+    sp = 0,
+  ) {
+    this.code = code;
+    this.globals = globals;
+    this.names = names;
+    this.cells = cells;
+    this.stack = stack;
+    this.sp = sp;
+  }
 
   get line(): number {
     return this.code.lines[Math.max(0, this.at - 1)] ?? this.code.line;

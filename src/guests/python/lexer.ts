@@ -17,22 +17,34 @@ export interface Token {
 
 /** A SyntaxError (or a kind of it) before the program runs. */
 export class PySyntaxError extends Error {
+  readonly kind: 'SyntaxError' | 'IndentationError' | 'TabError';
+  readonly line: number;
+  readonly column: number;
+  /** The input ended where more could follow: the prompt goes on. */
+  readonly unfinished: boolean;
+  /** Column after what is wrong, where carets go on to; 0 for one caret, -1 for none. */
+  readonly end: number;
+  /** What to show instead of the file's line: an f-string's expression in its brackets. */
+  readonly shown: string | undefined;
   /** What Python 3.10 says instead. */
   older: string | undefined;
 
   constructor(
-    readonly kind: 'SyntaxError' | 'IndentationError' | 'TabError',
+    kind: 'SyntaxError' | 'IndentationError' | 'TabError',
     message: string,
-    readonly line: number,
-    readonly column: number,
-    /** The input ended where more could follow: the prompt goes on. */
-    readonly unfinished = false,
-    /** Column after what is wrong, where carets go on to; 0 for one caret, -1 for none. */
-    readonly end = 0,
-    /** What to show instead of the file's line: an f-string's expression in its brackets. */
-    readonly shown?: string,
+    line: number,
+    column: number,
+    unfinished = false,
+    end = 0,
+    shown?: string,
   ) {
     super(message);
+    this.kind = kind;
+    this.line = line;
+    this.column = column;
+    this.unfinished = unfinished;
+    this.end = end;
+    this.shown = shown;
   }
 }
 

@@ -7,8 +7,11 @@ type Entry = readonly [Value, Value];
 const isSeen = (name: unknown) => typeof name !== 'string' || !name.startsWith('$');
 
 export class LiveEntries extends Map<Key, Entry> {
-  constructor(readonly names: Names) {
+  readonly names: Names;
+
+  constructor(names: Names) {
     super();
+    this.names = names;
   }
 
   override get size(): number {

@@ -145,11 +145,11 @@ function* absolute(folder: string): Sys<string> {
 
 /** Cannot be read: Python's own words, before anything runs. */
 class NoScript extends Error {
-  constructor(
-    message: string,
-    readonly code = 2,
-  ) {
+  readonly code: number;
+
+  constructor(message: string, code = 2) {
     super(message);
+    this.code = code;
   }
 }
 

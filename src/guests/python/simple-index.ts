@@ -40,15 +40,17 @@ export const noDistribution = ({ text, from }: Wish, versions: readonly string[]
   `ERROR: No matching distribution found for ${text}${from}`;
 
 export class SimpleIndex {
+  private readonly indexes: Indexes;
+  private readonly short: string;
+  readonly requiresHashes: boolean;
   /** Indexes that do not answer or were not allowed: packages come as if they were not named. */
   private readonly silent = new Set<string>();
   readonly urls: readonly string[];
 
-  constructor(
-    private readonly indexes: Indexes,
-    private readonly short: string,
-    readonly requiresHashes: boolean,
-  ) {
+  constructor(indexes: Indexes, short: string, requiresHashes: boolean) {
+    this.indexes = indexes;
+    this.short = short;
+    this.requiresHashes = requiresHashes;
     this.urls = [...new Set([indexes.main ?? [], indexes.extras].flat())];
   }
 

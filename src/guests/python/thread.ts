@@ -36,6 +36,9 @@ export interface Wait {
 }
 
 export class Thread {
+  readonly id: number;
+  /** The function and its arguments, until the thread first runs. */
+  public target: readonly [Value, readonly Value[]] | undefined;
   readonly frames: Frame[] = [];
   registers: Registers | undefined;
   wait: Wait | undefined;
@@ -53,11 +56,10 @@ export class Thread {
   ownStrand: number | undefined;
   isLoop = false;
 
-  constructor(
-    readonly id: number,
-    /** The function and its arguments, until the thread first runs. */
-    public target?: readonly [Value, readonly Value[]],
-  ) {}
+  constructor(id: number, target?: readonly [Value, readonly Value[]]) {
+    this.id = id;
+    this.target = target;
+  }
 
   /** Whether built-in code has called back into Python, so that part of the stack isn't in `frames`. */
   get isNested(): boolean {

@@ -46,14 +46,14 @@ export function schedule<T>(vm: Vm, main: Main<T>, code: Sys<unknown>): Sys<T> {
 }
 
 class Scheduler {
+  private readonly vm: Vm;
+  private readonly main: Main<unknown>;
   private readonly runners = new Map<Thread, Runner>();
   private current: Runner;
 
-  constructor(
-    private readonly vm: Vm,
-    private readonly main: Main<unknown>,
-    code: Sys<unknown>,
-  ) {
+  constructor(vm: Vm, main: Main<unknown>, code: Sys<unknown>) {
+    this.vm = vm;
+    this.main = main;
     this.current = { run: this.rooted(vm.thread, code) };
     this.runners.set(vm.thread, this.current);
   }

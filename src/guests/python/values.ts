@@ -13,17 +13,28 @@ import type { Place } from './tree.ts';
 import type { Vm } from './vm.ts';
 
 export class PyFloat {
-  constructor(readonly value: number) {}
+  readonly value: number;
+
+  constructor(value: number) {
+    this.value = value;
+  }
 }
 export class PyComplex {
-  constructor(
-    readonly re: number,
-    readonly im: number,
-  ) {}
+  readonly re: number;
+  readonly im: number;
+
+  constructor(re: number, im: number) {
+    this.re = re;
+    this.im = im;
+  }
 }
 export class PyByteArray {
+  public items: Uint8Array;
+
   /** Owns the buffer behind `items`, and grows into the rest of it. */
-  constructor(public items: Uint8Array) {}
+  constructor(items: Uint8Array) {
+    this.items = items;
+  }
 
   /** Replaces `count` bytes at `start`. */
   splice(start: number, count: number, bytes: ArrayLike<number> = []): void {
@@ -46,49 +57,81 @@ export class PyByteArray {
   }
 }
 export class PyList {
-  constructor(public items: Value[]) {}
+  public items: Value[];
+
+  constructor(items: Value[]) {
+    this.items = items;
+  }
 }
 export class PyTuple {
-  constructor(readonly items: readonly Value[]) {}
+  readonly items: readonly Value[];
+
+  constructor(items: readonly Value[]) {
+    this.items = items;
+  }
 }
 /** What two equal keys have in common; see `keyOf`. */
 export type Key = unknown;
 export class PyDict {
-  constructor(public entries = new Map<Key, readonly [Value, Value]>()) {}
+  public entries;
+
+  constructor(entries = new Map<Key, readonly [Value, Value]>()) {
+    this.entries = entries;
+  }
 }
 /** What is in a dict, as it is at each moment. */
 export class PyView {
-  constructor(
-    readonly kind: 'dict_keys' | 'dict_values' | 'dict_items',
-    readonly of: PyDict,
-  ) {}
+  readonly kind: 'dict_keys' | 'dict_values' | 'dict_items';
+  readonly of: PyDict;
+
+  constructor(kind: 'dict_keys' | 'dict_values' | 'dict_items', of: PyDict) {
+    this.kind = kind;
+    this.of = of;
+  }
 }
 export class PySet {
+  readonly frozen: boolean;
   readonly entries = new Map<Key, Value>();
-  constructor(readonly frozen = false) {}
+  constructor(frozen = false) {
+    this.frozen = frozen;
+  }
 }
 export class PyRange {
-  constructor(
-    readonly start: number,
-    readonly stop: number,
-    readonly step: number,
-  ) {}
+  readonly start: number;
+  readonly stop: number;
+  readonly step: number;
+
+  constructor(start: number, stop: number, step: number) {
+    this.start = start;
+    this.stop = stop;
+    this.step = step;
+  }
 }
 export class PySlice {
-  constructor(
-    readonly start: Value,
-    readonly stop: Value,
-    readonly step: Value,
-  ) {}
+  readonly start: Value;
+  readonly stop: Value;
+  readonly step: Value;
+
+  constructor(start: Value, stop: Value, step: Value) {
+    this.start = start;
+    this.stop = stop;
+    this.step = step;
+  }
 }
 export type Names = Map<string, Value>;
 export class PyModule {
-  constructor(
-    readonly name: string,
-    readonly names: Names,
-  ) {}
+  readonly name: string;
+  readonly names: Names;
+
+  constructor(name: string, names: Names) {
+    this.name = name;
+    this.names = names;
+  }
 }
 export class PyClass {
+  public name: string;
+  readonly bases: readonly PyClass[];
+  readonly names: Names;
   /** Itself first, `object` last. */
   readonly order: readonly PyClass[];
   module = 'builtins';
@@ -101,11 +144,10 @@ export class PyClass {
   hasDict = false;
   /** It has a `__del__` of the program's own. */
   isMortal = false;
-  constructor(
-    public name: string,
-    readonly bases: readonly PyClass[],
-    readonly names: Names = new Map(),
-  ) {
+  constructor(name: string, bases: readonly PyClass[], names: Names = new Map()) {
+    this.name = name;
+    this.bases = bases;
+    this.names = names;
     this.meta = bases.find((base) => base.meta)?.meta;
     this.isPlain = bases.every((base) => base.isPlain);
     this.order = linearize(this, bases);
@@ -113,16 +155,18 @@ export class PyClass {
 }
 /** An instance of a class written in Python, or of an exception. */
 export class PyObject {
+  readonly type: PyClass;
+  /** Tells it from others of its class, as part of a key. */
+  readonly mark: number;
   readonly names: Names = new Map();
   /** What a class that derives from a built-in one wraps. */
   inner: Value | undefined;
   /** Of an exception: where it passed, outermost first. */
   trace: TraceLine[] | undefined;
-  constructor(
-    readonly type: PyClass,
-    /** Tells it from others of its class, as part of a key. */
-    readonly mark = 0,
-  ) {}
+  constructor(type: PyClass, mark = 0) {
+    this.type = type;
+    this.mark = mark;
+  }
 }
 export interface TraceLine {
   readonly file: string;
@@ -137,18 +181,33 @@ export interface TraceLine {
 }
 /** A variable that functions inside its own hold on to. */
 export class Cell {
-  constructor(public value: Value | undefined) {}
+  public value: Value | undefined;
+
+  constructor(value: Value | undefined) {
+    this.value = value;
+  }
 }
 export class PyFunction {
+  public name: string;
+  readonly code: Code;
+  readonly globals: Names;
+  readonly cells: readonly Cell[];
+  /** Defaults, by the place of the parameter. */
+  public fallbacks: readonly (Value | undefined)[];
   private stored: Names | undefined;
   constructor(
-    public name: string,
-    readonly code: Code,
-    readonly globals: Names,
-    readonly cells: readonly Cell[],
-    /** Defaults, by the place of the parameter. */
-    public fallbacks: readonly (Value | undefined)[],
-  ) {}
+    name: string,
+    code: Code,
+    globals: Names,
+    cells: readonly Cell[],
+    fallbacks: readonly (Value | undefined)[],
+  ) {
+    this.name = name;
+    this.code = code;
+    this.globals = globals;
+    this.cells = cells;
+    this.fallbacks = fallbacks;
+  }
 
   /** Its attributes; most have none. */
   get names(): Names {
@@ -161,45 +220,77 @@ export class PyFunction {
   }
 }
 export class PyMethod {
-  constructor(
-    readonly fn: Value,
-    readonly self: Value,
-  ) {}
+  readonly fn: Value;
+  readonly self: Value;
+
+  constructor(fn: Value, self: Value) {
+    this.fn = fn;
+    this.self = self;
+  }
 }
 export type Keywords = ReadonlyMap<string, Value>;
 export type Native = (vm: Vm, args: readonly Value[], named: Keywords) => Value | Sys<Value>;
 /** A function written in TypeScript. Module level only, frozen. */
 export class PyBuiltin {
-  constructor(
-    readonly name: string,
-    readonly run: Native,
-    /** Answers a generator, because it makes system calls or runs Python code. */
-    readonly works: boolean,
-  ) {
+  readonly name: string;
+  readonly run: Native;
+  /** Answers a generator, because it makes system calls or runs Python code. */
+  readonly works: boolean;
+
+  constructor(name: string, run: Native, works: boolean) {
+    this.name = name;
+    this.run = run;
+    this.works = works;
     Object.freeze(this);
   }
 }
 /** property, staticmethod, classmethod */
 export class PyWrapper {
+  readonly kind: 'property' | 'staticmethod' | 'classmethod';
+  readonly fn: Value;
+  readonly setter: Value;
+  readonly deleter: Value;
   readonly names: Names = new Map();
   constructor(
-    readonly kind: 'property' | 'staticmethod' | 'classmethod',
-    readonly fn: Value,
-    readonly setter: Value = null,
-    readonly deleter: Value = null,
-  ) {}
+    kind: 'property' | 'staticmethod' | 'classmethod',
+    fn: Value,
+    setter: Value = null,
+    deleter: Value = null,
+  ) {
+    this.kind = kind;
+    this.fn = fn;
+    this.setter = setter;
+    this.deleter = deleter;
+  }
 }
 export class PySuper {
-  constructor(
-    readonly after: PyClass,
-    readonly self: Value,
-  ) {}
+  readonly after: PyClass;
+  readonly self: Value;
+
+  constructor(after: PyClass, self: Value) {
+    this.after = after;
+    this.self = self;
+  }
 }
 /** Iterators of built-in types. `items` grows no more, or is looked at live (a list). */
 export class PyIterator {
+  readonly kind:
+    | 'items'
+    | 'list'
+    | 'range'
+    | 'zip'
+    | 'enumerate'
+    | 'map'
+    | 'filter'
+    | 'callable'
+    | 'indexed';
+  readonly source: Value | readonly Value[];
+  readonly fn: Value;
+  /** How many there are, of items and ranges. */
+  readonly end: number;
   at = 0;
   constructor(
-    readonly kind:
+    kind:
       | 'items'
       | 'list'
       | 'range'
@@ -209,26 +300,35 @@ export class PyIterator {
       | 'filter'
       | 'callable'
       | 'indexed',
-    readonly source: Value | readonly Value[],
-    readonly fn: Value = null,
-    /** How many there are, of items and ranges. */
-    readonly end = 0,
-  ) {}
+    source: Value | readonly Value[],
+    fn: Value = null,
+    end = 0,
+  ) {
+    this.kind = kind;
+    this.source = source;
+    this.fn = fn;
+    this.end = end;
+  }
 }
 export class PyGenerator {
+  readonly name: string;
+  readonly isCoroutine: boolean;
   state: 'new' | 'waiting' | 'running' | 'over' = 'new';
   /** Kept while it does not run. */
   frame: unknown;
   /** What it returned. */
   result: Value = null;
-  constructor(
-    readonly name: string,
-    readonly isCoroutine: boolean,
-  ) {}
+  constructor(name: string, isCoroutine: boolean) {
+    this.name = name;
+    this.isCoroutine = isCoroutine;
+  }
 }
 /** NotImplemented, Ellipsis. */
 export class PySingleton {
-  constructor(readonly name: string) {
+  readonly name: string;
+
+  constructor(name: string) {
+    this.name = name;
     Object.freeze(this);
   }
 }
@@ -267,15 +367,16 @@ export type Value =
 
 /** A Python exception on its way through our own code. */
 export class Raised extends Error {
+  readonly value: PyObject;
+  readonly again: boolean;
   override readonly name = 'Raised';
   /** Our own code raised it, and nobody has heard of it yet. */
   isOurs = false;
   /** `again`: it is raised anew, so this frame already stands in its trace. */
-  constructor(
-    readonly value: PyObject,
-    readonly again = false,
-  ) {
+  constructor(value: PyObject, again = false) {
     super(value.type.name);
+    this.value = value;
+    this.again = again;
   }
 }
 

@@ -63,6 +63,8 @@ const BASE_BYTES = 9 << 20;
 const MACHINE_BYTES = 2 ** 31;
 
 export class Vm {
+  readonly argv: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
   /** The running thread. */
   thread = new Thread(0);
   /** The first is the main thread. */
@@ -120,10 +122,9 @@ export class Vm {
   /** Where its library lies. */
   readonly library: string;
 
-  constructor(
-    readonly argv: readonly string[],
-    readonly environment: Readonly<Record<string, string>>,
-  ) {
+  constructor(argv: readonly string[], environment: Readonly<Record<string, string>>) {
+    this.argv = argv;
+    this.environment = environment;
     this.minor = Number((environment['PYTHON_VERSION'] ?? '3.10').split('.')[1]);
     this.library = libraryPath(this.minor);
   }

@@ -18,11 +18,11 @@ export type Contents = ReadonlyMap<string, Uint8Array>;
 
 /** What pip says instead of installing it. */
 export class NotInstallable extends Error {
-  constructor(
-    message: string,
-    readonly exitCode = 1,
-  ) {
+  readonly exitCode: number;
+
+  constructor(message: string, exitCode = 1) {
     super(message);
+    this.exitCode = exitCode;
   }
 }
 

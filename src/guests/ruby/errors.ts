@@ -7,10 +7,12 @@ export class NotSimulated extends Error {
 
 /** The text is no Ruby, or none that this parser knows. */
 export class BadSyntax extends Error {
-  constructor(
-    readonly line: number,
-    readonly found: string,
-  ) {
+  readonly line: number;
+  readonly found: string;
+
+  constructor(line: number, found: string) {
     super(`syntax error, unexpected ${found}`);
+    this.line = line;
+    this.found = found;
   }
 }

@@ -9,16 +9,23 @@ import type { Code } from './syntax/tree.ts';
 export type Value = null | boolean | number | bigint | string | Float | Value[] | RubyObject;
 
 export class Float {
-  constructor(readonly value: number) {}
+  readonly value: number;
+
+  constructor(value: number) {
+    this.value = value;
+  }
 }
 
 export class RubyObject {
+  public class_: RubyClass;
   fields: Map<string, Value> | undefined;
   singleton: RubyClass | undefined;
   isFrozen = false;
   id: number | undefined;
 
-  constructor(public class_: RubyClass) {}
+  constructor(class_: RubyClass) {
+    this.class_ = class_;
+  }
 
   get(name: string): Value {
     return this.fields?.get(name) ?? null;
@@ -44,14 +51,14 @@ export class Hash extends RubyObject {
 }
 
 export class Proc extends RubyObject {
+  readonly code: Code;
+  readonly frame: Frame;
   isLambda = false;
 
-  constructor(
-    class_: RubyClass,
-    readonly code: Code,
-    readonly frame: Frame,
-  ) {
+  constructor(class_: RubyClass, code: Code, frame: Frame) {
     super(class_);
+    this.code = code;
+    this.frame = frame;
   }
 }
 
@@ -82,6 +89,9 @@ export interface Method {
 
 /** A class or a module. */
 export class RubyClass extends RubyObject {
+  public name: string | undefined;
+  readonly parent: RubyClass | undefined;
+  readonly isModule: boolean;
   readonly methods = new Map<string, Method>();
   readonly constants = new Map<string, Value>();
   readonly shared = new Map<string, Value>();
@@ -94,11 +104,14 @@ export class RubyClass extends RubyObject {
 
   constructor(
     class_: RubyClass,
-    public name: string | undefined,
-    readonly parent: RubyClass | undefined,
-    readonly isModule = false,
+    name: string | undefined,
+    parent: RubyClass | undefined,
+    isModule = false,
   ) {
     super(class_);
+    this.name = name;
+    this.parent = parent;
+    this.isModule = isModule;
   }
 
   get ancestors(): RubyClass[] {
@@ -144,16 +157,28 @@ export interface Frame {
 
 /** An exception of the program. No Error: the host's stack is of no use, and takes long to note. */
 export class Raised {
-  constructor(readonly exception: RubyObject) {}
+  readonly exception: RubyObject;
+
+  constructor(exception: RubyObject) {
+    this.exception = exception;
+  }
 }
 
 /** `return`, `break`, `next`, `retry`, on the way to what they leave. */
 export class Jump {
+  readonly how: 'return' | 'break' | 'next' | 'retry';
+  readonly target: object | undefined;
+  readonly value: Value;
+
   constructor(
-    readonly how: 'return' | 'break' | 'next' | 'retry',
-    readonly target: object | undefined,
-    readonly value: Value,
-  ) {}
+    how: 'return' | 'break' | 'next' | 'retry',
+    target: object | undefined,
+    value: Value,
+  ) {
+    this.how = how;
+    this.target = target;
+    this.value = value;
+  }
 }
 
 export const isTrue = (value: Value | undefined): boolean =>

@@ -47,16 +47,16 @@ const CONNECT_ERRORS: Readonly<Partial<Record<Errno, string>>> = {
 };
 
 export class UpstreamFault extends Error {
+  readonly status: number;
+  /** Of a connection that could not be made. */
+  readonly errno: Errno | undefined;
   /** A kept connection turned out to be closed, so a new one may work. */
   isStale = false;
 
-  constructor(
-    message: string,
-    readonly status: number,
-    /** Of a connection that could not be made. */
-    readonly errno?: Errno,
-  ) {
+  constructor(message: string, status: number, errno?: Errno) {
     super(message);
+    this.status = status;
+    this.errno = errno;
   }
 }
 

@@ -5,11 +5,15 @@ import type { ApiHandlers, ApiResponse } from '../protocol/cluster-host.ts';
 
 /** A response whose body can be read as text. */
 export class CollectedResponse implements ApiResponse {
-  constructor(
-    readonly status: number,
-    readonly headers: Readonly<Record<string, string>>,
-    readonly body: Uint8Array,
-  ) {}
+  readonly status: number;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: Uint8Array;
+
+  constructor(status: number, headers: Readonly<Record<string, string>>, body: Uint8Array) {
+    this.status = status;
+    this.headers = headers;
+    this.body = body;
+  }
 
   text(): string {
     return decodeUtf8(this.body);
@@ -17,12 +21,15 @@ export class CollectedResponse implements ApiResponse {
 }
 
 export class ApiCollector implements ApiHandlers {
+  private readonly done: ((response: CollectedResponse) => void) | undefined;
   ended = false;
   private headOfAnswer: ApiHead | undefined;
   private readonly parts: Uint8Array[] = [];
 
   /** `done` is called once, with the whole response. */
-  constructor(private readonly done?: (response: CollectedResponse) => void) {}
+  constructor(done?: (response: CollectedResponse) => void) {
+    this.done = done;
+  }
 
   head(head: ApiHead): void {
     this.headOfAnswer = head;

@@ -65,6 +65,11 @@ const OLDER_TRIES = 2;
 const WITHOUT_FORKS: readonly (string | undefined)[] = [FIRST, '9da35908783a'];
 
 export class MessageHost implements SimulatedHost {
+  private plan: ClusterPlan;
+  private readonly connect: Connect;
+  public can: Capabilities;
+  /** Connects to another release's simulator build. Undefined if this host can't switch builds. */
+  private readonly connectTo: ((build: string) => Connect) | undefined;
   private connection: Connection | undefined;
   private readonly terminals = new Map<string, TerminalHandlers>();
   /** Terminals of a loaded run that the page has not opened yet, with their contents. */
@@ -88,12 +93,16 @@ export class MessageHost implements SimulatedHost {
   onOutput?: (terminal: string, text: string) => void;
 
   constructor(
-    private plan: ClusterPlan,
-    private readonly connect: Connect,
-    public can: Capabilities = SIMULATED,
-    /** Connects to another release's simulator build. Undefined if this host can't switch builds. */
-    private readonly connectTo?: (build: string) => Connect,
-  ) {}
+    plan: ClusterPlan,
+    connect: Connect,
+    can: Capabilities = SIMULATED,
+    connectTo?: (build: string) => Connect,
+  ) {
+    this.plan = plan;
+    this.connect = connect;
+    this.can = can;
+    this.connectTo = connectTo;
+  }
 
   paceBy(drawn: MessageHost['drawn']): void {
     this.drawn = drawn;

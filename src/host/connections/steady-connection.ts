@@ -16,6 +16,9 @@ type Receive = Parameters<Connect>[0];
 type Call = (...args: readonly unknown[]) => Promise<unknown>;
 
 class Steady {
+  private readonly connect: Connect;
+  private readonly receive: Receive;
+  private readonly broke: (message: string) => void;
   private current: Connection | undefined;
   private readonly terminals = new Map<string, ToCluster & { kind: 'terminal-open' }>();
   private readonly exchanges = new Set<string>();
@@ -26,11 +29,11 @@ class Steady {
   /** The backend's latest notice during an interruption; undefined while connected. */
   private pendingNotice: string | undefined;
 
-  constructor(
-    private readonly connect: Connect,
-    private readonly receive: Receive,
-    private readonly broke: (message: string) => void,
-  ) {}
+  constructor(connect: Connect, receive: Receive, broke: (message: string) => void) {
+    this.connect = connect;
+    this.receive = receive;
+    this.broke = broke;
+  }
 
   async open(): Promise<Connection> {
     this.current = await this.reach();

@@ -12,10 +12,13 @@ const MAX_OUTPUT = 16_000;
 const NOTHING: BackgroundResult = { stdout: '', stderr: '', builds: [] };
 
 export class BackgroundCopies {
+  private readonly schedule: CopySchedule;
   private readonly copies = new Map<number, Copy>();
   private lastId = 0;
 
-  constructor(private readonly schedule: CopySchedule) {}
+  constructor(schedule: CopySchedule) {
+    this.schedule = schedule;
+  }
 
   /** Whether the fleet's nodes are those of a background copy right now. */
   get isRunning(): boolean {

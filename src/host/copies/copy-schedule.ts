@@ -14,6 +14,7 @@ interface Waiting {
 }
 
 export class CopySchedule {
+  private readonly runner: Runner;
   /** The copy whose turn it is. */
   current: Copy | undefined;
   private readonly waiting: Waiting[] = [];
@@ -21,7 +22,9 @@ export class CopySchedule {
   private isDealing = false;
   private isAlone = false;
 
-  constructor(private readonly runner: Runner) {}
+  constructor(runner: Runner) {
+    this.runner = runner;
+  }
 
   /** Whether any copy has the fleet. */
   get isRunning(): boolean {

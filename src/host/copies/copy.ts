@@ -32,6 +32,7 @@ interface ExecLimits {
 let lastId = 0;
 
 export class Copy {
+  readonly fleet: Fleet;
   loop: SimulationLoop;
   readonly builds: XrayEvent[] = [];
   onOutput: ((exported: Exported) => void) | undefined;
@@ -46,10 +47,8 @@ export class Copy {
   private readonly ownSnapshots: number[] = [];
   private sliceMs = 0;
 
-  constructor(
-    original: SimulationLoop,
-    readonly fleet: Fleet,
-  ) {
+  constructor(original: SimulationLoop, fleet: Fleet) {
+    this.fleet = fleet;
     this.loop = deepClone(original);
     // After a rewind, the run's later inputs are still scheduled.
     const { log } = this.loop;

@@ -33,6 +33,7 @@ const actionOf = ({ action, node, text }: ForkAction): Action =>
   (node === '' ? { kind: 'chaos', line: text } : { kind: 'command', command: { node, text } });
 
 export class ForkDriver {
+  private readonly copy: Copy;
   /** The virtual time that the actions' times count from. A wait for a condition moves it. */
   start: number;
   readonly commands: ForkedCommand[] = [];
@@ -40,10 +41,8 @@ export class ForkDriver {
   private readonly terminals = new Set<string>();
   private readonly printed: Record<string, string> = {};
 
-  constructor(
-    private readonly copy: Copy,
-    actions: readonly ForkAction[],
-  ) {
+  constructor(copy: Copy, actions: readonly ForkAction[]) {
+    this.copy = copy;
     this.start = copy.loop.edge();
     copy.onOutput = (exported) => this.note(exported);
     this.interactive = interactiveShells(actions.map(actionOf));

@@ -19,15 +19,18 @@ import { reportOf } from '../updates/node-states.ts';
 import { applyPatch, diff, type Patch } from '../protocol/patch.ts';
 
 export class ForkRecorder {
+  private readonly copy: Copy;
+  readonly driver: ForkDriver;
+  private readonly typist: ForkTypist;
   private readonly reports: ClusterReport[] = [];
   private readonly looks: LookAnswer[] = [];
   private readonly unsent: (Patch | undefined)[] = [];
 
-  constructor(
-    private readonly copy: Copy,
-    readonly driver: ForkDriver,
-    private readonly typist: ForkTypist,
-  ) {}
+  constructor(copy: Copy, driver: ForkDriver, typist: ForkTypist) {
+    this.copy = copy;
+    this.driver = driver;
+    this.typist = typist;
+  }
 
   /** The frames since the last call. */
   news(id: number): ForkNews {

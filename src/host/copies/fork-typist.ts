@@ -11,18 +11,24 @@ import { terminalsOf } from '../run/known-run.ts';
 const CTRL_C = '\u0003';
 
 export class ForkTypist {
+  private readonly copy: Copy;
+  private readonly driver: ForkDriver;
+  /** The original run's inputs after the fork. */
+  private readonly later: SavedRun['inputs'];
   private readonly left: NodeCommand[];
   /** The terminal of each node that has been typed on. */
   private readonly terminals = new Map<string, string>();
   private running: { readonly id: number; readonly index: number } | undefined;
 
   constructor(
-    private readonly copy: Copy,
-    private readonly driver: ForkDriver,
+    copy: Copy,
+    driver: ForkDriver,
     lines: readonly NodeCommand[],
-    /** The original run's inputs after the fork. */
-    private readonly later: SavedRun['inputs'],
+    later: SavedRun['inputs'],
   ) {
+    this.copy = copy;
+    this.driver = driver;
+    this.later = later;
     this.left = [...lines];
   }
 

@@ -18,13 +18,20 @@ import type { FromCluster } from '../protocol/messages.ts';
 import type { Runner } from '../run/runner.ts';
 
 export class Forks {
+  private readonly runner: Runner;
+  private readonly schedule: CopySchedule;
+  private readonly send: (batch: readonly FromCluster[]) => void;
   private cancellations = 0;
 
   constructor(
-    private readonly runner: Runner,
-    private readonly schedule: CopySchedule,
-    private readonly send: (batch: readonly FromCluster[]) => void,
-  ) {}
+    runner: Runner,
+    schedule: CopySchedule,
+    send: (batch: readonly FromCluster[]) => void,
+  ) {
+    this.runner = runner;
+    this.schedule = schedule;
+    this.send = send;
+  }
 
   cancel(): void {
     this.cancellations++;

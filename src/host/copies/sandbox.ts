@@ -13,10 +13,12 @@ const COMMAND_US = 120 * SECOND_US;
 const PARTS = ['engine', 'swarm', 'raft', 'load'] as const;
 
 export class FleetSandbox implements Sandbox {
+  private readonly copy: Copy;
   private screens: ScreenStore | undefined;
   private readonly kept = new Map<number, Required<Kept>>();
 
-  constructor(private readonly copy: Copy) {
+  constructor(copy: Copy) {
+    this.copy = copy;
     this.kept.set(0, copy.keep());
   }
 

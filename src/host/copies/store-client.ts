@@ -36,6 +36,9 @@ interface Attempt {
 }
 
 export class StoreClient {
+  private readonly copy: Copy;
+  private readonly order: TrialOrder;
+  private readonly referralUs: number | undefined;
   /** In the order in which they ended. */
   readonly ended = new Map<Ask, StoreRequest>();
   /** The attempts that wait to be sent. */
@@ -51,11 +54,10 @@ export class StoreClient {
    * `referralUs` is `quickestReferralUs` of the store without faults. If it referred nobody then, clients stay
    * with their replica.
    */
-  constructor(
-    private readonly copy: Copy,
-    private readonly order: TrialOrder,
-    private readonly referralUs: number | undefined,
-  ) {
+  constructor(copy: Copy, order: TrialOrder, referralUs: number | undefined) {
+    this.copy = copy;
+    this.order = order;
+    this.referralUs = referralUs;
     this.api = order.api ?? DEFAULT_STORE_API;
     this.candidates = order.replicas;
   }

@@ -18,14 +18,18 @@ interface Armed {
 }
 
 export class EventPlayer {
+  private readonly copy: Copy;
+  private readonly session: TrialSession;
+  private readonly faults: TrialFaults;
+  private readonly key: string;
   private readonly armed = new Set<Armed>();
 
-  constructor(
-    private readonly copy: Copy,
-    private readonly session: TrialSession,
-    private readonly faults: TrialFaults,
-    private readonly key: string,
-  ) {}
+  constructor(copy: Copy, session: TrialSession, faults: TrialFaults, key: string) {
+    this.copy = copy;
+    this.session = session;
+    this.faults = faults;
+    this.key = key;
+  }
 
   async play(events: readonly TrialEvent[]): Promise<void> {
     const { session, key } = this;

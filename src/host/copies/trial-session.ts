@@ -15,23 +15,24 @@ const RETRY_US = SECOND_US;
 
 /** Ends a trial that can't have a verdict. */
 export class NoVerdict extends Error {
-  constructor(readonly doubt: Doubt) {
+  readonly doubt: Doubt;
+
+  constructor(doubt: Doubt) {
     super(doubt.kind);
+    this.doubt = doubt;
   }
 }
 
 export class TrialSession {
+  private readonly copy: Copy;
   readonly wiretap: Wiretap;
   readonly client: StoreClient;
   readonly startedAt: number;
   private readonly lastStep: number;
   private doubt: Doubt | undefined;
 
-  constructor(
-    private readonly copy: Copy,
-    order: TrialOrder,
-    referralUs: number | undefined,
-  ) {
+  constructor(copy: Copy, order: TrialOrder, referralUs: number | undefined) {
+    this.copy = copy;
     this.client = new StoreClient(copy, order, referralUs);
     this.wiretap = new Wiretap(copy.loop);
     this.startedAt = this.now;

@@ -22,6 +22,7 @@ interface Stream {
 type Origin = Pick<ReplicaMessage, 'from' | 'to' | 'connection' | 'sentAt'>;
 
 export class Wiretap {
+  private readonly loop: SimulationLoop;
   /** The number of messages that were sent in full. Connection attempts don't count. */
   count = 0;
   private readonly drafts = new Set<Draft>();
@@ -29,7 +30,8 @@ export class Wiretap {
   private readonly streams = new Map<string, Stream>();
   private readonly names: ReadonlyMap<string, string>;
 
-  constructor(private readonly loop: SimulationLoop) {
+  constructor(loop: SimulationLoop) {
+    this.loop = loop;
     this.names = new Map(loop.nodes.map(({ config }) => [config.address, config.name]));
   }
 

@@ -53,6 +53,8 @@ interface OpenSandbox {
 }
 
 export class ClusterDriver implements ClusterControl {
+  private readonly makeFleet: (plan: ClusterPlan, ask: Ask) => Eventually<Fleet>;
+  private readonly send: (batch: readonly FromCluster[]) => void;
   private readonly gate: UpdateGate;
   private readonly runner: Runner;
   private readonly seeker: Seeker;
@@ -78,9 +80,11 @@ export class ClusterDriver implements ClusterControl {
   };
 
   constructor(
-    private readonly makeFleet: (plan: ClusterPlan, ask: Ask) => Eventually<Fleet>,
-    private readonly send: (batch: readonly FromCluster[]) => void,
+    makeFleet: (plan: ClusterPlan, ask: Ask) => Eventually<Fleet>,
+    send: (batch: readonly FromCluster[]) => void,
   ) {
+    this.makeFleet = makeFleet;
+    this.send = send;
     this.gate = new UpdateGate(send);
     this.runner = new Runner(this.gate);
     this.seeker = new Seeker(this.runner);

@@ -67,16 +67,25 @@ export function needsOneThread({ nodes, managers }: Scenario): boolean {
 
 /** Runs all simulated nodes on the current thread. */
 export class LocalFleet implements Fleet {
+  private readonly makeMachine: MachineFactory;
+  private readonly compute: AsyncComputer | undefined;
+  private readonly freezePayloads: boolean;
+  private readonly skipsTraceHash: boolean;
   private runners = new Map<number, NodeRunner>();
   private readonly kept = new Map<number, ReadonlyMap<number, NodeRunner>>();
   private readonly screens = new ScreenSource();
 
   constructor(
-    private readonly makeMachine: MachineFactory,
-    private readonly compute?: AsyncComputer,
-    private readonly freezePayloads = false,
-    private readonly skipsTraceHash = false,
-  ) {}
+    makeMachine: MachineFactory,
+    compute?: AsyncComputer,
+    freezePayloads = false,
+    skipsTraceHash = false,
+  ) {
+    this.makeMachine = makeMachine;
+    this.compute = compute;
+    this.freezePayloads = freezePayloads;
+    this.skipsTraceHash = skipsTraceHash;
+  }
 
   /** Creates a fleet with copies of a cluster's nodes. */
   static copying({ makeMachine, compute, runners }: LocalCluster): LocalFleet {

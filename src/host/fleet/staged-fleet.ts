@@ -25,16 +25,24 @@ export type LoadDeferred = () => Promise<{ readonly code: object }>;
 type Call<T> = (fleet: Fleet) => T;
 
 export class StagedFleet implements Fleet {
+  private readonly makeFleet: (compute: AsyncComputer) => Fleet;
+  private readonly compute: AsyncComputer;
+  private readonly download: LoadDeferred;
+  private readonly code: DeferredCode;
   private fleet: Fleet;
   private recorded: Call<unknown>[] = [];
   private readonly prefetch: ReturnType<typeof setTimeout>;
 
   constructor(
-    private readonly makeFleet: (compute: AsyncComputer) => Fleet,
-    private readonly compute: AsyncComputer,
-    private readonly download: LoadDeferred,
-    private readonly code: DeferredCode = deferred,
+    makeFleet: (compute: AsyncComputer) => Fleet,
+    compute: AsyncComputer,
+    download: LoadDeferred,
+    code: DeferredCode = deferred,
   ) {
+    this.makeFleet = makeFleet;
+    this.compute = compute;
+    this.download = download;
+    this.code = code;
     this.fleet = makeFleet((job) => {
       if (code.loaded) return compute(job);
       // A job that a node requests, such as a download, can contact the outside world, so it must not run twice.

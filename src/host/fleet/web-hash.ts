@@ -63,6 +63,7 @@ class Scratch {
 }
 
 export class WebHasher {
+  private readonly spawn: () => WorkerLike;
   private worker: WorkerLike | undefined;
   private own = new Scratch();
   private others = new Scratch();
@@ -73,7 +74,9 @@ export class WebHasher {
    */
   private last: Promise<unknown> = Promise.resolve();
 
-  constructor(private readonly spawn: () => WorkerLike) {}
+  constructor(spawn: () => WorkerLike) {
+    this.spawn = spawn;
+  }
 
   /** Rejects if WebCrypto is unavailable, as on pages served over plain HTTP. */
   hash(job: HashJob): Promise<Hashes> {

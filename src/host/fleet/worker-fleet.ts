@@ -33,13 +33,14 @@ interface Waiting {
 
 /** A worker and its pending requests. */
 class Lane {
+  private readonly worker: WorkerLike;
+  private readonly outside: Ask;
   private readonly waiting: Waiting[] = [];
   private failure: Error | undefined;
 
-  constructor(
-    private readonly worker: WorkerLike,
-    private readonly outside: Ask,
-  ) {
+  constructor(worker: WorkerLike, outside: Ask) {
+    this.worker = worker;
+    this.outside = outside;
     worker.onmessage = ({ data }) => this.receive(data as FromNodes);
     worker.onerror = (event) => this.fail(english`a web worker stopped: ${event.message}`);
   }
@@ -80,6 +81,9 @@ class Lane {
 }
 
 export class WorkerFleet implements Fleet {
+  private readonly spawn: () => WorkerLike;
+  private readonly workers: number;
+  private readonly outside: Ask;
   private readonly pool: Lane[] = [];
   private lanes = new Map<number, Lane>();
   private readonly kept = new Map<number, ReadonlyMap<number, Lane>>();
@@ -87,12 +91,10 @@ export class WorkerFleet implements Fleet {
   private readonly all: Lane[] = [];
 
   /** `workers` is the pool size, with 0 meaning one per node. `machines` is the initial node count. */
-  constructor(
-    private readonly spawn: () => WorkerLike,
-    private readonly workers: number,
-    machines: number,
-    private readonly outside: Ask,
-  ) {
+  constructor(spawn: () => WorkerLike, workers: number, machines: number, outside: Ask) {
+    this.spawn = spawn;
+    this.workers = workers;
+    this.outside = outside;
     const atOnce = workers === 0 ? machines : Math.min(workers, machines);
     for (let i = 0; i < atOnce; i++) this.all.push(new Lane(this.spawn(), outside));
   }

@@ -61,11 +61,13 @@ const TIMED_OUT = 124;
 const KILL_PATIENCE_US = 1_000_000;
 
 export class InlineCluster {
+  private readonly options: InlineOptions;
   private local: LocalCluster;
   private sessions = new Sessions();
   private lastId = 0;
 
-  constructor(private readonly options: InlineOptions) {
+  constructor(options: InlineOptions) {
+    this.options = options;
     const {
       createMachine = createRealMachine,
       snapshots,

@@ -51,14 +51,12 @@ export async function replaceFile(path: string, data: Data, options?: Options): 
 
 /** The temporary file of one write. */
 class Draft {
+  private readonly path: string;
   private file: string | undefined;
   readonly options;
 
-  constructor(
-    private readonly path: string,
-    data: Data,
-    options: Options | undefined,
-  ) {
+  constructor(path: string, data: Data, options: Options | undefined) {
+    this.path = path;
     this.options = {
       ...options,
       tmpCreate: (target: string) => {

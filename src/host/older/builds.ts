@@ -49,7 +49,10 @@ export function onCurrentBuild(run: string): string {
 
 /** Error for a run that needs a simulator build that is unavailable here. */
 export class MissingBuild extends Error {
-  constructor(readonly build: string) {
+  readonly build: string;
+
+  constructor(build: string) {
     super(`simulator build ${build} is not available`);
+    this.build = build;
   }
 }

@@ -6,6 +6,8 @@ import type { Exported } from '../../sim/loop/index.ts';
 import type { ExecAnswer } from '../protocol/messages.ts';
 
 export class ExecRecord {
+  readonly startedAt: number;
+  readonly deadline: number;
   stdout = '';
   stderr = '';
   exitCode: number | undefined;
@@ -13,10 +15,9 @@ export class ExecRecord {
   private resolve: ((answer: ExecAnswer) => void) | undefined;
   readonly answer: Promise<ExecAnswer>;
 
-  constructor(
-    readonly startedAt: number,
-    readonly deadline: number,
-  ) {
+  constructor(startedAt: number, deadline: number) {
+    this.startedAt = startedAt;
+    this.deadline = deadline;
     this.answer = new Promise((resolve) => {
       this.resolve = resolve;
     });

@@ -36,6 +36,7 @@ interface Snapshot {
 }
 
 export class History {
+  private readonly fleet: Fleet;
   private snapshots: Snapshot[] = [];
   private spentMs = 0;
   private workMs = 0;
@@ -43,7 +44,9 @@ export class History {
   private snapshotMs: number[] = [];
   private lastId = 0;
 
-  constructor(private readonly fleet: Fleet) {}
+  constructor(fleet: Fleet) {
+    this.fleet = fleet;
+  }
 
   /** Records wall time spent running the simulation. */
   spend(ms: number): void {

@@ -13,12 +13,13 @@ import type { ToCluster } from '../protocol/messages.ts';
 import type { TerminalText } from '../protocol/terminal-log.ts';
 
 export class KnownRun {
+  private readonly loop: SimulationLoop;
+  readonly until: number;
   private readonly lastId: number;
 
-  constructor(
-    private readonly loop: SimulationLoop,
-    readonly until: number,
-  ) {
+  constructor(loop: SimulationLoop, until: number) {
+    this.loop = loop;
+    this.until = until;
     this.lastId = loop.log.newestId();
   }
 

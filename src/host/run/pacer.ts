@@ -21,6 +21,7 @@ const SLEPT_MS = 500;
 const MAX_LAG_MS = 1000;
 
 export class Pacer {
+  private speed: Speed;
   private anchorMs: number;
   private anchorUs = 0;
   private paused: boolean;
@@ -31,11 +32,8 @@ export class Pacer {
    */
   private sleptUntilUs = 0;
 
-  constructor(
-    nowMs: number,
-    private speed: Speed,
-    paused: boolean,
-  ) {
+  constructor(nowMs: number, speed: Speed, paused: boolean) {
+    this.speed = speed;
     this.anchorMs = nowMs;
     this.askedMs = nowMs;
     this.paused = paused;

@@ -10,6 +10,8 @@ import type { TerminalLog } from '../protocol/terminal-log.ts';
 const LINES_PER_CHECKSUM = 4;
 
 export class RunChecksums {
+  /** Called once, for the first checksum that doesn't match. */
+  private strayed: ((at: number) => void) | undefined;
   /**
    * Number of checksums whose time the run has already reached. The remaining ones have yet to be compared
    * with the terminal output.
@@ -23,12 +25,8 @@ export class RunChecksums {
    */
   private due: number | undefined;
 
-  constructor(
-    known: readonly RunChecksum[] = [],
-    now = -1,
-    /** Called once, for the first checksum that doesn't match. */
-    private strayed?: (at: number) => void,
-  ) {
+  constructor(known: readonly RunChecksum[] = [], now = -1, strayed?: (at: number) => void) {
+    this.strayed = strayed;
     this.all = [...known];
     this.passed = known.findIndex(([at]) => at > now);
     if (this.passed < 0) this.passed = known.length;

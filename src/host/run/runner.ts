@@ -51,6 +51,7 @@ const MAX_STEP_INSTANTS = 20_000;
 type Operation = () => Eventually<void>;
 
 export class Runner {
+  private readonly gate: UpdateGate;
   plan!: ClusterPlan;
   fleet!: Fleet;
   pacer!: Pacer;
@@ -80,7 +81,9 @@ export class Runner {
 
   private operations: Operation[] = [];
 
-  constructor(private readonly gate: UpdateGate) {}
+  constructor(gate: UpdateGate) {
+    this.gate = gate;
+  }
 
   send(batch: readonly FromCluster[]): void {
     this.gate.pass(batch);

@@ -7,10 +7,13 @@ import { TerminalLog } from '../protocol/terminal-log.ts';
 import { UpdateMaker } from '../updates/update-maker.ts';
 
 export class Seeker {
+  private readonly runner: Runner;
   /** True if the cluster was running when a seek paused it. New input then resumes the cluster. */
   resumesOnInput = false;
 
-  constructor(private readonly runner: Runner) {}
+  constructor(runner: Runner) {
+    this.runner = runner;
+  }
 
   /** Pauses the simulation after a seek, so that the user can inspect the cluster at that time. */
   pause(): void {

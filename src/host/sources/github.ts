@@ -57,6 +57,7 @@ const blobId = (data: Uint8Array) =>
   toHex(sha1(concatBytes([encodeUtf8(`blob ${data.length}\0`), data])));
 
 export class GitHub {
+  private readonly origins: typeof GITHUB;
   /** By URL. Undefined means "not found". */
   private readonly listings = new Map<string, Uint8Array | undefined>();
   private readonly blobs = new Map<string, Uint8Array>();
@@ -64,7 +65,9 @@ export class GitHub {
   private quietUntil = 0;
   private isWaitKnown = false;
 
-  constructor(private readonly origins: typeof GITHUB) {}
+  constructor(origins: typeof GITHUB) {
+    this.origins = origins;
+  }
 
   /** The caller must have the user's permission, and the job must have a `gitHubName`. */
   async download(job: SourceJob, watcher: Watcher): Promise<SourceAnswer> {

@@ -21,10 +21,13 @@ export const NOT_ALLOWED: FetchAnswer = {
 
 /** Pending requests that another thread answers, tracked by number. */
 export class Questions {
+  private readonly send: (fetch: number, job: Question) => void;
   private readonly waiting = new Map<number, (answer: Reply) => void>();
   private last = 0;
 
-  constructor(private readonly send: (fetch: number, job: Question) => void) {}
+  constructor(send: (fetch: number, job: Question) => void) {
+    this.send = send;
+  }
 
   readonly ask: Ask = (job) =>
     new Promise((resolve) => {

@@ -10,6 +10,8 @@ import { diff } from '../protocol/patch.ts';
 import { readRumor } from './rumor.ts';
 
 export class OutlineFeed {
+  private readonly loop: SimulationLoop;
+  private readonly fleet: Fleet;
   /**
    * The nodes whose full state is sent to the page. A failed manager stays in the set, so that the Raft view
    * keeps showing it.
@@ -19,10 +21,10 @@ export class OutlineFeed {
   recordsFrom = '';
   private sent: Outline | undefined;
 
-  constructor(
-    private readonly loop: SimulationLoop,
-    private readonly fleet: Fleet,
-  ) {}
+  constructor(loop: SimulationLoop, fleet: Fleet) {
+    this.loop = loop;
+    this.fleet = fleet;
+  }
 
   /** Returns the changes to a large cluster's summary, and the nodes whose full state must be read. */
   async read(topics: readonly Topic[], isWhole: boolean) {

@@ -19,15 +19,17 @@ const EXACT_MS_PER_NODE = 50;
 type Steps = Map<number, number>;
 
 export class ScreenSchedule {
+  private readonly fleet: Fleet;
+  private readonly parts: readonly ScreenPart[];
   private readonly lastRead: Steps = new Map();
   private readonly lastExact: Steps = new Map();
   private exactMs = -Infinity;
   private recordsFrom: string | undefined;
 
-  constructor(
-    private readonly fleet: Fleet,
-    private readonly parts: readonly ScreenPart[],
-  ) {}
+  constructor(fleet: Fleet, parts: readonly ScreenPart[]) {
+    this.fleet = fleet;
+    this.parts = parts;
+  }
 
   hasNews(nodes: readonly NodeEntry[]): boolean {
     return this.parts.length > 0 && nodes.some(ranSince(this.lastRead));

@@ -4,10 +4,13 @@ import type { CommandLog } from '../../sim/loop/index.ts';
 import type { RawUpdate } from '../protocol/messages.ts';
 
 export class TraceSource {
+  private readonly log: CommandLog;
   private sent = new Set<CommandTrace>();
   private revision = 0;
 
-  constructor(private readonly log: CommandLog) {}
+  constructor(log: CommandLog) {
+    this.log = log;
+  }
 
   get hasNews(): boolean {
     return this.revision !== this.log.revision;

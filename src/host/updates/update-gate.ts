@@ -18,12 +18,15 @@ const IN_ORDER: ReadonlySet<FromCluster['kind']> = new Set([
 ]);
 
 export class UpdateGate {
+  private readonly send: (batch: readonly FromCluster[]) => void;
   /** False for a receiver that draws nothing, and gets every message at once. */
   isOn = false;
   private isDrawing = false;
   private readonly held: FromCluster[] = [];
 
-  constructor(private readonly send: (batch: readonly FromCluster[]) => void) {}
+  constructor(send: (batch: readonly FromCluster[]) => void) {
+    this.send = send;
+  }
 
   /** Whether the page has stopped drawing. The cluster then makes no more updates. */
   get isFull(): boolean {

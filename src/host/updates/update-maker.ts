@@ -38,6 +38,8 @@ const followedIn = (topics: readonly Topic[] | undefined) =>
     : undefined;
 
 export class UpdateMaker {
+  private readonly loop: SimulationLoop;
+  private readonly fleet: Fleet;
   private screens!: ScreenSchedule;
   private topics: readonly Topic[] | undefined;
   private xray: XrayEvent[] = [];
@@ -57,11 +59,9 @@ export class UpdateMaker {
   /** The nodes that the last update showed in detail. */
   private entries: readonly NodeEntry[] = [];
 
-  constructor(
-    private readonly loop: SimulationLoop,
-    private readonly fleet: Fleet,
-    topics: readonly Topic[] | undefined,
-  ) {
+  constructor(loop: SimulationLoop, fleet: Fleet, topics: readonly Topic[] | undefined) {
+    this.loop = loop;
+    this.fleet = fleet;
     this.outline = new OutlineFeed(loop, fleet);
     this.traces = new TraceSource(loop.commands);
     this.watch(topics);

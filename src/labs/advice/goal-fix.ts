@@ -187,11 +187,15 @@ function obstaclesTo(
 }
 
 class Trial {
-  constructor(
-    private readonly sandbox: Sandbox,
-    private readonly situation: Situation,
-    private readonly directory = '/root',
-  ) {}
+  private readonly sandbox: Sandbox;
+  private readonly situation: Situation;
+  private readonly directory: string;
+
+  constructor(sandbox: Sandbox, situation: Situation, directory = '/root') {
+    this.sandbox = sandbox;
+    this.situation = situation;
+    this.directory = directory;
+  }
 
   /** The side effects of commands that get the step further. Undefined if they don't, or break the lab's work. */
   async costsOf(commands: readonly NodeCommand[], effect: Effect | undefined, watch: ErrorWatch) {

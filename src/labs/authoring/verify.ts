@@ -152,6 +152,9 @@ function expectationsOf({ show, parts, line }: LabStep): Expectation[] {
 
 /** Simulates a learner who works through a lab by typing into the cluster's terminals. */
 export class Learner {
+  protected lab: Lab;
+  protected readonly machines: LabCluster;
+  private readonly onLook: ((progress: way.LabProgress) => void) | undefined;
   /** Timeout for a command to finish, and for a check to pass. */
   patienceUs = TIMING.patienceUs;
   /** Open terminals, keyed by shell name. */
@@ -167,11 +170,10 @@ export class Learner {
   protected lastCommand = 0;
   private lastShell: LabShell | undefined;
 
-  constructor(
-    protected lab: Lab,
-    protected readonly machines: LabCluster,
-    private readonly onLook?: (progress: way.LabProgress) => void,
-  ) {
+  constructor(lab: Lab, machines: LabCluster, onLook?: (progress: way.LabProgress) => void) {
+    this.lab = lab;
+    this.machines = machines;
+    this.onLook = onLook;
     this.progress = way.startLab(lab);
   }
 

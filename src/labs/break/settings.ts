@@ -43,12 +43,13 @@ export interface StoreSettings {
 
 /** The message says what is expected. */
 export class BadSetting extends Error {
-  constructor(
-    readonly setting: string,
-    readonly text: string,
-    expected: string,
-  ) {
+  readonly setting: string;
+  readonly text: string;
+
+  constructor(setting: string, text: string, expected: string) {
     super(expected);
+    this.setting = setting;
+    this.text = text;
   }
 }
 

@@ -67,6 +67,10 @@ interface Claim {
 }
 
 export class Examination {
+  private readonly part: Part;
+  private readonly submitted: SubmittedPart;
+  private readonly run: SavedRun;
+  private readonly replayer: Replayer;
   private readonly claims: Claim[] = [];
   private readonly errors = new Map<number, StepError>();
   private readonly causes = new Map<number, Cell['cause']>();
@@ -93,12 +97,11 @@ export class Examination {
   /** In an exam, the time of the first fault that no task asked for. */
   private faultAt = Infinity;
 
-  constructor(
-    private readonly part: Part,
-    private readonly submitted: SubmittedPart,
-    private readonly run: SavedRun,
-    private readonly replayer: Replayer,
-  ) {
+  constructor(part: Part, submitted: SubmittedPart, run: SavedRun, replayer: Replayer) {
+    this.part = part;
+    this.submitted = submitted;
+    this.run = run;
+    this.replayer = replayer;
     this.nodes = terminalNodes(run);
     this.route = withLikelyReturns(submitted.steps);
     for (const step of part.counted) {

@@ -102,12 +102,14 @@ function addFingerprints(
 }
 
 class Grader {
+  private readonly assignment: Assignment;
+  private readonly options: GradeOptions;
   private replayer: Replayer | undefined;
 
-  constructor(
-    private readonly assignment: Assignment,
-    private readonly options: GradeOptions,
-  ) {}
+  constructor(assignment: Assignment, options: GradeOptions) {
+    this.assignment = assignment;
+    this.options = options;
+  }
 
   async grade(source: Accepted): Promise<Graded> {
     const { name, startedAs, checksum } = source.submission;

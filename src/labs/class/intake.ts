@@ -35,6 +35,7 @@ export interface Accepted {
 }
 
 export class Intake {
+  private readonly assignment: Assignment | undefined;
   readonly accepted: Accepted[] = [];
   readonly refused: RefusedFile[] = [];
   /** Files that an LMS added. They only show who uploaded. */
@@ -42,7 +43,9 @@ export class Intake {
   private bytes = 0;
 
   /** Without an assignment, it accepts submissions for any. */
-  constructor(private readonly assignment?: Assignment) {}
+  constructor(assignment?: Assignment) {
+    this.assignment = assignment;
+  }
 
   async add(file: GivenFile, depth = 0): Promise<void> {
     const { name, size } = file;

@@ -23,15 +23,16 @@ const LONGEST_RETRY_MS = 5000;
 const OPENING_MS = 20_000;
 
 export class SteadySocket<In, Out> {
+  private readonly open: OpenSocket;
+  private readonly handlers: SocketHandlers<In>;
   private socket: ReturnType<OpenSocket> | undefined;
   private retry: ReturnType<typeof setTimeout> | undefined;
   private retryMs = FIRST_RETRY_MS;
   private hasOpened = false;
 
-  constructor(
-    private readonly open: OpenSocket,
-    private readonly handlers: SocketHandlers<In>,
-  ) {
+  constructor(open: OpenSocket, handlers: SocketHandlers<In>) {
+    this.open = open;
+    this.handlers = handlers;
     this.connect();
   }
 

@@ -18,6 +18,7 @@ const PAUSE_MS = 500;
 const ANSWER_MS = 10_000;
 
 export class StudentLink {
+  private entry: Entry;
   private readonly socket: SteadySocket<ToStudent, FromStudent>;
   /** The latest status in each assignment, oldest first, until the server has stored it. */
   private unsaved: { readonly number: number; readonly status: Status }[] = [];
@@ -26,11 +27,8 @@ export class StudentLink {
   private state: 'away' | 'idle' | 'busy' = 'away';
   private timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(
-    open: OpenSocket,
-    private entry: Entry,
-    handlers: LinkHandlers,
-  ) {
+  constructor(open: OpenSocket, entry: Entry, handlers: LinkHandlers) {
+    this.entry = entry;
     this.socket = new SteadySocket(open, {
       opened: () => this.request(this.entry),
       received: (message) => {

@@ -38,11 +38,13 @@ function requestFor(whatIf: WhatIf, isChanged: boolean, value: number): SideRequ
 
 /** One side of a what-if, which keeps its progress and its recording so far. */
 class Side {
+  private readonly request: SideRequest;
   progress = 0;
   recording: ForkRecording | undefined;
   readonly read: (recording: ForkRecording) => Fork;
 
-  constructor(private readonly request: SideRequest) {
+  constructor(request: SideRequest) {
+    this.request = request;
     this.read = forkReader(request.view, request.script);
   }
 

@@ -23,6 +23,9 @@ function filled(id: ObjectId, facts: Facts | null, before: Facts | null | undefi
 }
 
 export class Records {
+  private readonly lab: Lab;
+  private readonly scene: () => Scene;
+  private readonly look: Look;
   private state: Record<ObjectId, Facts | null> = {};
   /** For each container, its ID and the time of its latest start. */
   private lives = new Map<ObjectId, readonly [container: string, startedAt: string]>();
@@ -33,11 +36,10 @@ export class Records {
   private readonly chance = new Set<string>();
   private readonly words: ReadonlySet<string>;
 
-  constructor(
-    private readonly lab: Lab,
-    private readonly scene: () => Scene,
-    private readonly look: Look,
-  ) {
+  constructor(lab: Lab, scene: () => Scene, look: Look) {
+    this.lab = lab;
+    this.scene = scene;
+    this.look = look;
     const blocks = [lab.setup, ...lab.steps.flatMap(({ setup, parts }) => [setup, parts])].flat();
     const texts = [
       ...blocks.map((block) => ('file' in block ? block.file.text : 'text' in block && block.text)),

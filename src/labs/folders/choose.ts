@@ -73,9 +73,12 @@ export interface Choice {
 }
 
 export class TooManyFiles extends Error {
+  readonly folder: string;
+
   /** `folder` has most of them, or is '' if none does. */
-  constructor(readonly folder: string) {
+  constructor(folder: string) {
     super(folder);
+    this.folder = folder;
   }
 }
 
@@ -103,6 +106,7 @@ const TOP: Entry = { name: '', path: '', isFolder: true, isIgnored: false };
 const shown = ({ path, isFolder }: Entry) => (isFolder ? `${path || '.'}/` : path);
 
 class Chooser {
+  private readonly options: ChoiceOptions;
   readonly files = new Set<string>();
   readonly added = new Set<string>();
   readonly generated = new Set<string>();
@@ -114,7 +118,9 @@ class Chooser {
   private readonly followed = new Set<string>();
   private isOutside: (entry: Entry) => boolean = () => false;
 
-  constructor(private readonly options: ChoiceOptions) {}
+  constructor(options: ChoiceOptions) {
+    this.options = options;
+  }
 
   /** Throws, as a build does, if `.dockerignore` has a mistake. */
   *limitToContext(): Reading<void> {

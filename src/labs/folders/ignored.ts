@@ -6,7 +6,11 @@ const literal = (path: string) => path.replace(/[\\*?[\]]/g, '\\$&');
 
 /** The rules that hold in one folder. Paths start at the checkout's top. */
 export class IgnoreRules {
-  constructor(private readonly rules: Ignore = ignore({ allowRelativePaths: true })) {}
+  private readonly rules: Ignore;
+
+  constructor(rules: Ignore = ignore({ allowRelativePaths: true })) {
+    this.rules = rules;
+  }
 
   /** Adds the `.gitignore` of `folder`. In one list, a deeper file can override what a higher one says. */
   with(folder: string, text: string): IgnoreRules {

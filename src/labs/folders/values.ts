@@ -36,12 +36,14 @@ function decoded(password: string): string {
 
 /** The parts of one value that are decided. Marks take their places while the rest is judged. */
 class Parts {
+  private readonly name: string;
+  private readonly replacer: Replacer;
   private readonly parts: { readonly written: string; readonly result: () => string }[] = [];
 
-  constructor(
-    private readonly name: string,
-    private readonly replacer: Replacer,
-  ) {}
+  constructor(name: string, replacer: Replacer) {
+    this.name = name;
+    this.replacer = replacer;
+  }
 
   /** `result` is called only if the part is shown, so that no stand-in is made in vain. */
   mark(written: string, result: () => string = () => written): string {
@@ -109,10 +111,13 @@ function shapeOf(value: string): (standIn: string) => string {
 }
 
 class Judge {
-  constructor(
-    private readonly name: string,
-    private readonly parts: Parts,
-  ) {}
+  private readonly name: string;
+  private readonly parts: Parts;
+
+  constructor(name: string, parts: Parts) {
+    this.name = name;
+    this.parts = parts;
+  }
 
   /** The text with its remote addresses marked, or undefined if anything else in it isn't harmless. */
   list(text: string): string | undefined {

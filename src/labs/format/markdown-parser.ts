@@ -16,11 +16,11 @@ const TOKENS_MAX = 300_000;
 
 /** The text exceeds a limit. `line` is zero-based, like all line numbers in this file. */
 export class MarkdownLimit extends Error {
-  constructor(
-    readonly line: number,
-    message: string,
-  ) {
+  readonly line: number;
+
+  constructor(line: number, message: string) {
     super(message);
+    this.line = line;
   }
 }
 

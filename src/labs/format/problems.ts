@@ -26,13 +26,15 @@ export const AS_CODE = 'this block is shown as code';
 
 /** Collects problems during parsing, so that an author sees them all at once. */
 export class Problems {
+  private readonly file: string;
+  readonly isLenient: boolean;
   readonly all: LabProblem[] = [];
 
   /** `isLenient`: the file is a format 1 lab, which may be older than some of the rules. */
-  constructor(
-    private readonly file: string,
-    readonly isLenient = false,
-  ) {}
+  constructor(file: string, isLenient = false) {
+    this.file = file;
+    this.isLenient = isLenient;
+  }
 
   get hasError(): boolean {
     return this.all.some(({ isError }) => isError);

@@ -130,12 +130,15 @@ const usesCompose = (each: Line) => wordsIn(textOf(each.line)).has('compose');
 
 /** Follows the objects through a rehearsal. */
 class Ledger {
+  private readonly lab: Lab;
   private readonly actual = new Map<ObjectId, Facts | null>();
   private readonly versions = new Map<ObjectId, Version>();
   /** Set once the rehearsal has left the learner's path, because a solution is withheld or has failed. */
   private isBlind = false;
 
-  constructor(private readonly lab: Lab) {}
+  constructor(lab: Lab) {
+    this.lab = lab;
+  }
 
   play(step: LabStep, played: StepRehearsal): Expected {
     // Without the solution of an earlier exercise, a command can fail that works for the learner.

@@ -49,13 +49,18 @@ function withoutImplied(differences: readonly Difference[]): readonly Difference
 }
 
 export class Objects {
+  private readonly seen: Seen;
+  private readonly inherited: readonly string[];
+  private readonly results: Results;
+  private readonly deeds: Deeds;
+
   /** `results` grows while the step's lines are judged. */
-  constructor(
-    private readonly seen: Seen,
-    private readonly inherited: readonly string[],
-    private readonly results: Results,
-    private readonly deeds: Deeds,
-  ) {}
+  constructor(seen: Seen, inherited: readonly string[], results: Results, deeds: Deeds) {
+    this.seen = seen;
+    this.inherited = inherited;
+    this.results = results;
+    this.deeds = deeds;
+  }
 
   isRead(id: ObjectId): boolean {
     return this.seen.survey?.objects[id] !== undefined;

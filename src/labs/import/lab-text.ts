@@ -31,6 +31,7 @@ function fenced(head: string, text: string): string[] {
 }
 
 export class LabText {
+  private readonly keptInfo: ((info: string) => string) | undefined;
   private readonly lines: string[] = [];
   /** Plain-language descriptions of the content that can't be imported. */
   readonly left = new Set<string>();
@@ -59,7 +60,9 @@ export class LabText {
   begun: string | undefined;
 
   /** `keptInfo` returns what a code block in the prose keeps of its first line. */
-  constructor(private readonly keptInfo?: (info: string) => string) {}
+  constructor(keptInfo?: (info: string) => string) {
+    this.keptInfo = keptInfo;
+  }
 
   get isInContainer(): boolean {
     return this.hands.isInside(this.terminal);

@@ -23,14 +23,16 @@ const WAITS_SINCE = '2017-10-17';
 const NEVER_RUNS = /\bdocker service create(?!.* (?:-d|--detach)\b)(?=.* (?:cat|echo) )/g;
 
 export class ItsTime {
+  private readonly day: string | undefined;
+  private readonly post: string;
   /** Plain-language descriptions of the compatibility fixes that were applied to the post. */
   readonly changes = new Set<string>();
 
   /** `day` is the post's date, such as `2017-02-23`; undefined if it has none. */
-  constructor(
-    private readonly day: string | undefined,
-    private readonly post: string,
-  ) {}
+  constructor(day: string | undefined, post: string) {
+    this.day = day;
+    this.post = post;
+  }
 
   command(text: string): string {
     const { day, post, changes } = this;

@@ -70,6 +70,11 @@ interface Fact {
 }
 
 export class RaftSafety<E extends LogEntry> {
+  /**
+   * Converts a log entry to text for comparison. Two entries with the same text count as the same command.
+   */
+  private readonly textOf: (entry: E) => string;
+  private readonly report: (property: SafetyProperty, detail: string) => void;
   /** The highest term that had a leader. */
   latestReign = 0;
   private readonly members = new Map<string, Known<E>>();
@@ -83,12 +88,12 @@ export class RaftSafety<E extends LogEntry> {
   private highestCommitted = 0;
 
   constructor(
-    /**
-     * Converts a log entry to text for comparison. Two entries with the same text count as the same command.
-     */
-    private readonly textOf: (entry: E) => string,
-    private readonly report: (property: SafetyProperty, detail: string) => void,
-  ) {}
+    textOf: (entry: E) => string,
+    report: (property: SafetyProperty, detail: string) => void,
+  ) {
+    this.textOf = textOf;
+    this.report = report;
+  }
 
   look(view: MemberView<E>): void {
     const { name, raftId, role, term, votedFor, committed, applied, lastIndex, lastTerm } = view;

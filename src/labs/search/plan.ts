@@ -8,6 +8,8 @@ import { MILLISECOND_US, type RandomStream } from '../../lib/base/index.ts';
 const VALUES = ['apple', 'pear', 'plum', 'kiwi', 'mango', 'lemon', 'fig', 'peach', 'lime', 'melon'];
 
 export class Plan {
+  readonly random: RandomStream;
+  readonly replicas: readonly string[];
   readonly events: TrialEvent[] = [];
   /** The kinds that `anyFault` chooses from. */
   kinds: readonly TrialFault['kind'][] = ['isolate', 'cut', 'delay', 'freeze', 'crash'];
@@ -16,10 +18,9 @@ export class Plan {
   private atUs = 0;
   private readonly values: string[];
 
-  constructor(
-    readonly random: RandomStream,
-    readonly replicas: readonly string[],
-  ) {
+  constructor(random: RandomStream, replicas: readonly string[]) {
+    this.random = random;
+    this.replicas = replicas;
     this.values = random.shuffle(VALUES);
   }
 

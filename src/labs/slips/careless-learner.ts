@@ -55,6 +55,8 @@ const LARGE_WATCH_US = 5 * SECOND_US;
 const HASTE_US = SECOND_US / 2;
 
 export class CarelessLearner extends Learner {
+  readonly cluster: ForkableCluster;
+  private readonly written: Rehearsal;
   /** By the prediction's index in the step. */
   verdicts = new Map<number, Verdict>();
   /** The guide's latest result for each of the step's lines. */
@@ -85,12 +87,10 @@ export class CarelessLearner extends Learner {
   /** Whether a wait has timed out since the last command. More waiting wouldn't help then. */
   private hasWaitedInVain = false;
 
-  constructor(
-    lab: Lab,
-    readonly cluster: ForkableCluster,
-    private readonly written: Rehearsal,
-  ) {
+  constructor(lab: Lab, cluster: ForkableCluster, written: Rehearsal) {
     super(lab, cluster);
+    this.cluster = cluster;
+    this.written = written;
     this.rehearsal = rehearsalFor(lab, written);
   }
 

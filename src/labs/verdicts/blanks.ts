@@ -42,13 +42,16 @@ function kindOf(blank: string, text: string): Kind | undefined {
 }
 
 export class Blanks {
+  private readonly cluster: LessonCluster;
   /** The object that each blank has meant since the latest one was made. */
   private readonly meanings = new Map<string, string>();
   /** Kinds whose latest object exists. After a failure, a blank must not get some older object. */
   private readonly made = new Set<Kind>();
   private password = '';
 
-  constructor(private readonly cluster: LessonCluster) {}
+  constructor(cluster: LessonCluster) {
+    this.cluster = cluster;
+  }
 
   note({ text }: LabCommand, isDone: boolean, facts?: CommandFacts): void {
     this.password = rootPasswordIn(text) ?? this.password;

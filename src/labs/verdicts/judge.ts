@@ -58,11 +58,14 @@ const LAST_LOGS = 'docker logs $(docker ps -lq) 2>&1';
 const TRIAL_US = 30 * SECOND_US;
 
 export class Judge {
+  private readonly cluster: LessonCluster;
   private dependencies: Dependencies | undefined;
   private readonly placeholders = new Map<string, string>();
   private readonly proxies = new Set<string>();
 
-  constructor(private readonly cluster: LessonCluster) {}
+  constructor(cluster: LessonCluster) {
+    this.cluster = cluster;
+  }
 
   /** The verdict on a command that isn't typed. */
   async skip(command: LabCommand): Promise<Verdict> {

@@ -18,6 +18,9 @@ export interface Played extends Pick<Typed, 'command' | 'printed'>, Partial<Pick
 const NOT_STARTED = 125;
 
 export class Reader {
+  private readonly lab: Lab;
+  private readonly cluster: LessonCluster;
+  private readonly typist: Typist;
   /** Whether the latest command of the lesson wasn't typed. */
   hasWithheld = false;
   private readonly openers: ReadonlyMap<LabCommand, LabCommand>;
@@ -25,11 +28,10 @@ export class Reader {
   private readonly judge: Judge;
   private readonly blanks: Blanks;
 
-  constructor(
-    private readonly lab: Lab,
-    private readonly cluster: LessonCluster,
-    private readonly typist: Typist,
-  ) {
+  constructor(lab: Lab, cluster: LessonCluster, typist: Typist) {
+    this.lab = lab;
+    this.cluster = cluster;
+    this.typist = typist;
     this.openers = openersOf(lab);
     this.judge = new Judge(cluster);
     this.blanks = new Blanks(cluster);

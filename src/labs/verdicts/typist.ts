@@ -63,6 +63,7 @@ export const refusalIn = (answer: string): string | undefined =>
   answer.split('\n').find((line) => /not simulated(?!.*; running \w+ instead)/.test(line));
 
 export class Typist {
+  private readonly cluster: LessonCluster;
   /** Terminals by shell name. */
   private readonly terminals = new Map<string, LabTerminal>();
   /** The ID of each terminal's unfinished command, which runs until the next one is typed there. */
@@ -72,7 +73,9 @@ export class Typist {
   /** The ID of each command that opens a prompt, by its source, which a filled template shares. */
   private readonly opened = new Map<LabCommand['source'], number>();
 
-  constructor(private readonly cluster: LessonCluster) {}
+  constructor(cluster: LessonCluster) {
+    this.cluster = cluster;
+  }
 
   /** Runs a setup action. Resolves to the error output of a script that fails. */
   async prepare(act: LabAct): Promise<string | undefined> {

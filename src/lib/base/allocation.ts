@@ -13,15 +13,15 @@ export const ITEMS_MAX = 2 ** 25;
 const ENTRIES_MAX = 2 ** 22;
 
 export class OverLimit extends Error {
-  constructor(
-    limit: string,
-    /**
-     * The number of bytes that the real program would allocate. This determines whether the process is
-     * OOM-killed rather than failed with a simulator limit error.
-     */
-    readonly bytes: number,
-  ) {
+  /**
+   * The number of bytes that the real program would allocate. This determines whether the process is
+   * OOM-killed rather than failed with a simulator limit error.
+   */
+  readonly bytes: number;
+
+  constructor(limit: string, bytes: number) {
     super(limit);
+    this.bytes = bytes;
   }
 }
 
@@ -57,11 +57,14 @@ export function joinChecked(parts: readonly string[], separator: string): string
 
 /** Collects the parts of a string, and fails as soon as their total length exceeds the limit. */
 export class TextParts {
+  private readonly separatorLength: number;
   readonly list: string[] = [];
   private length = 0;
 
   /** `separatorLength` is the length of the separator between two parts. */
-  constructor(private readonly separatorLength = 1) {}
+  constructor(separatorLength = 1) {
+    this.separatorLength = separatorLength;
+  }
 
   push(part: string): void {
     this.length = checkText(this.length + part.length + this.separatorLength);

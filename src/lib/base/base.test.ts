@@ -70,7 +70,11 @@ class Counter implements Wakeable {
 }
 
 class Replayed {
-  constructor(readonly journal: readonly number[]) {}
+  readonly journal: readonly number[];
+
+  constructor(journal: readonly number[]) {
+    this.journal = journal;
+  }
   [CLONE](copy: CopyValue): Replayed {
     return new Replayed(copy(this.journal));
   }

@@ -15,7 +15,11 @@ export type Descent<R> = Generator<never, R, unknown>;
 
 /** The wrapper that a generator yields to request a recursive call. */
 class Below {
-  constructor(readonly call: Generator<unknown, unknown, unknown>) {}
+  readonly call: Generator<unknown, unknown, unknown>;
+
+  constructor(call: Generator<unknown, unknown, unknown>) {
+    this.call = call;
+  }
 }
 
 /** Makes a recursive call; its result is the value of `yield*`. */

@@ -3,13 +3,15 @@
  * user input counts its depth and fails at a fixed limit with its own error message.
  */
 export class Nesting {
+  private readonly limit: number;
+  /** Creates the error thrown when the limit is exceeded. */
+  private readonly refusal: () => Error;
   private depth = 0;
 
-  constructor(
-    private readonly limit: number,
-    /** Creates the error thrown when the limit is exceeded. */
-    private readonly refusal: () => Error,
-  ) {}
+  constructor(limit: number, refusal: () => Error) {
+    this.limit = limit;
+    this.refusal = refusal;
+  }
 
   /** Runs `work` one level deeper. */
   within<T>(work: () => T): T {

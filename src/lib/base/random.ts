@@ -63,9 +63,12 @@ export class RandomStream {
 
 /** The named streams of random numbers that are derived from one seed. */
 export class RandomSource {
+  readonly seed: number;
   private readonly streams = new Map<string, RandomStream>();
 
-  constructor(readonly seed: number) {}
+  constructor(seed: number) {
+    this.seed = seed;
+  }
 
   /** Returns the stream with that name, creating it on first use. */
   stream(name: string): RandomStream {

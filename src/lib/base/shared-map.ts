@@ -17,12 +17,13 @@ const isSet = (mask: Mask, at: number) =>
 
 /** The entries that several maps have in common. The instance is frozen, so snapshots share it too. */
 export class SharedBase<V> {
+  readonly keys: readonly string[];
+  readonly values: readonly V[];
   readonly positions: ReadonlyMap<string, number>;
 
-  constructor(
-    readonly keys: readonly string[],
-    readonly values: readonly V[],
-  ) {
+  constructor(keys: readonly string[], values: readonly V[]) {
+    this.keys = keys;
+    this.values = values;
     this.positions = new Map(keys.map((key, at) => [key, at]));
     Object.freeze(this);
   }

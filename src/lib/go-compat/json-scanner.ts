@@ -52,8 +52,11 @@ export function decodeWholeJson(text: string): JsonParsed | JsonFailure {
 }
 
 class ScanError extends Error {
-  constructor(readonly failure: JsonFailure) {
+  readonly failure: JsonFailure;
+
+  constructor(failure: JsonFailure) {
     super(failure.message);
+    this.failure = failure;
   }
 }
 
@@ -90,8 +93,11 @@ class OpenObject {
 type Holder = OpenArray | OpenObject;
 
 class Scanner {
+  private readonly text: string;
   at = 0;
-  constructor(private readonly text: string) {}
+  constructor(text: string) {
+    this.text = text;
+  }
 
   get done(): boolean {
     return this.at >= this.text.length;

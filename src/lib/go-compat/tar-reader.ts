@@ -52,8 +52,11 @@ export interface TarHead {
 }
 
 class Incomplete extends ArchiveError {
-  constructor(readonly needed: number) {
+  readonly needed: number;
+
+  constructor(needed: number) {
     super(SHORT);
+    this.needed = needed;
   }
 }
 
@@ -72,6 +75,9 @@ export function readTarHead(bytes: Uint8Array): TarHead | number | undefined {
 
 /** An incremental reader, for callers that also want the entries before an error. */
 export class TarReader {
+  private readonly archive: Uint8Array;
+  /** True if the archive goes on beyond these bytes. */
+  private readonly isStream: boolean;
   readonly entries: ReadEntry[] = [];
   private at = 0;
   /** Records for the next entry, from the extension headers before it. */
@@ -81,11 +87,10 @@ export class TarReader {
 
   private unreadBytes = 0;
 
-  constructor(
-    private readonly archive: Uint8Array,
-    /** True if the archive goes on beyond these bytes. */
-    private readonly isStream = false,
-  ) {}
+  constructor(archive: Uint8Array, isStream = false) {
+    this.archive = archive;
+    this.isStream = isStream;
+  }
 
   readHead(): TarHead | undefined {
     while (this.entries.length === 0 && this.readNext());

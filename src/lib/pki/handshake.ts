@@ -70,10 +70,13 @@ export interface ServerStep {
 }
 
 export class TlsServer {
+  private readonly options: ServerTls;
   private readonly records = new Records();
   private greeted = false;
 
-  constructor(private readonly options: ServerTls) {}
+  constructor(options: ServerTls) {
+    this.options = options;
+  }
 
   receive(bytes: Uint8Array, nowMs: number): ServerStep {
     const { records } = this;
@@ -128,10 +131,13 @@ export interface ClientStep {
 }
 
 export class TlsClient {
+  private readonly options: ClientTls;
   private readonly records = new Records();
   private server: Certificate | undefined;
 
-  constructor(private readonly options: ClientTls) {}
+  constructor(options: ClientTls) {
+    this.options = options;
+  }
 
   greeting(): Uint8Array {
     return record(HANDSHAKE, `hello ${this.options.host}${END}`);

@@ -10,6 +10,7 @@ import { SysError, type FileStat } from './syscalls.ts';
 import { WaitQueue } from './wait-queue.ts';
 
 export class ApiFile implements OpenFile, ApiSink {
+  private readonly ino: number;
   readonly waitQueue = new WaitQueue();
   answer: ApiHead | undefined;
   ended = false;
@@ -19,7 +20,9 @@ export class ApiFile implements OpenFile, ApiSink {
   private call: ApiCall | undefined;
   private inputClosed = false;
 
-  constructor(private readonly ino: number) {}
+  constructor(ino: number) {
+    this.ino = ino;
+  }
 
   /** Associates this file with the Engine API call in progress. */
   attach(call: ApiCall): void {

@@ -45,6 +45,8 @@ const maskOf = memoized(64, (list: string) =>
 export const countCpus = (mask: bigint): number => mask.toString(2).replaceAll('0', '').length;
 
 export class Cgroup {
+  readonly name: string;
+  readonly parent: Cgroup | undefined;
   readonly children = new Map<string, Cgroup>();
   /** Live processes directly in this cgroup. */
   readonly members = new Set<Process>();
@@ -81,10 +83,10 @@ export class Cgroup {
   private periodStart = 0;
   private usedInPeriodUs = 0;
 
-  constructor(
-    readonly name: string,
-    readonly parent: Cgroup | undefined,
-  ) {}
+  constructor(name: string, parent: Cgroup | undefined) {
+    this.name = name;
+    this.parent = parent;
+  }
 
   /** The cgroup's path in the hierarchy, such as "/" or "/docker/4f...". */
   get path(): string {

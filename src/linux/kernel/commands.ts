@@ -18,6 +18,11 @@ const HOST_READS: ReadonlySet<string> = new Set(['show', 'wait', 'journal', 'clo
 
 /** The state that the processes of one command share on one node. */
 export class RunningCommand {
+  readonly cause: number;
+  /** The PID of the shell that reports the command's end, if that shell is on this node. */
+  readonly shell: number;
+  /** The command that opened the shell. */
+  readonly outer: RunningCommand | undefined;
   /** The latest output on stderr, and the PID that wrote it. */
   error = '';
   errorBy = 0;
@@ -25,13 +30,11 @@ export class RunningCommand {
   outputLength = 0;
   hasProbed = false;
 
-  constructor(
-    readonly cause: number,
-    /** The PID of the shell that reports the command's end, if that shell is on this node. */
-    readonly shell = 0,
-    /** The command that opened the shell. */
-    readonly outer?: RunningCommand,
-  ) {}
+  constructor(cause: number, shell = 0, outer?: RunningCommand) {
+    this.cause = cause;
+    this.shell = shell;
+    this.outer = outer;
+  }
 }
 
 /** Makes a process that a daemon has started for a client part of the client's command. */

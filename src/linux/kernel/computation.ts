@@ -11,11 +11,15 @@ export interface Computed {
 }
 
 class Computation implements Waiter {
-  constructor(
-    private readonly kernel: Kernel,
-    private readonly token: number,
-    private readonly then: Computed,
-  ) {}
+  private readonly kernel: Kernel;
+  private readonly token: number;
+  private readonly then: Computed;
+
+  constructor(kernel: Kernel, token: number, then: Computed) {
+    this.kernel = kernel;
+    this.token = token;
+    this.then = then;
+  }
 
   wakeUp(): void {
     this.then.computed(this.kernel.takeAnswer(this.token));

@@ -212,10 +212,12 @@ describe('output of a container', () => {
 
 /** A daemon that responds immediately, responds later, or communicates over a hijacked connection. */
 class Daemon extends Outside {
+  private readonly manner: 'now' | 'hijack';
   call: ApiCall | undefined;
   received = '';
-  constructor(private readonly manner: 'now' | 'hijack') {
+  constructor(manner: 'now' | 'hijack') {
     super();
+    this.manner = manner;
   }
 
   override openApi(request: ApiRequest, sink: ApiSink): ApiCall {

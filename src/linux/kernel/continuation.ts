@@ -56,6 +56,8 @@ export interface Image {
 export type Step = IteratorResult<Syscall, number>;
 
 export class Continuation {
+  private program: Program;
+  private readonly image: Image;
   private generator: Sys<number> | undefined;
   private journal: JournalEntry[] = [];
   private resumeState: unknown = undefined;
@@ -65,10 +67,10 @@ export class Continuation {
   private loop: string | undefined;
   private asked: string | undefined;
 
-  constructor(
-    private program: Program,
-    private readonly image: Image,
-  ) {}
+  constructor(program: Program, image: Image) {
+    this.program = program;
+    this.image = image;
+  }
 
   get journalLength(): number {
     return this.journal.length;

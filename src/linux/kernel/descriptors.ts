@@ -8,14 +8,17 @@ export const DESCRIPTORS_MAX = 1024;
 
 /** An open file description, with the count of descriptors that share it across all processes. */
 export class Description {
+  readonly file: OpenFile;
+  readonly readable: boolean;
+  readonly writable: boolean;
   references = 0;
   /** Set while this open file description holds a file lock. */
   locks: { release(description: Description): void } | undefined;
-  constructor(
-    readonly file: OpenFile,
-    readonly readable: boolean,
-    readonly writable: boolean,
-  ) {}
+  constructor(file: OpenFile, readable: boolean, writable: boolean) {
+    this.file = file;
+    this.readable = readable;
+    this.writable = writable;
+  }
 
   release(): void {
     this.references--;
@@ -26,9 +29,12 @@ export class Description {
 }
 
 export class DescriptorTable {
+  private readonly owner: { readonly confinement: Confinement };
   private readonly table = new Map<number, Description>();
 
-  constructor(private readonly owner: { readonly confinement: Confinement }) {}
+  constructor(owner: { readonly confinement: Confinement }) {
+    this.owner = owner;
+  }
 
   get(fd: number): Description {
     const description = this.table.get(fd);

@@ -48,9 +48,12 @@ test('all busy processes get equal shares of the CPUs', () => {
 
 /** A file that never has data and immediately wakes any waiter. */
 class RestlessFile implements OpenFile, Wakeable {
+  private readonly bench: Bench;
   readonly waitQueue = new WaitQueue();
 
-  constructor(private readonly bench: Bench) {}
+  constructor(bench: Bench) {
+    this.bench = bench;
+  }
 
   read(): undefined {
     this.bench.runtime.setTimer(0, this, 'again');

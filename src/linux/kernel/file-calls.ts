@@ -175,14 +175,16 @@ function openFifo(
 
 /** A blocked open of one end of a FIFO, which waits until the other end is opened. */
 class FifoOpening {
+  readonly pipe: Pipe;
+  private readonly end: OpenFile;
+  private readonly reads: boolean;
   private readonly seen: number;
   private taken = false;
 
-  constructor(
-    readonly pipe: Pipe,
-    private readonly end: OpenFile,
-    private readonly reads: boolean,
-  ) {
+  constructor(pipe: Pipe, end: OpenFile, reads: boolean) {
+    this.pipe = pipe;
+    this.end = end;
+    this.reads = reads;
     this.seen = this.otherSide;
   }
 

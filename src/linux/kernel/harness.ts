@@ -56,6 +56,7 @@ export class Outside implements KernelOutside {
 }
 
 export class Bench {
+  readonly outside;
   readonly runtime = new Runtime(1, 'bench');
   readonly kernel: Kernel;
   readonly recorder = new Recorder();
@@ -63,10 +64,11 @@ export class Bench {
   constructor(
     programs: Readonly<Record<string, Program>>,
     cpus = 4,
-    readonly outside = new Outside(),
+    outside = new Outside(),
     /** Gives the kernel its own network stack, connected to nothing. */
     isNetworked = false,
   ) {
+    this.outside = outside;
     const network = isNetworked ? this.makeNetwork() : undefined;
     this.kernel = new Kernel(this.runtime, {
       hostname: 'node1',

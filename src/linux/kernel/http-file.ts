@@ -39,6 +39,7 @@ function fieldsOf(head: string): Record<string, string> {
 }
 
 export class HttpFile implements OpenFile {
+  private readonly socket: OpenFile;
   readonly waitQueue: WaitQueue;
   answer: ApiHead | undefined;
   private outgoing: Uint8Array;
@@ -46,11 +47,8 @@ export class HttpFile implements OpenFile {
   private readonly body = new ByteQueue();
   private ended = false;
 
-  constructor(
-    private readonly socket: OpenFile,
-    request: ApiRequest,
-    stream: boolean,
-  ) {
+  constructor(socket: OpenFile, request: ApiRequest, stream: boolean) {
+    this.socket = socket;
     this.waitQueue = socket.waitQueue;
     this.outgoing = requestBytes(request, stream);
     this.reader = new HttpReader(request.method === 'HEAD' ? 'no body' : 'answer');

@@ -17,10 +17,13 @@ export interface KernelMessage {
 const MESSAGES_MAX = 500;
 
 export class KernelLog {
+  private readonly kernel: Kernel;
   messages: KernelMessage[] = [];
   private seq = 0;
 
-  constructor(private readonly kernel: Kernel) {}
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   write(priority: number, text: string): void {
     const { runtime, bootedAt, outside } = this.kernel;

@@ -73,6 +73,7 @@ interface Question {
 }
 
 export class Kernel {
+  readonly runtime: Runtime;
   readonly wallClock: WallClock;
   readonly disk: Disk;
   readonly locks = new FileLocks();
@@ -115,10 +116,8 @@ export class Kernel {
   private lastToken = 0;
   private readonly questions = new Map<number, Question>();
 
-  constructor(
-    readonly runtime: Runtime,
-    options: KernelOptions,
-  ) {
+  constructor(runtime: Runtime, options: KernelOptions) {
+    this.runtime = runtime;
     this.programs = options.programs;
     this.outside = options.outside;
     this.network = options.network;

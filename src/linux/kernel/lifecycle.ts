@@ -73,7 +73,11 @@ const PROCESSES_MAX = 4096;
 const COPIES_MAX = 256;
 
 export class Lifecycle {
-  constructor(private readonly kernel: Kernel) {}
+  private readonly kernel: Kernel;
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   /**
    * Combined fork and exec, like a hypothetical spawn(2). Returns the child, or throws the error that fork or

@@ -7,11 +7,14 @@ import { SysError, type FileStat } from './syscalls.ts';
 import { WaitQueue } from './wait-queue.ts';
 
 export abstract class Listener<Connection extends OpenFile> implements OpenFile {
+  readonly inode: number;
   readonly waitQueue = new WaitQueue();
   readonly backlog: Connection[] = [];
   closed = false;
 
-  constructor(readonly inode: number) {}
+  constructor(inode: number) {
+    this.inode = inode;
+  }
 
   protected arrived(connection: Connection): void {
     this.backlog.push(connection);

@@ -20,6 +20,7 @@ export interface MeteredSecond {
 }
 
 export class LoadMeter {
+  readonly listener: { noteWait(): void };
   waiting = 0;
   abandoned = 0;
   /** The seconds in which something happened, oldest first. */
@@ -28,7 +29,9 @@ export class LoadMeter {
   private readonly waitingBefore: number[] = [];
 
   /** `listener` hears of each request that has to wait for others, or whose client gives up. */
-  constructor(readonly listener: { noteWait(): void }) {}
+  constructor(listener: { noteWait(): void }) {
+    this.listener = listener;
+  }
 
   addCpu(now: number, us: number, stalledUs: number): void {
     const second = this.at(now);

@@ -15,9 +15,12 @@ interface Binding {
 }
 
 export class NamespaceFiles {
+  private readonly kernel: Kernel;
   private readonly bindings = new Map<number, Binding>();
 
-  constructor(private readonly kernel: Kernel) {}
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   bind(directory: string, name: string, namespace: NetworkNamespace): void {
     try {

@@ -29,44 +29,57 @@ const PID_MAX = 32768;
 const PID_RESTART = 300;
 
 export class UtsNamespace {
+  readonly id: number;
+  public hostname: string;
   domainname = '(none)';
-  constructor(
-    readonly id: number,
-    public hostname: string,
-  ) {}
+  constructor(id: number, hostname: string) {
+    this.id = id;
+    this.hostname = hostname;
+  }
 }
 
 export class IpcNamespace {
+  readonly id: number;
   /** The namespace's /proc/sys values, keyed by path such as "kernel/msgmax". */
   readonly settings = new Map<string, string>();
   /** The /dev/shm that the namespace's processes share. */
   sharedMemory: MemoryFileSystem | undefined;
-  constructor(readonly id: number) {}
+  constructor(id: number) {
+    this.id = id;
+  }
 }
 
 export class UserNamespace {
-  constructor(readonly id: number) {}
+  readonly id: number;
+
+  constructor(id: number) {
+    this.id = id;
+  }
 }
 
 export class CgroupNamespace {
-  constructor(
-    readonly id: number,
-    /** The cgroup that the namespace's processes see as '/'. */
-    readonly root: Cgroup,
-  ) {}
+  readonly id: number;
+  /** The cgroup that the namespace's processes see as '/'. */
+  readonly root: Cgroup;
+
+  constructor(id: number, root: Cgroup) {
+    this.id = id;
+    this.root = root;
+  }
 }
 
 /** Allocates PIDs. A process has one PID in its own namespace and one in each ancestor. */
 export class PidNamespace {
+  readonly id: number;
+  readonly parent: PidNamespace | undefined;
   readonly level: number;
   /** Processes by PID, including zombies. */
   readonly processes = new Map<number, Process>();
   private last = 0;
 
-  constructor(
-    readonly id: number,
-    readonly parent: PidNamespace | undefined,
-  ) {
+  constructor(id: number, parent: PidNamespace | undefined) {
+    this.id = id;
+    this.parent = parent;
     this.level = parent ? parent.level + 1 : 0;
   }
 
@@ -100,12 +113,15 @@ export class PidNamespace {
 
 /** A process's PID in each namespace that can see it (`struct pid`). */
 export class PidNumbers {
-  constructor(
-    /** The innermost PID namespace that the process belongs to. */
-    readonly namespace: PidNamespace,
-    /** PIDs by namespace level, starting with the node's root namespace. */
-    readonly numbers: readonly number[],
-  ) {}
+  /** The innermost PID namespace that the process belongs to. */
+  readonly namespace: PidNamespace;
+  /** PIDs by namespace level, starting with the node's root namespace. */
+  readonly numbers: readonly number[];
+
+  constructor(namespace: PidNamespace, numbers: readonly number[]) {
+    this.namespace = namespace;
+    this.numbers = numbers;
+  }
 
   /** The PID in a namespace; 0 if the process is not visible there. */
   in(namespace: PidNamespace): number {

@@ -42,7 +42,11 @@ export function apihead(_kernel: Kernel, process: Process, call: Call<'apihead'>
 
 /** Concurrent Engine API exchanges (request and response) started by one system call. */
 class Exchanges {
-  constructor(readonly files: readonly ApiFile[]) {}
+  readonly files: readonly ApiFile[];
+
+  constructor(files: readonly ApiFile[]) {
+    this.files = files;
+  }
 
   /** Called when the process waiting for the API responses is killed. */
   cancel(): void {

@@ -11,13 +11,16 @@ import { SysError, type FileStat, type Syscall } from './syscalls.ts';
 export type Started = Extract<Syscall, { call: 'connect' | 'resolve' | 'watchchild' }>;
 
 export class PendingFile implements OpenFile {
+  readonly started: Started;
+  private readonly pending: PendingCall<unknown>;
+  private readonly inode: number;
   private isTaken = false;
 
-  constructor(
-    readonly started: Started,
-    private readonly pending: PendingCall<unknown>,
-    private readonly inode: number,
-  ) {}
+  constructor(started: Started, pending: PendingCall<unknown>, inode: number) {
+    this.started = started;
+    this.pending = pending;
+    this.inode = inode;
+  }
 
   get waitQueue() {
     return this.pending.waitQueue;

@@ -124,11 +124,15 @@ export function exec(kernel: Kernel, process: Process, call: Call<'exec'>): void
 
 /** The exit of a child that `waitpid` could wait for. */
 class ChildExit implements PendingCall<true> {
-  constructor(
-    private readonly parent: Process,
-    private readonly pid: number,
-    readonly waitQueue: WaitQueue,
-  ) {}
+  private readonly parent: Process;
+  private readonly pid: number;
+  readonly waitQueue: WaitQueue;
+
+  constructor(parent: Process, pid: number, waitQueue: WaitQueue) {
+    this.parent = parent;
+    this.pid = pid;
+    this.waitQueue = waitQueue;
+  }
 
   result(): true | undefined {
     const children = [...this.parent.children].filter((child) =>

@@ -48,14 +48,17 @@ export interface ExitStatus {
 
 /** A process group. Its members receive terminal signals together. */
 export class ProcessGroup {
+  readonly id: PidNumbers;
+  readonly session: Session;
   readonly members = new Set<Process>();
-  constructor(
-    readonly id: PidNumbers,
-    readonly session: Session,
-  ) {}
+  constructor(id: PidNumbers, session: Session) {
+    this.id = id;
+    this.session = session;
+  }
 }
 
 export class Session {
+  readonly id: PidNumbers;
   /** Controlling terminal. */
   terminal: Terminal | undefined;
   readonly groups = new Set<ProcessGroup>();
@@ -67,7 +70,9 @@ export class Session {
   unresolved: string | undefined;
   /** Whether the session is a health check. */
   isProbe = false;
-  constructor(readonly id: PidNumbers) {}
+  constructor(id: PidNumbers) {
+    this.id = id;
+  }
 }
 
 /**
@@ -107,6 +112,8 @@ export interface Credentials {
 }
 
 export class Process implements Waiter {
+  readonly kernel: Kernel;
+  readonly pid: PidNumbers;
   phase: Phase = 'starting';
   parent: Process | undefined;
   readonly children = new Set<Process>();
@@ -226,10 +233,9 @@ export class Process implements Waiter {
   /** Whether it has accepted a connection. Only evidence depends on this. */
   isServer = false;
 
-  constructor(
-    readonly kernel: Kernel,
-    readonly pid: PidNumbers,
-  ) {
+  constructor(kernel: Kernel, pid: PidNumbers) {
+    this.kernel = kernel;
+    this.pid = pid;
     this.startedAt = kernel.runtime.now;
   }
 

@@ -22,6 +22,8 @@ interface Job {
 }
 
 export class RunQueue implements Wakeable {
+  private readonly kernel: Kernel;
+  private readonly cpus: number;
   readonly answersForItself = true;
   readonly load = new LoadAverage();
   private size = 0;
@@ -33,10 +35,10 @@ export class RunQueue implements Wakeable {
   private updatedAt = 0;
   private timer: TimerHandle | undefined;
 
-  constructor(
-    private readonly kernel: Kernel,
-    private readonly cpus: number,
-  ) {}
+  constructor(kernel: Kernel, cpus: number) {
+    this.kernel = kernel;
+    this.cpus = cpus;
+  }
 
   /** Gives the process its next turn once it has had `costUs` of CPU time. */
   run(process: Process, costUs: number): void {

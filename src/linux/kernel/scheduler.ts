@@ -62,6 +62,7 @@ const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
 ]);
 
 export class Scheduler implements Wakeable {
+  private readonly kernel: Kernel;
   /**
    * A simulator bug that occurs while running a process doesn't fail the Engine API request that started the
    * process, because the process may outlive that request.
@@ -78,10 +79,8 @@ export class Scheduler implements Wakeable {
   callsDone = 0;
   readonly queue: RunQueue;
 
-  constructor(
-    private readonly kernel: Kernel,
-    processors: number,
-  ) {
+  constructor(kernel: Kernel, processors: number) {
+    this.kernel = kernel;
     this.queue = new RunQueue(kernel, processors);
   }
 

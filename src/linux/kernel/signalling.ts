@@ -10,7 +10,11 @@ import { defaultAction } from './signals.ts';
 import { SysError, type Signal } from './syscalls.ts';
 
 export class Signalling {
-  constructor(private readonly kernel: Kernel) {}
+  private readonly kernel: Kernel;
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   /** Signals a whole process group, as the terminal does. */
   toGroup(group: ProcessGroup, signal: Signal): void {

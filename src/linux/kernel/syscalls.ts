@@ -105,20 +105,21 @@ export const isUnresolved = (errno: Errno): boolean =>
  * no DNS server could be reached.
  */
 export class SysError extends Error {
+  readonly errno: Errno;
+  /** For EINTR: the signal that interrupted the call. */
+  readonly signal: Signal | undefined;
   override readonly name = 'SysError';
   /** The failed call, if it took a path. */
   declare failed?: { readonly call: string; readonly path: string };
-  constructor(
-    readonly errno: Errno,
-    /** For EINTR: the signal that interrupted the call. */
-    readonly signal?: Signal,
-  ) {
+  constructor(errno: Errno, signal?: Signal) {
     // This is a normal result, not a bug, so skip the stack trace: nobody reads it and V8 is slow to capture
     // it.
     const engine = Error as { stackTraceLimit?: number | undefined };
     const { stackTraceLimit } = engine;
     engine.stackTraceLimit = 0;
     super(errno);
+    this.errno = errno;
+    this.signal = signal;
     engine.stackTraceLimit = stackTraceLimit;
   }
 }

@@ -40,17 +40,19 @@ const UNSEEN: ReadonlySet<Syscall['call']> = new Set([
 ] as const);
 
 export class Tracing {
+  private readonly tracer: Process;
+  /** Whether new child processes are traced too, as with `strace -f`. */
+  readonly follows: boolean;
   readonly waitQueue = new WaitQueue();
   readonly tracees = new Set<Process>();
   private events: TraceEvent[] = [];
   /** Tracees whose blocked system call has already been reported to the tracer. */
   private readonly waiting = new Set<Process>();
 
-  constructor(
-    private readonly tracer: Process,
-    /** Whether new child processes are traced too, as with `strace -f`. */
-    readonly follows: boolean,
-  ) {}
+  constructor(tracer: Process, follows: boolean) {
+    this.tracer = tracer;
+    this.follows = follows;
+  }
 
   seize(process: Process): void {
     process.tracedBy = this;

@@ -19,6 +19,7 @@ function statOf(ino: number): FileStat {
 
 /** One end of a connection. */
 export class UnixSocket implements OpenFile {
+  private readonly ino: number;
   readonly waitQueue = new WaitQueue();
   private readonly inbox = new ByteQueue();
   private other: UnixSocket | undefined;
@@ -26,7 +27,9 @@ export class UnixSocket implements OpenFile {
   private ended = false;
   private sendingOver = false;
 
-  private constructor(private readonly ino: number) {}
+  private constructor(ino: number) {
+    this.ino = ino;
+  }
 
   static pair(ino: number): [UnixSocket, UnixSocket] {
     const ends: [UnixSocket, UnixSocket] = [new UnixSocket(ino), new UnixSocket(ino + 1)];

@@ -2,14 +2,16 @@
 import type { Runtime } from '../../lib/base/index.ts';
 
 export class WallClock {
+  private readonly runtime: Runtime;
+  /** Unix time at virtual time 0, in microseconds. */
+  readonly epochUs: number;
   /** The offset of this node's clock from the true time, set by the clock-skew fault. */
   skewUs = 0;
 
-  constructor(
-    private readonly runtime: Runtime,
-    /** Unix time at virtual time 0, in microseconds. */
-    readonly epochUs: number,
-  ) {}
+  constructor(runtime: Runtime, epochUs: number) {
+    this.runtime = runtime;
+    this.epochUs = epochUs;
+  }
 
   /** Unix time in microseconds. */
   now(): number {

@@ -6,8 +6,11 @@ const TEXT_MAX = 1 << 26;
 
 /** An allocation the real program could not make. Each program reports it in its own words. */
 export class MemoryExhausted extends Error {
-  constructor(readonly bytes: number) {
+  readonly bytes: number;
+
+  constructor(bytes: number) {
     super('memory exhausted');
+    this.bytes = bytes;
   }
 }
 

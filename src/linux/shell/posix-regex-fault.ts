@@ -35,8 +35,11 @@ const MUSL_TEXTS: Readonly<Record<RegexError, string>> = {
 };
 
 export class RegexFault extends SyntaxError {
-  constructor(readonly code: RegexError) {
+  readonly code: RegexError;
+
+  constructor(code: RegexError) {
     super(GLIBC_TEXTS[code]);
+    this.code = code;
   }
 
   textOn(isMusl: boolean): string {

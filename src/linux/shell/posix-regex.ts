@@ -83,6 +83,9 @@ export function translateRegex(
 }
 
 class Translator {
+  private readonly source: string;
+  private readonly rules: Rules;
+  private readonly warn: ((operator: string) => void) | undefined;
   private at = 0;
   private out = '';
   /** Start of the atom that an operator would repeat; undefined if there is none. */
@@ -93,11 +96,11 @@ class Translator {
   private readonly open: number[] = [];
   private closed = 0;
 
-  constructor(
-    private readonly source: string,
-    private readonly rules: Rules,
-    private readonly warn: ((operator: string) => void) | undefined,
-  ) {}
+  constructor(source: string, rules: Rules, warn: ((operator: string) => void) | undefined) {
+    this.source = source;
+    this.rules = rules;
+    this.warn = warn;
+  }
 
   whole(): string {
     while (this.at < this.source.length) this.next();

@@ -18,6 +18,8 @@ const UNMEASURED_MAX = 1_000_000;
 const OWN_BYTES = 900 << 10;
 
 export class Effort {
+  private readonly measure: () => number;
+  private readonly stepUs;
   /** Plain data, which a loop saves with `Context.turn`. */
   readonly progress = {
     slice: FIRST_SLICE,
@@ -30,10 +32,10 @@ export class Effort {
     untilMeasured: 0,
   };
 
-  constructor(
-    private readonly measure: () => number,
-    private readonly stepUs = STEP_US,
-  ) {}
+  constructor(measure: () => number, stepUs = STEP_US) {
+    this.measure = measure;
+    this.stepUs = stepUs;
+  }
 
   /** Counts executed steps. Returns true when the caller must call `pay` to charge their CPU time. */
   step(steps = 1): boolean {

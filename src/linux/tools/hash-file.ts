@@ -13,7 +13,11 @@ export interface Hasher {
 
 /** A hasher changes its buffers in place, so `deepClone` must not share them. */
 class Progress {
-  constructor(readonly hasher: Hasher) {}
+  readonly hasher: Hasher;
+
+  constructor(hasher: Hasher) {
+    this.hasher = hasher;
+  }
 
   [CLONE](): Progress {
     return new Progress(this.hasher.clone());

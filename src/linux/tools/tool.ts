@@ -85,8 +85,11 @@ export interface Tool {
 
 /** Thrown to exit a tool immediately. */
 export class ToolExit extends Error {
-  constructor(readonly status: number) {
+  readonly status: number;
+
+  constructor(status: number) {
     super('tool exit');
+    this.status = status;
   }
 }
 
@@ -102,6 +105,14 @@ export interface Options {
 }
 
 export class Context {
+  readonly tool: Tool;
+  readonly name: string;
+  readonly argv: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly busybox: boolean;
+  readonly start: ProcessStart;
+  /** True for Debian's build of BusyBox, in which some applets print less. */
+  readonly debianBuild: boolean;
   private out: Uint8Array[] = [];
   private outLength = 0;
   private loops = 0;
@@ -109,15 +120,22 @@ export class Context {
   status = 0;
 
   constructor(
-    readonly tool: Tool,
-    readonly name: string,
-    readonly argv: readonly string[],
-    readonly env: Readonly<Record<string, string>>,
-    readonly busybox: boolean,
-    readonly start: ProcessStart,
-    /** True for Debian's build of BusyBox, in which some applets print less. */
-    readonly debianBuild = false,
-  ) {}
+    tool: Tool,
+    name: string,
+    argv: readonly string[],
+    env: Readonly<Record<string, string>>,
+    busybox: boolean,
+    start: ProcessStart,
+    debianBuild = false,
+  ) {
+    this.tool = tool;
+    this.name = name;
+    this.argv = argv;
+    this.env = env;
+    this.busybox = busybox;
+    this.start = start;
+    this.debianBuild = debianBuild;
+  }
 
   /** Whether characters are single bytes: no multibyte locale is set, or the program ignores the locale. */
   get countsBytes(): boolean {

@@ -10,6 +10,7 @@ import type { Owner } from './owners.ts';
 const isLoopback = (address: string) => /^(127\.|::1$|0\.0\.0\.0$)/.test(address);
 
 export class Directory {
+  readonly owners: readonly Owner[];
   private readonly byContainer: ReadonlyMap<string | undefined, Owner>;
   private readonly byAddress: ReadonlyMap<string, Owner>;
   private readonly byPort: ReadonlyMap<string, Owner>;
@@ -19,10 +20,11 @@ export class Directory {
   private readonly onHost: ReadonlySet<string | undefined>;
 
   constructor(
-    readonly owners: readonly Owner[],
+    owners: readonly Owner[],
     nodes: readonly NodeFacts[],
     before: Directory | undefined,
   ) {
+    this.owners = owners;
     const pairs = (field: 'containers' | 'addresses' | 'ports' | 'names') =>
       owners.flatMap((owner) => owner[field].map((key) => [key, owner] as const));
     this.byContainer = new Map(pairs('containers'));

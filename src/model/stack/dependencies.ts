@@ -60,14 +60,15 @@ const shareNetwork = (a: Service, b: Service) =>
   a.networks.some((name) => b.networks.includes(name) && name !== 'host' && name !== 'bridge');
 
 export class CallGraph {
+  private readonly services: readonly Service[];
+  private readonly assumptions: StackAssumption[];
   private readonly calls = new Map<Service, Call[]>();
   /** The services that some setting refers to, even if the call was left out. */
   private readonly named = new Set<Service>();
 
-  constructor(
-    private readonly services: readonly Service[],
-    private readonly assumptions: StackAssumption[],
-  ) {
+  constructor(services: readonly Service[], assumptions: StackAssumption[]) {
+    this.services = services;
+    this.assumptions = assumptions;
     for (const service of services) this.calls.set(service, []);
     // Stated calls and those of public services come first, so that a cycle is cut at its least likely call.
     const rank = (service: Service) =>

@@ -13,12 +13,13 @@ export const STACK_LIMITS = {
 export type KeyPath = readonly (string | number)[];
 
 export class StackRefusal extends Error {
+  readonly at: KeyPath | number | undefined;
+  readonly file: string | undefined;
+
   /** `problem` is a string if Docker worded it. `at` is the setting at fault, or its line. */
-  constructor(
-    problem: StackProblem | string,
-    readonly at?: KeyPath | number,
-    readonly file?: string,
-  ) {
+  constructor(problem: StackProblem | string, at?: KeyPath | number, file?: string) {
     super(typeof problem === 'string' ? problem : problemText(problem));
+    this.at = at;
+    this.file = file;
   }
 }

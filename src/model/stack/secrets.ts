@@ -15,11 +15,14 @@ export const isSecret = (name: string, value: string): boolean =>
   isSecretName(name) && !isShown(name, value);
 
 export class Secrets {
+  private readonly readable: readonly string[];
   private readonly found = new Set<string>();
   private repeats: RegExp | undefined;
 
   /** `readable` are words that the stack shows anyway, and needs in order to work. */
-  constructor(private readonly readable: readonly string[] = []) {}
+  constructor(readable: readonly string[] = []) {
+    this.readable = readable;
+  }
 
   /** From now on, also masks `others` and the secrets found so far, wherever they appear as a word. */
   maskRepeats(others: readonly string[], variables: Readonly<Record<string, string>>): void {

@@ -32,6 +32,10 @@ export async function stepOrThrow(sandbox: Sandbox, step: SandboxStep) {
 }
 
 export class Recording {
+  private readonly sandbox: Sandbox;
+  private readonly services: readonly PlannedService[];
+  private readonly start: Variant['start'];
+  private readonly expected: readonly number[];
   readonly frames: Frame[] = [];
   model!: ClusterModel;
   damage: Damage = {};
@@ -49,12 +53,16 @@ export class Recording {
 
   /** `expected` has each service's number of working tasks before the failure. */
   constructor(
-    private readonly sandbox: Sandbox,
-    private readonly services: readonly PlannedService[],
+    sandbox: Sandbox,
+    services: readonly PlannedService[],
     targets: readonly StackTarget[],
-    private readonly start: Variant['start'],
-    private readonly expected: readonly number[] = [],
+    start: Variant['start'],
+    expected: readonly number[] = [],
   ) {
+    this.sandbox = sandbox;
+    this.services = services;
+    this.start = start;
+    this.expected = expected;
     const waits = targets.map(
       ({ timeoutUs = DEFAULT_TIMEOUT_US, slowUs = 0 }) => timeoutUs + slowUs,
     );

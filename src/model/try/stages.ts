@@ -16,15 +16,16 @@ interface Cluster {
 }
 
 export class Stages {
+  private readonly original: StackPlan;
+  private readonly pool: Pool;
   private readonly clusters: readonly Cluster[];
   private readonly idle: Cluster[];
   private readonly waiting: ((cluster: Cluster) => void)[] = [];
   private readonly closing = new AbortController();
 
-  constructor(
-    private readonly original: StackPlan,
-    private readonly pool: Pool,
-  ) {
+  constructor(original: StackPlan, pool: Pool) {
+    this.original = original;
+    this.pool = pool;
     this.clusters = Array.from({ length: pool.size }, () => ({ deployed: new Map() }));
     this.idle = [...this.clusters];
   }

@@ -39,12 +39,11 @@ const IN_TASKS: ReadonlySet<Cause['kind']> = new Set([
 ] as const);
 
 export class StackTrial {
+  private readonly plan: StackPlan;
   private readonly stages: Stages;
 
-  constructor(
-    private readonly plan: StackPlan,
-    pool: Pool,
-  ) {
+  constructor(plan: StackPlan, pool: Pool) {
+    this.plan = plan;
     this.stages = new Stages(plan, pool);
   }
 

@@ -68,15 +68,14 @@ const isRequest = ({ kind, outcome }: CallRecord) =>
 const byStatus = (status = 0): CallOutcome => (status >= 500 ? 'http' : 'answered');
 
 export class CallRecords {
+  private readonly cluster: Cluster;
   readonly now: number;
   private readonly logs: readonly (readonly [node: string, log: CallLogScreen])[];
   private readonly hops: readonly XrayEvent[];
   private readonly clients: readonly ClientCall[];
 
-  constructor(
-    { now = 0, screens, inFlight, hops = [] }: ClusterReport,
-    private readonly cluster: Cluster,
-  ) {
+  constructor({ now = 0, screens, inFlight, hops = [] }: ClusterReport, cluster: Cluster) {
+    this.cluster = cluster;
     this.now = now;
     this.hops = hops;
     this.logs = Object.values(screens).flatMap(({ name, callLog }) =>

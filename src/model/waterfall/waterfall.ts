@@ -56,13 +56,14 @@ function rootOf(records: CallRecords, id: string): CallRow | undefined {
 }
 
 class Tree {
+  private readonly records: CallRecords;
+  private readonly memory: Memory | undefined;
   readonly seen = new Map<string, CallRow>();
   private readonly remembered: Map<string | undefined, CallRow[]>;
 
-  constructor(
-    private readonly records: CallRecords,
-    private readonly memory: Memory | undefined,
-  ) {
+  constructor(records: CallRecords, memory: Memory | undefined) {
+    this.records = records;
+    this.memory = memory;
     this.remembered = groupBy([...(memory?.seen.values() ?? [])], ({ parent }) => parent);
   }
 

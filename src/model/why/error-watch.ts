@@ -109,13 +109,15 @@ function hasNewRejection(start: Reading, { q }: Reading): boolean {
 }
 
 export class ErrorWatch {
+  private readonly sandbox: Sandbox;
+  private readonly start: Reading;
   /** The inputs before and after the fix's commands. Others, such as tests, aren't the fix's doing. */
   private inputs = { before: 0, after: 0 };
 
-  private constructor(
-    private readonly sandbox: Sandbox,
-    private readonly start: Reading,
-  ) {}
+  private constructor(sandbox: Sandbox, start: Reading) {
+    this.sandbox = sandbox;
+    this.start = start;
+  }
 
   /** The sandbox must be in the state that each fix starts from. */
   static async on(sandbox: Sandbox): Promise<ErrorWatch> {

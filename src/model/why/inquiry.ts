@@ -69,6 +69,8 @@ const filesPath = (path: string) => `/xray/files?path=${encodeURIComponent(path)
 const isFile = ({ headers }: LookAnswer) => 'X-File-Mode' in headers;
 
 export class Inquiry {
+  readonly source: Source;
+  private readonly areas: readonly Area[];
   /** The nodes worth searching. In a large swarm: those with commands or faults, and the first few. */
   readonly nodes: readonly string[];
   readonly model: ClusterModel;
@@ -76,10 +78,9 @@ export class Inquiry {
   private readonly values = new Map<LookAnswer, unknown>();
   private readonly open = new Set<unknown>();
 
-  constructor(
-    readonly source: Source,
-    private readonly areas: readonly Area[],
-  ) {
+  constructor(source: Source, areas: readonly Area[]) {
+    this.source = source;
+    this.areas = areas;
     this.model = source.model;
     const all = this.model.nodes.map(({ name }) => name);
     const used = (source.commands ?? []).map(({ node }) => node).reverse();

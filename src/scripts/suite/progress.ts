@@ -2,14 +2,16 @@
 const EVERY_MS = 20_000;
 
 export class Progress {
+  private readonly total: number;
+  private readonly unit: string;
   private done = 0;
   private failed = 0;
   private printedAtMs = performance.now();
 
-  constructor(
-    private readonly total: number,
-    private readonly unit: string,
-  ) {}
+  constructor(total: number, unit: string) {
+    this.total = total;
+    this.unit = unit;
+  }
 
   fail(name: string): void {
     this.failed++;

@@ -54,16 +54,17 @@ const VOTERS = [LEADER, ...SURVIVORS];
 const BASE_LENGTH = 3;
 
 class Trial {
+  private readonly range: TimeoutRange;
+  private readonly seed: number;
   private readonly network: Network;
   private readonly disk: RandomStream;
   private readonly onTheWay = new TimeQueue<RaftMessage>();
   private readonly members = new Map<string, RaftNode>();
   private now = 0;
 
-  constructor(
-    private readonly range: TimeoutRange,
-    private readonly seed: number,
-  ) {
+  constructor(range: TimeoutRange, seed: number) {
+    this.range = range;
+    this.seed = seed;
     this.network = new Network(seed);
     this.disk = new RandomStream(seed, 'disk');
     for (const name of VOTERS) this.network.add(name);

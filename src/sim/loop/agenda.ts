@@ -36,11 +36,14 @@ function compareDeliveries(a: Delivery, b: Delivery): number {
 }
 
 export class Deliveries {
+  private readonly traffic: Traffic | undefined;
   private readonly queue = new TimeQueue<Delivery>();
   /** The IDs of dropped messages. Each ID is removed at the time its message would have arrived. */
   private readonly lost = new Set<number>();
 
-  constructor(private readonly traffic?: Traffic) {}
+  constructor(traffic?: Traffic) {
+    this.traffic = traffic;
+  }
 
   add(delivery: Delivery): void {
     this.queue.push(delivery.at, delivery);

@@ -29,6 +29,8 @@ interface Order {
 }
 
 export class Formation {
+  private readonly nodes: number;
+  private readonly managers: number;
   /** When `next` must be called; Infinity while waiting for commands or API requests to end. */
   dueAt = 0;
   /** The number of nodes that have joined the swarm. */
@@ -43,10 +45,10 @@ export class Formation {
   private tokens: readonly string[] = [];
   private readonly reports: unknown[] = [];
 
-  constructor(
-    private readonly nodes: number,
-    private readonly managers: number,
-  ) {}
+  constructor(nodes: number, managers: number) {
+    this.nodes = nodes;
+    this.managers = managers;
+  }
 
   get isOver(): boolean {
     return STAGES[this.stage] === 'baseline';

@@ -44,6 +44,9 @@ interface Queue {
 }
 
 export class Link {
+  private readonly seed: number;
+  readonly from: string;
+  readonly to: string;
   /** Settings for this link alone; undefined if it follows those of the network. */
   settings: LinkSettings | undefined;
   /** Number of upcoming messages to drop. */
@@ -56,11 +59,11 @@ export class Link {
   private jitter: RandomStream | undefined;
   private streams: Map<string, RandomStream> | undefined;
 
-  constructor(
-    private readonly seed: number,
-    readonly from: string,
-    readonly to: string,
-  ) {}
+  constructor(seed: number, from: string, to: string) {
+    this.seed = seed;
+    this.from = from;
+    this.to = to;
+  }
 
   /** Arrival times of the copies of a message sent at `now`; empty if it is lost. */
   transmit(

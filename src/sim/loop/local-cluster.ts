@@ -16,14 +16,14 @@ export type MachineFactory = (config: MachineConfig) => Machine;
 export type Computer = (job: unknown) => unknown;
 
 export class LocalCluster {
+  readonly makeMachine: MachineFactory;
+  readonly compute: Computer | undefined;
   readonly loop: SimulationLoop;
   readonly runners = new Map<number, NodeRunner>();
 
-  constructor(
-    scenario: Scenario,
-    readonly makeMachine: MachineFactory,
-    readonly compute?: Computer,
-  ) {
+  constructor(scenario: Scenario, makeMachine: MachineFactory, compute?: Computer) {
+    this.makeMachine = makeMachine;
+    this.compute = compute;
     this.loop = new SimulationLoop(scenario);
   }
 

@@ -20,6 +20,8 @@ export interface NetworkSettings {
 }
 
 export class Network {
+  private readonly seed: number;
+  private readonly isLarge: boolean;
   /** Incremented when links or membership change. */
   version = 0;
   /** The settings of links that have none of their own, before `rules` are applied. */
@@ -44,10 +46,10 @@ export class Network {
    * If the network `isLarge`, each node sends all its gossip through one `Link`, which keeps the destinations
    * apart. Otherwise gossip, which eventually reaches every peer, would create a link for every pair of nodes.
    */
-  constructor(
-    private readonly seed: number,
-    private readonly isLarge = false,
-  ) {}
+  constructor(seed: number, isLarge = false) {
+    this.seed = seed;
+    this.isLarge = isLarge;
+  }
 
   add(name: string): void {
     this.names.push(name);

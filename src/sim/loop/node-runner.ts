@@ -44,6 +44,10 @@ export interface Computation {
 }
 
 export class NodeRunner {
+  readonly node: number;
+  readonly machine: Machine;
+  private readonly freezePayloads: boolean;
+  private readonly skipsTraceHash: boolean;
   power: 'on' | 'off' = 'off';
   frozen = false;
   private readonly fingerprint = new Fingerprint();
@@ -73,12 +77,11 @@ export class NodeRunner {
   private work: NodeWork | undefined;
   private stepsLeft = 0;
 
-  constructor(
-    readonly node: number,
-    readonly machine: Machine,
-    private readonly freezePayloads = false,
-    private readonly skipsTraceHash = false,
-  ) {
+  constructor(node: number, machine: Machine, freezePayloads = false, skipsTraceHash = false) {
+    this.node = node;
+    this.machine = machine;
+    this.freezePayloads = freezePayloads;
+    this.skipsTraceHash = skipsTraceHash;
     this.disk = new Disk(machine.config.seed, machine.config.name);
   }
 

@@ -25,6 +25,7 @@ type Host = NonNullable<MachineConfig['hosts']>[number];
 const hostOf = (number: number): Host => ({ name: nodeName(number), address: nodeAddress(number) });
 
 export class NodeTable {
+  private readonly scenario: Scenario;
   readonly nodes: NodeEntry[] = [];
   private readonly byName = new Map<string, NodeEntry>();
   /** The names and addresses of the scenario's nodes. They all share this list for /etc/hosts. */
@@ -34,7 +35,8 @@ export class NodeTable {
   private readonly digestsOfRemoved: string[] = [];
   nextNumber: number;
 
-  constructor(private readonly scenario: Scenario) {
+  constructor(scenario: Scenario) {
+    this.scenario = scenario;
     for (let number = 1; number <= scenario.nodes; number++) this.toAdd.push(number);
     this.nextNumber = scenario.nodes + 1;
     this.firstHosts = deepFreeze(this.toAdd.map(hostOf));

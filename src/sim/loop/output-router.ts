@@ -18,17 +18,20 @@ interface TypedChaos {
 }
 
 export class OutputRouter {
+  private readonly lan: Lan;
+  private readonly clients: Clients;
+  private readonly chaos: Chaos;
   readonly commands = new CommandLog();
   /** The inputs that every node must receive, such as changes to Docker Hub, kept for nodes added later. */
   readonly published: Input[] = [];
   readonly typed = new TimeQueue<TypedChaos>();
   private exported: Exported[] = [];
 
-  constructor(
-    private readonly lan: Lan,
-    private readonly clients: Clients,
-    private readonly chaos: Chaos,
-  ) {}
+  constructor(lan: Lan, clients: Clients, chaos: Chaos) {
+    this.lan = lan;
+    this.clients = clients;
+    this.chaos = chaos;
+  }
 
   takeExported(now: number): Exported[] {
     const told = this.chaos.player.takeNews();

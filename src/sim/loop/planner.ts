@@ -36,12 +36,14 @@ const MAX_INDEX = 1_000_000;
 const NO_ENTRIES: readonly Entry[] = [];
 
 export class Planner {
+  private readonly lan: Lan;
+  private readonly log: InputLog;
   readonly wakeups = new Wakeups();
 
-  constructor(
-    private readonly lan: Lan,
-    private readonly log: InputLog,
-  ) {}
+  constructor(lan: Lan, log: InputLog) {
+    this.lan = lan;
+    this.log = log;
+  }
 
   /** Plans the events before `horizon`, or fewer if they involve more than `mostNodes` nodes. */
   window(now: number, horizon: number, mostNodes: number): Plan {

@@ -39,6 +39,7 @@ interface ChaosCall extends Surroundings {
 }
 
 export class SimulationLoop {
+  readonly scenario: Scenario;
   /** The current virtual time. Every event due before it has been processed, and no later one has. */
   now = 0;
   readonly nodes: NodeEntry[];
@@ -62,7 +63,8 @@ export class SimulationLoop {
    */
   private typedDoneAt = -1;
 
-  constructor(readonly scenario: Scenario) {
+  constructor(scenario: Scenario) {
+    this.scenario = scenario;
     this.table = new NodeTable(scenario);
     this.nodes = this.table.nodes;
     this.lan = new Lan(scenario.seed, isLarge(scenario.nodes));

@@ -14,11 +14,15 @@ const NO_DAEMON: ApiHead = Object.freeze({
 });
 
 class OutsideSink implements ApiSink {
-  constructor(
-    private readonly owner: ApiCalls,
-    private readonly call: string,
-    private readonly outbox: Outbox,
-  ) {}
+  private readonly owner: ApiCalls;
+  private readonly call: string;
+  private readonly outbox: Outbox;
+
+  constructor(owner: ApiCalls, call: string, outbox: Outbox) {
+    this.owner = owner;
+    this.call = call;
+    this.outbox = outbox;
+  }
 
   head(head: ApiHead): void {
     this.outbox.put({ kind: 'api-head', call: this.call, head });
@@ -40,12 +44,14 @@ export interface Daemon {
 }
 
 export class ApiCalls {
+  private readonly daemon: Daemon;
+  private readonly outbox: Outbox;
   private readonly calls = new Map<string, ApiCall>();
 
-  constructor(
-    private readonly daemon: Daemon,
-    private readonly outbox: Outbox,
-  ) {}
+  constructor(daemon: Daemon, outbox: Outbox) {
+    this.daemon = daemon;
+    this.outbox = outbox;
+  }
 
   open(id: string, request: ApiRequest): void {
     const sink = new OutsideSink(this, id, this.outbox);

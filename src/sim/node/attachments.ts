@@ -23,13 +23,16 @@ interface Waiting {
 }
 
 export class ContainerAttachments implements Wakeable {
+  private readonly runtime: Runtime;
+  private readonly networks: NetworkController;
+  private readonly swarm: SwarmNode;
   private readonly waiting = new Set<Waiting>();
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly networks: NetworkController,
-    private readonly swarm: SwarmNode,
-  ) {}
+  constructor(runtime: Runtime, networks: NetworkController, swarm: SwarmNode) {
+    this.runtime = runtime;
+    this.networks = networks;
+    this.swarm = swarm;
+  }
 
   /**
    * Requests an attachment from the leader; `completion` is called once the address is known, or with the
@@ -89,10 +92,13 @@ export class ContainerAttachments implements Wakeable {
 }
 
 class AttachReply implements RpcReply {
-  constructor(
-    private readonly attachments: ContainerAttachments,
-    private readonly waiting: Waiting,
-  ) {}
+  private readonly attachments: ContainerAttachments;
+  private readonly waiting: Waiting;
+
+  constructor(attachments: ContainerAttachments, waiting: Waiting) {
+    this.attachments = attachments;
+    this.waiting = waiting;
+  }
 
   /** Stores only the task's ID; the task itself will arrive through the agent. */
   answered(value: unknown): void {

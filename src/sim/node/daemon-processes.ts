@@ -15,12 +15,15 @@ const STARTS_MAX = 3;
 const STARTS_US = 60 * SECOND_US;
 
 export class DaemonProcesses implements ProcessListener, ProxyProcesses, Wakeable {
+  private readonly service: DockerService;
   dockerd: number | undefined;
   private containerd: number | undefined;
   private restart: TimerHandle | undefined;
   private crashes: readonly number[] = [];
 
-  constructor(private readonly service: DockerService) {}
+  constructor(service: DockerService) {
+    this.service = service;
+  }
 
   /** `args` are dockerd's command-line arguments. */
   start(args: readonly string[]): void {

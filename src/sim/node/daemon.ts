@@ -60,6 +60,7 @@ const WAL_FULL = Object.freeze({
 });
 
 export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writer {
+  private readonly system: System;
   readonly engine: Engine;
   readonly swarm: SwarmNode;
   readonly gossip: GossipAgent;
@@ -69,10 +70,8 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   /** The swarm status received from the leader, kept only while a `GET /info` is being answered with it. */
   private askedStatus: SwarmStatus | undefined;
 
-  constructor(
-    private readonly system: System,
-    settings: DaemonSettings,
-  ) {
+  constructor(system: System, settings: DaemonSettings) {
+    this.system = system;
     const { runtime, kernel, stack, disk, lan } = system;
     const { config, engineVersion } = disk;
     const { name, address } = config;
@@ -324,10 +323,13 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
 
 /** A `GET /info` that is waiting for the leader's status. */
 class InfoRequest implements StatusReceiver {
-  constructor(
-    private readonly daemon: Daemon,
-    private readonly call: ApiCall,
-  ) {}
+  private readonly daemon: Daemon;
+  private readonly call: ApiCall;
+
+  constructor(daemon: Daemon, call: ApiCall) {
+    this.daemon = daemon;
+    this.call = call;
+  }
 
   onSwarmStatus(status: SwarmStatus): void {
     this.daemon.answerInfo(this.call, status);
@@ -336,11 +338,15 @@ class InfoRequest implements StatusReceiver {
 
 /** Runs after the last container stops: removes the network devices, and the daemon exits. */
 class Stopped implements Completion, Wakeable {
-  constructor(
-    private readonly system: System,
-    private readonly networks: NetworkController,
-    private readonly completion: Completion,
-  ) {}
+  private readonly system: System;
+  private readonly networks: NetworkController;
+  private readonly completion: Completion;
+
+  constructor(system: System, networks: NetworkController, completion: Completion) {
+    this.system = system;
+    this.networks = networks;
+    this.completion = completion;
+  }
 
   done(): void {
     this.networks.shutdown();

@@ -11,6 +11,7 @@ import { RaftDisk } from './consensus/index.ts';
 import type { SwarmFolder } from './swarm-folder/folder.ts';
 
 export class Disk {
+  readonly config: MachineConfig;
   /** The node's root filesystem. Undefined until the first boot creates it. */
   rootFs: FileSystem | undefined;
   engine = new EngineDisk();
@@ -35,7 +36,8 @@ export class Disk {
   /** The gossip state that the nodes of a large swarm share; 'pending' while that swarm is being formed. */
   gossipBaseline: Baseline | 'pending' | undefined;
 
-  constructor(readonly config: MachineConfig) {
+  constructor(config: MachineConfig) {
+    this.config = config;
     this.engineVersion = config.engineVersion;
     if (config.awaitsBaseline) this.gossipBaseline = 'pending';
   }

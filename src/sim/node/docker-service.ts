@@ -46,6 +46,7 @@ interface Waiting {
 }
 
 export class DockerService implements Completion {
+  readonly system: System;
   /** The daemon; undefined while it is not running. */
   daemon: Daemon | undefined;
   /** The entries for dockerd and its related daemons in the node's process table. */
@@ -67,7 +68,9 @@ export class DockerService implements Completion {
   private detached: Daemon | undefined;
   private waiting: Waiting[] = [];
 
-  constructor(readonly system: System) {}
+  constructor(system: System) {
+    this.system = system;
+  }
 
   /** Whether a daemon is listening on /var/run/docker.sock. */
   get isLocal(): boolean {

@@ -56,16 +56,18 @@ const TYPING_US = 1_200 * MILLISECOND_US;
 const LAST_US = 1_500 * MILLISECOND_US;
 
 class ExecRun implements OutputListener, ProcessListener, TerminalListener, Wakeable {
+  private readonly owner: Execs;
+  readonly id: string;
   pid = 0;
   private readonly decoders = { stdout: new StreamDecoder(), stderr: new StreamDecoder() };
   private exitCode: number | undefined;
   private openPipes = 0;
   private terminal: Terminal | undefined;
 
-  constructor(
-    private readonly owner: Execs,
-    readonly id: string,
-  ) {}
+  constructor(owner: Execs, id: string) {
+    this.owner = owner;
+    this.id = id;
+  }
 
   start(kernel: Kernel, request: ExecRequest): void {
     this.pid = kernel.startProcess({
@@ -134,12 +136,14 @@ class ExecRun implements OutputListener, ProcessListener, TerminalListener, Wake
 }
 
 export class Execs {
+  private readonly kernel: Kernel;
+  private readonly outbox: Outbox;
   private readonly runs = new Map<string, ExecRun>();
 
-  constructor(
-    private readonly kernel: Kernel,
-    private readonly outbox: Outbox,
-  ) {}
+  constructor(kernel: Kernel, outbox: Outbox) {
+    this.kernel = kernel;
+    this.outbox = outbox;
+  }
 
   start(request: ExecRequest): void {
     const run = new ExecRun(this, request.exec);

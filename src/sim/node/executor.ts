@@ -86,6 +86,10 @@ interface TaskRun {
 }
 
 export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListener {
+  private readonly runtime: Runtime;
+  readonly engine: Engine;
+  /** The node's hostname, for templates. */
+  private readonly hostname: string;
   /** The agent, which receives all task events. */
   listener: ExecutorListener | undefined;
   /** Attachment tasks, which only hold an address for a standalone container. */
@@ -93,12 +97,10 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   private readonly runs = new Map<string, TaskRun>();
   private readonly logs = new TaskLogs(this);
 
-  constructor(
-    private readonly runtime: Runtime,
-    readonly engine: Engine,
-    /** The node's hostname, for templates. */
-    private readonly hostname: string,
-  ) {
+  constructor(runtime: Runtime, engine: Engine, hostname: string) {
+    this.runtime = runtime;
+    this.engine = engine;
+    this.hostname = hostname;
     engine.lifecycle.monitor.listener = this;
   }
 
@@ -524,10 +526,13 @@ function graceSeconds(task: StoredTask): number {
 }
 
 class TaskPull implements PullWatcher {
-  constructor(
-    private readonly executor: TaskExecutor,
-    private readonly taskId: string,
-  ) {}
+  private readonly executor: TaskExecutor;
+  private readonly taskId: string;
+
+  constructor(executor: TaskExecutor, taskId: string) {
+    this.executor = executor;
+    this.taskId = taskId;
+  }
   pullLine(): void {}
   pullDone(result: Image | ApiError): void {
     this.executor.pulled(this.taskId, result);
@@ -535,30 +540,39 @@ class TaskPull implements PullWatcher {
 }
 
 class TaskStart implements Completion {
-  constructor(
-    private readonly executor: TaskExecutor,
-    private readonly taskId: string,
-  ) {}
+  private readonly executor: TaskExecutor;
+  private readonly taskId: string;
+
+  constructor(executor: TaskExecutor, taskId: string) {
+    this.executor = executor;
+    this.taskId = taskId;
+  }
   done(error: ApiError | undefined): void {
     this.executor.startEnded(this.taskId, error);
   }
 }
 
 class TaskStop implements Completion {
-  constructor(
-    private readonly executor: TaskExecutor,
-    private readonly taskId: string,
-  ) {}
+  private readonly executor: TaskExecutor;
+  private readonly taskId: string;
+
+  constructor(executor: TaskExecutor, taskId: string) {
+    this.executor = executor;
+    this.taskId = taskId;
+  }
   done(): void {
     this.executor.stopped(this.taskId);
   }
 }
 
 class TaskRemoval implements Completion {
-  constructor(
-    private readonly executor: TaskExecutor,
-    private readonly taskId: string,
-  ) {}
+  private readonly executor: TaskExecutor;
+  private readonly taskId: string;
+
+  constructor(executor: TaskExecutor, taskId: string) {
+    this.executor = executor;
+    this.taskId = taskId;
+  }
   done(): void {
     this.executor.removed(this.taskId);
   }

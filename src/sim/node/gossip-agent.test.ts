@@ -23,16 +23,16 @@ const INGRESS: Network = {
 };
 
 class Box implements LanPort, GossipLan {
+  private readonly lab: Lab;
+  readonly address: string;
   readonly stack: NetworkStack;
   readonly net: NetworkController;
   readonly gossip: GossipAgent;
   on = true;
 
-  constructor(
-    private readonly lab: Lab,
-    readonly address: string,
-    index: number,
-  ) {
+  constructor(lab: Lab, address: string, index: number) {
+    this.lab = lab;
+    this.address = address;
     const { runtime } = lab;
     this.stack = new NetworkStack({
       runtime,

@@ -28,6 +28,11 @@ export interface GossipLan {
 const TABLES: readonly string[] = ['endpoint_table', 'overlay_peer_table'];
 
 export class GossipAgent implements GossipTransport, GossipListener, EndpointTables {
+  private readonly runtime: Runtime;
+  private readonly lan: GossipLan;
+  private readonly networks: NetworkController;
+  /** The gossip state that a large swarm starts with. The node contacts no peers while it is pending. */
+  private baseline: Baseline | 'pending' | undefined;
   private db: NetworkDb | undefined;
   private fanout: number | undefined;
   private remotes: readonly string[] = [];
@@ -35,12 +40,16 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
   private address = '';
 
   constructor(
-    private readonly runtime: Runtime,
-    private readonly lan: GossipLan,
-    private readonly networks: NetworkController,
-    /** The gossip state that a large swarm starts with. The node contacts no peers while it is pending. */
-    private baseline?: Baseline | 'pending',
-  ) {}
+    runtime: Runtime,
+    lan: GossipLan,
+    networks: NetworkController,
+    baseline?: Baseline | 'pending',
+  ) {
+    this.runtime = runtime;
+    this.lan = lan;
+    this.networks = networks;
+    this.baseline = baseline;
+  }
 
   /**
    * Starts gossip once the node is in a swarm. The others will send to `address`, whether or not it is this

@@ -8,11 +8,14 @@ import type { Outbox } from './outbox.ts';
 const POLL_US = 32 * SECOND_US;
 
 export class HostClock implements Wakeable {
-  constructor(
-    private readonly kernel: Kernel,
-    private readonly disk: Disk,
-    private readonly outbox: Outbox,
-  ) {
+  private readonly kernel: Kernel;
+  private readonly disk: Disk;
+  private readonly outbox: Outbox;
+
+  constructor(kernel: Kernel, disk: Disk, outbox: Outbox) {
+    this.kernel = kernel;
+    this.disk = disk;
+    this.outbox = outbox;
     this.skew(disk.skewUs);
   }
 

@@ -12,6 +12,8 @@ const LINES_MAX = 1000;
 const FEW_LINES_MAX = 40;
 
 export class Journal implements Logger {
+  private readonly clock: WallClock;
+  private readonly disk: Disk;
   /** dockerd's `log-level` and `log-format`. */
   level = 'info';
   isJson = false;
@@ -19,10 +21,9 @@ export class Journal implements Logger {
   pid = 0;
   private readonly boot: number;
 
-  constructor(
-    private readonly clock: WallClock,
-    private readonly disk: Disk,
-  ) {
+  constructor(clock: WallClock, disk: Disk) {
+    this.clock = clock;
+    this.disk = disk;
     this.boot = (disk.journal.at(-1)?.boot ?? 0) + 1;
   }
 

@@ -14,12 +14,14 @@ import type { System } from './system.ts';
 const MESSAGE_BYTES = 256;
 
 export class Lan implements LanPort, SwarmTransport {
+  private readonly outbox: Outbox;
+  private readonly system: System;
   private swarmPorts: SwarmPorts | undefined;
 
-  constructor(
-    private readonly outbox: Outbox,
-    private readonly system: System,
-  ) {}
+  constructor(outbox: Outbox, system: System) {
+    this.outbox = outbox;
+    this.system = system;
+  }
 
   get ports(): SwarmPorts {
     return (this.swarmPorts ??= new SwarmPorts(this.system));

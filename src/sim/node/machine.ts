@@ -25,6 +25,7 @@ import { Outbox } from './outbox.ts';
 import { System } from './system.ts';
 
 export class NodeMachine implements Machine {
+  readonly config: MachineConfig;
   private readonly runtime: Runtime;
   private readonly outbox: Outbox;
   private readonly disk: Disk;
@@ -37,7 +38,8 @@ export class NodeMachine implements Machine {
   /** Lets `hungContainers`, which is called after every window, skip the engine. */
   private hasHadFault = false;
 
-  constructor(readonly config: MachineConfig) {
+  constructor(config: MachineConfig) {
+    this.config = config;
     this.runtime = new Runtime(config.seed, config.name);
     this.outbox = new Outbox(this.runtime);
     this.disk = new Disk(config);

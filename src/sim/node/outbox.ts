@@ -8,10 +8,13 @@ import type { Runtime } from '../../lib/base/index.ts';
 type WithoutCause<O> = O extends unknown ? Omit<O, 'cause'> : never;
 
 export class Outbox {
+  private readonly runtime: Runtime;
   /** Undefined between steps, because an empty array on each idle node would keep the garbage collector busy. */
   private outputs: Output[] | undefined;
 
-  constructor(private readonly runtime: Runtime) {}
+  constructor(runtime: Runtime) {
+    this.runtime = runtime;
+  }
 
   put(output: WithoutCause<Output>): void {
     const { cause } = this.runtime;

@@ -29,13 +29,14 @@ export function* portTunnel({ argv }: ProcessStart): Sys<number> {
 }
 
 class Tunnel implements ApiReceiver, OutputListener, ProcessListener {
+  private readonly kernel: Kernel;
+  private readonly call: ApiCall;
   private readonly input: InputPipe;
   private pid = 0;
 
-  constructor(
-    private readonly kernel: Kernel,
-    private readonly call: ApiCall,
-  ) {
+  constructor(kernel: Kernel, call: ApiCall) {
+    this.kernel = kernel;
+    this.call = call;
     this.input = kernel.openInput();
   }
 

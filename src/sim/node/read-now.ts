@@ -66,10 +66,13 @@ export function askNow({ daemon, disk }: System, request: ApiRequest): LookAnswe
 const FIRST_FD = 3;
 
 class Reader {
+  private readonly system: System;
   private readonly files = new Map<number, Uint8Array>();
   private cwd = '/';
 
-  constructor(private readonly system: System) {}
+  constructor(system: System) {
+    this.system = system;
+  }
 
   answer(call: Syscall): unknown {
     switch (call.call) {

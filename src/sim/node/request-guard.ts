@@ -8,13 +8,14 @@ import type { ApiCall, ApiError, ApiTarget, CommandEvent, CommandReport } from '
 import { noteFault, type Guard, type Runtime } from '../../lib/base/index.ts';
 
 export class RequestGuard implements Guard {
+  private readonly runtime: Runtime;
+  private readonly call: ApiCall;
   private readonly cause: number;
   private readonly target: ApiTarget | undefined;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly call: ApiCall,
-  ) {
+  constructor(runtime: Runtime, call: ApiCall) {
+    this.runtime = runtime;
+    this.call = call;
     this.cause = runtime.cause;
     this.target = apiTarget(call.method, call.target);
     if (isApiWrite(this.target)) this.report({ kind: 'attempt' });

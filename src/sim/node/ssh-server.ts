@@ -51,13 +51,14 @@ import { LOGIN_ENVIRONMENT, signalExit } from './login.ts';
 const WAITING_MAX = 65_536;
 
 export class SshServer implements Waiter, Wakeable {
+  readonly kernel: Kernel;
+  private readonly stack: NetworkStack;
   readonly runtime: Runtime;
   private socket: ListenSocket | undefined;
 
-  constructor(
-    readonly kernel: Kernel,
-    private readonly stack: NetworkStack,
-  ) {
+  constructor(kernel: Kernel, stack: NetworkStack) {
+    this.kernel = kernel;
+    this.stack = stack;
     this.runtime = kernel.runtime;
   }
 
@@ -84,13 +85,16 @@ export class SshServer implements Waiter, Wakeable {
 
 /** The write end of a program's output pipe; it blocks if the client is slow. */
 class OutputEnd implements OpenFile {
+  private readonly session: Session;
+  private readonly kind: 'out' | 'err';
+  private readonly inode: number;
   readonly waitQueue = new WaitQueue();
 
-  constructor(
-    private readonly session: Session,
-    private readonly kind: 'out' | 'err',
-    private readonly inode: number,
-  ) {}
+  constructor(session: Session, kind: 'out' | 'err', inode: number) {
+    this.session = session;
+    this.kind = kind;
+    this.inode = inode;
+  }
 
   read(): Uint8Array | undefined {
     throw new SysError('EBADF');
@@ -119,6 +123,8 @@ class OutputEnd implements OpenFile {
 }
 
 class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
+  private readonly server: SshServer;
+  private readonly wire: StreamSocket;
   private readonly reader = new FrameReader();
   private waiting: Uint8Array[] = [];
   private waitingBytes = 0;
@@ -133,10 +139,10 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
   private isScheduled = false;
   private isLast = false;
 
-  constructor(
-    private readonly server: SshServer,
-    private readonly wire: StreamSocket,
-  ) {}
+  constructor(server: SshServer, wire: StreamSocket) {
+    this.server = server;
+    this.wire = wire;
+  }
 
   wakeUp(): void {
     if (this.isScheduled || this.isOver) return;

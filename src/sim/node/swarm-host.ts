@@ -29,17 +29,26 @@ const PLUGINS: readonly (readonly [string, readonly string[]])[] = [
 ];
 
 export class MachineForSwarm implements SwarmHost, Wakeable {
+  private readonly system: System;
+  private readonly networks: NetworkController;
+  private readonly gossip: GossipAgent;
+  private readonly core: Engine['core'];
   /** The node's network attachments, as the swarm last reported them. */
   private attachments: readonly NodeAttachment[] = [];
   private isIngressReady = false;
   private ingressTimer: TimerHandle | undefined;
 
   constructor(
-    private readonly system: System,
-    private readonly networks: NetworkController,
-    private readonly gossip: GossipAgent,
-    private readonly core: Engine['core'],
-  ) {}
+    system: System,
+    networks: NetworkController,
+    gossip: GossipAgent,
+    core: Engine['core'],
+  ) {
+    this.system = system;
+    this.networks = networks;
+    this.gossip = gossip;
+    this.core = core;
+  }
 
   /**
    * Time until ingress-sbox is attached to docker_gwbridge: dockerd creates its namespaces, bridges and rules

@@ -48,10 +48,13 @@ interface CreateBody {
 
 /** Responds to a request to create or remove a swarm network once the leader has replied. */
 class NetworkReply implements RpcReply {
-  constructor(
-    private readonly call: ApiCall,
-    private readonly isCreate: boolean,
-  ) {}
+  private readonly call: ApiCall;
+  private readonly isCreate: boolean;
+
+  constructor(call: ApiCall, isCreate: boolean) {
+    this.call = call;
+    this.isCreate = isCreate;
+  }
 
   answered(value: unknown): void {
     if (!this.isCreate) return this.call.empty(204);
@@ -65,10 +68,13 @@ class NetworkReply implements RpcReply {
 }
 
 export class ClusterNetworks implements SwarmNetworks {
-  constructor(
-    private readonly swarm: SwarmNode,
-    private readonly attachments: ContainerAttachments,
-  ) {}
+  private readonly swarm: SwarmNode;
+  private readonly attachments: ContainerAttachments;
+
+  constructor(swarm: SwarmNode, attachments: ContainerAttachments) {
+    this.swarm = swarm;
+    this.attachments = attachments;
+  }
 
   role(): 'inactive' | 'worker' | 'manager' {
     if (!this.swarm.managerRefusal()) return 'manager';
@@ -142,13 +148,16 @@ export class ClusterNetworks implements SwarmNetworks {
 
 /** Removes networks one at a time (moby `daemon/prune.go` clusterNetworksPrune). */
 class Removals implements RpcReply {
+  private readonly swarm: SwarmNode;
+  private readonly left: Network[];
+  private readonly end: RemovalEnd;
   private readonly names: string[] = [];
 
-  constructor(
-    private readonly swarm: SwarmNode,
-    private readonly left: Network[],
-    private readonly end: RemovalEnd,
-  ) {}
+  constructor(swarm: SwarmNode, left: Network[], end: RemovalEnd) {
+    this.swarm = swarm;
+    this.left = left;
+    this.end = end;
+  }
 
   next(): void {
     const [network] = this.left;

@@ -32,6 +32,7 @@ type Role = 'manager' | 'gossip' | 'vxlan';
 type Wire = { readonly [key in 'rpc' | 'kind' | 'way' | 'logs' | 'service' | 'port']?: string };
 
 export class SwarmPorts implements Wakeable {
+  private readonly system: System;
   private sockets: { readonly role: Role; readonly socket: ListenSocket }[] = [];
   /** The peers that have an open gRPC connection to this node (INPUT) or from it (OUTPUT). */
   private readonly connected = { INPUT: new Set<string>(), OUTPUT: new Set<string>() };
@@ -41,7 +42,9 @@ export class SwarmPorts implements Wakeable {
   /** True if `--listen-addr` names an address that isn't on the LAN, such as 127.0.0.1. */
   private isHidden = false;
 
-  constructor(private readonly system: System) {}
+  constructor(system: System) {
+    this.system = system;
+  }
 
   open(role: Role): void {
     if (this.sockets.some((each) => each.role === role)) return;

@@ -52,6 +52,9 @@ const DAEMON_FAULTS: readonly MachineFault['kind'][] = [
 ];
 
 export class System implements KernelOutside, CallTaker {
+  readonly runtime: Runtime;
+  readonly outbox: Outbox;
+  readonly disk: Disk;
   readonly kernel: Kernel;
   readonly stack: NetworkStack;
   readonly lan: Lan;
@@ -64,11 +67,10 @@ export class System implements KernelOutside, CallTaker {
   private readonly apiCalls: ApiCalls;
   private lasting: Map<MachineFault['kind'], MachineFault> | undefined;
 
-  constructor(
-    readonly runtime: Runtime,
-    readonly outbox: Outbox,
-    readonly disk: Disk,
-  ) {
+  constructor(runtime: Runtime, outbox: Outbox, disk: Disk) {
+    this.runtime = runtime;
+    this.outbox = outbox;
+    this.disk = disk;
     const { config, rootFs } = disk;
     this.lan = new Lan(outbox, this);
     this.writes = new Writes(outbox, this);

@@ -21,14 +21,25 @@ interface TaskLogOwner {
 type Selection = Parameters<typeof selectEntries>[1];
 
 class Follower implements LogListener {
+  private readonly logs: TaskLogs;
+  readonly taskId: string;
+  readonly subscription: string;
+  readonly want: Selection;
+  readonly follow: boolean;
   container: Container | undefined;
   constructor(
-    private readonly logs: TaskLogs,
-    readonly taskId: string,
-    readonly subscription: string,
-    readonly want: Selection,
-    readonly follow: boolean,
-  ) {}
+    logs: TaskLogs,
+    taskId: string,
+    subscription: string,
+    want: Selection,
+    follow: boolean,
+  ) {
+    this.logs = logs;
+    this.taskId = taskId;
+    this.subscription = subscription;
+    this.want = want;
+    this.follow = follow;
+  }
   logged(entry: LogEntry): void {
     if (wantsEntry(entry, this.want)) this.logs.lines(this.subscription, [entry]);
   }
@@ -38,9 +49,12 @@ class Follower implements LogListener {
 }
 
 export class TaskLogs {
+  private readonly owner: TaskLogOwner;
   private readonly followers = new Map<string, Follower>();
 
-  constructor(private readonly owner: TaskLogOwner) {}
+  constructor(owner: TaskLogOwner) {
+    this.owner = owner;
+  }
 
   follow(taskId: string, subscription: string, options: LogOptions): void {
     const since = /^\d+$/.test(options.since) ? Math.floor(Number(options.since) / 1000) : 0;

@@ -15,16 +15,16 @@ import type { Outbox } from './outbox.ts';
 import { StreamDecoder } from './text-decoder.ts';
 
 class HostTerminalLine implements TerminalListener, ProcessListener {
+  private readonly owner: Terminals;
+  readonly id: string;
+  private readonly kernel: Kernel;
   readonly terminal: Terminal;
   private readonly decoder = new StreamDecoder();
 
-  constructor(
-    private readonly owner: Terminals,
-    readonly id: string,
-    private readonly kernel: Kernel,
-    cols: number,
-    rows: number,
-  ) {
+  constructor(owner: Terminals, id: string, kernel: Kernel, cols: number, rows: number) {
+    this.owner = owner;
+    this.id = id;
+    this.kernel = kernel;
     this.terminal = kernel.openTerminal({ listener: this, cols, rows, tag: id });
     this.login();
   }
@@ -54,12 +54,14 @@ class HostTerminalLine implements TerminalListener, ProcessListener {
 }
 
 export class Terminals {
+  private readonly kernel: Kernel;
+  private readonly outbox: Outbox;
   private readonly lines = new Map<string, HostTerminalLine>();
 
-  constructor(
-    private readonly kernel: Kernel,
-    private readonly outbox: Outbox,
-  ) {}
+  constructor(kernel: Kernel, outbox: Outbox) {
+    this.kernel = kernel;
+    this.outbox = outbox;
+  }
 
   open(id: string, cols: number, rows: number): void {
     this.close(id);

@@ -16,14 +16,16 @@ export interface Writer {
 }
 
 export class Writes implements Wakeable {
+  private readonly outbox: Outbox;
+  private readonly node: { readonly kernel: Kernel };
   private readonly pending = new Map<number, { readonly writer: Writer; readonly token: number }>();
   private held: { readonly writer: Writer; readonly bytes: number; readonly token: number }[] = [];
   private last = 0;
 
-  constructor(
-    private readonly outbox: Outbox,
-    private readonly node: { readonly kernel: Kernel },
-  ) {}
+  constructor(outbox: Outbox, node: { readonly kernel: Kernel }) {
+    this.outbox = outbox;
+    this.node = node;
+  }
 
   get isStalled(): boolean {
     return this.held.length > 0;

@@ -31,9 +31,12 @@ type Endpoint = { readonly socketPath: string } | { readonly host: string; reado
 const EMPTY_TAR = Buffer.alloc(1024);
 
 class Engine {
+  private readonly place: Endpoint;
   private readonly agent = new Agent({ keepAlive: true });
 
-  constructor(private readonly place: Endpoint) {}
+  constructor(place: Endpoint) {
+    this.place = place;
+  }
 
   ask(method: string, path: string, body?: object | Buffer, agent = this.agent): Promise<string> {
     const isBytes = Buffer.isBuffer(body);

@@ -38,6 +38,7 @@ interface Run {
 }
 
 export class StudentTabs {
+  private readonly assignment: Assignment;
   private readonly own;
   private readonly part;
   private readonly runs = new Map<string | undefined, Run>();
@@ -47,7 +48,8 @@ export class StudentTabs {
   private readonly chosen = new Map<number, number[]>();
   private now = 0;
 
-  constructor(private readonly assignment: Assignment) {
+  constructor(assignment: Assignment) {
+    this.assignment = assignment;
     this.own = ownAssignment(assignment, 'Ann');
     this.part = this.own.parts[0]!;
   }

@@ -53,6 +53,7 @@ const rulingOn = (step: number) => ({
 });
 
 export class TeacherTabs {
+  private readonly assignment: Assignment;
   private readonly tabs: StoredBook[] = [];
   private readonly writes: Promise<unknown>[] = [];
   /** The pages that have gone away, until their last writes are done. */
@@ -67,7 +68,9 @@ export class TeacherTabs {
   /** The functions that end the replays that are running. */
   private readonly replays: (() => void)[] = [];
 
-  constructor(private readonly assignment: Assignment) {}
+  constructor(assignment: Assignment) {
+    this.assignment = assignment;
+  }
 
   async start(): Promise<void> {
     vi.stubGlobal('BroadcastChannel', SlowChannel);

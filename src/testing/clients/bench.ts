@@ -48,10 +48,13 @@ interface Ended {
 }
 
 export class Bench {
-  private constructor(
-    readonly folder: string,
-    private readonly port: number,
-  ) {}
+  readonly folder: string;
+  private readonly port: number;
+
+  private constructor(folder: string, port: number) {
+    this.folder = folder;
+    this.port = port;
+  }
 
   static async open(port: number): Promise<Bench> {
     const folder = await mkdtemp(join(tmpdir(), 'drydock-clients-'));

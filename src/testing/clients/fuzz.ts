@@ -59,12 +59,13 @@ function asSimulated(words: readonly string[], answer: Answer): Answer {
 
 /** The real client, with its own home folder, connected to one served node. */
 class RealClient {
+  private readonly reference: Reference;
+  private readonly ids: Ids;
   readonly folder = mkdtempSync(join(tmpdir(), 'drydock-typed-'));
 
-  constructor(
-    private readonly reference: Reference,
-    private readonly ids: Ids,
-  ) {
+  constructor(reference: Reference, ids: Ids) {
+    this.reference = reference;
+    this.ids = ids;
     writeFiles(this.folder, FILES);
     // Install fake CLI plugins. The help text lists them, and nothing else uses them.
     const plugins = join(this.folder, '.docker/cli-plugins');

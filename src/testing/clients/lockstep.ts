@@ -29,17 +29,17 @@ const turn = () => new Promise<void>((resolve) => setImmediate(resolve));
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 export class Lockstep {
+  private readonly host: SimulatedHost;
+  /** Whether the client is known to poll the engine, sleeping between polls. */
+  private readonly sleeps: boolean;
   private readonly answers = new Set<ServerResponse>();
   private streams = 0;
   private questions = 0;
   private wake: () => void = () => undefined;
 
-  constructor(
-    private readonly host: SimulatedHost,
-    server: Server,
-    /** Whether the client is known to poll the engine, sleeping between polls. */
-    private readonly sleeps = false,
-  ) {
+  constructor(host: SimulatedHost, server: Server, sleeps = false) {
+    this.host = host;
+    this.sleeps = sleeps;
     server.on('request', (_request, response: ServerResponse) => {
       this.answers.add(response);
       this.questions += 1;

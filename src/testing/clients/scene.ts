@@ -74,7 +74,11 @@ export const IDENTIFIED = ['c1', 'c2', 'done', 'busybox', 'net1'] as const;
  * randomly. A recorded command therefore keeps its meaning when the IDs change.
  */
 export class Ids {
-  private constructor(private readonly ids: ReadonlyMap<string, string>) {}
+  private readonly ids: ReadonlyMap<string, string>;
+
+  private constructor(ids: ReadonlyMap<string, string>) {
+    this.ids = ids;
+  }
 
   static async of(host: SimulatedHost): Promise<Ids> {
     const command = `docker inspect --format '{{.Id}}' ${IDENTIFIED.join(' ')}`;

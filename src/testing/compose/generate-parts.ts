@@ -14,9 +14,12 @@ function fromTo(from: string, to: string): string {
 }
 
 class PartsGenerator {
+  private readonly random: RandomStream;
   private readonly files: Record<string, string> = {};
 
-  constructor(private readonly random: RandomStream) {}
+  constructor(random: RandomStream) {
+    this.random = random;
+  }
 
   private maybe(text: string, chance = 2): string {
     return this.random.chance(1, chance) ? text : '';

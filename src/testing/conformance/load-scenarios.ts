@@ -37,9 +37,12 @@ CMD ["python", "/app.py"]
 END`;
 
 class Experiment {
+  private readonly engine: Engine;
   readonly readings: Readings = {};
 
-  constructor(private readonly engine: Engine) {}
+  constructor(engine: Engine) {
+    this.engine = engine;
+  }
 
   async run(command: string): Promise<string> {
     const { stdout, stderr, exitCode } = await this.engine.exec('node1', command);

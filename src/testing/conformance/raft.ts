@@ -94,15 +94,16 @@ const text = (data: unknown): string => (typeof data === 'string' ? data : '');
 
 /** One Raft member and its persistent state. */
 class Member {
+  readonly spec: CaseNode;
+  private readonly config: CaseConfig;
   raft: RaftNode;
   up = true;
   applied: string[] = [];
   private disk: StoredState;
 
-  constructor(
-    readonly spec: CaseNode,
-    private readonly config: CaseConfig,
-  ) {
+  constructor(spec: CaseNode, config: CaseConfig) {
+    this.spec = spec;
+    this.config = config;
     const membership = {
       voters: (spec.voters ?? []).map(String),
       learners: (spec.learners ?? []).map(String),
@@ -208,6 +209,7 @@ function kindOf(m: RaftMessage): string {
 
 /** One execution of a Raft test case. */
 class Run {
+  private readonly test: RaftCase;
   readonly failures: string[] = [];
   private readonly members = new Map<number, Member>();
   private queue: RaftMessage[] = [];
@@ -215,7 +217,8 @@ class Run {
   private counts = new Map<string, number>();
   private stepNumber = 0;
 
-  constructor(private readonly test: RaftCase) {
+  constructor(test: RaftCase) {
+    this.test = test;
     for (const spec of test.nodes) this.members.set(spec.id, new Member(spec, test.config));
   }
 

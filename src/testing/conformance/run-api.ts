@@ -55,12 +55,14 @@ const DURING_AFTER_MS = 700;
 const GIVE_UP_SECONDS = 90;
 
 class Replay {
+  private readonly driver: Driver;
+  private readonly print: (line: string) => void;
   private readonly saved = new Map<string, string | Uint8Array>();
 
-  constructor(
-    private readonly driver: Driver,
-    private readonly print: (line: string) => void,
-  ) {}
+  constructor(driver: Driver, print: (line: string) => void) {
+    this.driver = driver;
+    this.print = print;
+  }
 
   perform(step: Step): Step & { response?: unknown } {
     if (step.wait !== undefined) {

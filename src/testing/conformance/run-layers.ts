@@ -44,9 +44,12 @@ interface Expected {
 }
 
 class Score {
+  private readonly options: OracleOptions;
   passed = 0;
   readonly failures: string[] = [];
-  constructor(private readonly options: OracleOptions) {}
+  constructor(options: OracleOptions) {
+    this.options = options;
+  }
 
   check(name: string, ours: unknown, wanted: unknown): void {
     const { only } = this.options;

@@ -26,14 +26,15 @@ const changes = (from: string) =>
   `for i in 1 2 3; do docker config create ${from}$i /etc/hostname; done`;
 
 class Nodes {
+  readonly cluster: InlineCluster;
+  readonly role: Role;
   readonly damaged: string;
   readonly donor: string;
   readonly leader: string;
 
-  constructor(
-    readonly cluster: InlineCluster,
-    readonly role: Role,
-  ) {
+  constructor(cluster: InlineCluster, role: Role) {
+    this.cluster = cluster;
+    this.role = role;
     [this.donor, this.damaged] = cluster.nodes.slice(-2) as [string, string];
     this.leader = role === 'lone' ? this.damaged : 'node1';
   }

@@ -34,9 +34,12 @@ function reasonFor(name: string): string {
 
 /** A cache of the swarms that timing scenarios start from. Each is formed once per seed, then cloned. */
 class Bases {
+  private readonly seed: number;
   private readonly formed = new Map<string, World>();
 
-  constructor(private readonly seed: number) {}
+  constructor(seed: number) {
+    this.seed = seed;
+  }
 
   begin({ managers, workers }: Base): World {
     const key = `${managers}+${workers}`;

@@ -44,12 +44,14 @@ export function isTranscript(value: unknown): value is Transcript {
 
 /** One replay of a transcript, with the values that its commands have saved for later commands. */
 export class Replay {
+  private readonly driver: ReplayDriver;
+  private readonly print: (line: string) => void;
   private readonly saved = new Map<string, string>();
 
-  constructor(
-    private readonly driver: ReplayDriver,
-    private readonly print: (line: string) => void,
-  ) {}
+  constructor(driver: ReplayDriver, print: (line: string) => void) {
+    this.driver = driver;
+    this.print = print;
+  }
 
   perform(step: Step): Step & Record<string, unknown> {
     const { driver } = this;

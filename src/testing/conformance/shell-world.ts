@@ -75,6 +75,7 @@ function busyboxDirectory(name: string): string {
 }
 
 export class ShellWorld implements OutputListener, ProcessListener, TerminalListener {
+  private readonly family: 'gnu' | 'busybox';
   readonly runtime = new Runtime(7, 'box');
   readonly kernel: Kernel;
   stdout: Uint8Array[] = [];
@@ -90,7 +91,8 @@ export class ShellWorld implements OutputListener, ProcessListener, TerminalList
    */
   private openOutputs = 2;
 
-  constructor(private readonly family: 'gnu' | 'busybox') {
+  constructor(family: 'gnu' | 'busybox') {
+    this.family = family;
     this.kernel = new Kernel(this.runtime, {
       hostname: 'box',
       epochUs: EPOCH_US,

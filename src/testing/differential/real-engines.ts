@@ -29,13 +29,15 @@ function adapt(cluster: ManagedCluster): Cluster {
 }
 
 export class RealEngines {
+  private readonly ground: Prepared;
+  private freeSlots: number;
   private created = 0;
   private readonly waiting: (() => void)[] = [];
 
-  constructor(
-    private readonly ground: Prepared,
-    private freeSlots: number,
-  ) {}
+  constructor(ground: Prepared, freeSlots: number) {
+    this.ground = ground;
+    this.freeSlots = freeSlots;
+  }
 
   async withCluster<T>(nodes: number, work: (cluster: Cluster) => Promise<T>): Promise<T> {
     if (this.freeSlots > 0) this.freeSlots--;

@@ -16,12 +16,13 @@ export interface Given {
 }
 
 export class FuzzFailure extends Error {
+  readonly given: Given;
+  readonly why: string;
   override readonly name = 'FuzzFailure';
-  constructor(
-    readonly given: Given,
-    readonly why: string,
-  ) {
+  constructor(given: Given, why: string) {
     super(why);
+    this.given = given;
+    this.why = why;
   }
 }
 
@@ -84,15 +85,14 @@ export function formSwarm(seed: number): InlineCluster {
 }
 
 export class FuzzSession {
+  private readonly swarm: InlineCluster;
   private readonly random: RandomStream;
   private cluster: InlineCluster;
   private terminals = new Map<string, TypedTerminal>();
   private asked = 0;
 
-  constructor(
-    private readonly swarm: InlineCluster,
-    seed: number,
-  ) {
+  constructor(swarm: InlineCluster, seed: number) {
+    this.swarm = swarm;
     this.random = new RandomStream(seed, 'fuzz');
     this.cluster = swarm.clone();
   }

@@ -23,11 +23,14 @@ export type Ask =
 const COMMAND_SECONDS = 120;
 
 export class RealDriver implements ReplayDriver {
+  private readonly port: MessagePort;
+  private readonly bell: Int32Array;
+
   /** `bell` is a shared flag that becomes 1 once the response to the last request can be read from `port`. */
-  constructor(
-    private readonly port: MessagePort,
-    private readonly bell: Int32Array,
-  ) {}
+  constructor(port: MessagePort, bell: Int32Array) {
+    this.port = port;
+    this.bell = bell;
+  }
 
   get nowSeconds(): number {
     return performance.now() / 1000;

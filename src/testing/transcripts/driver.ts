@@ -63,16 +63,17 @@ interface Seat {
 }
 
 export class TranscriptDriver {
+  private readonly settings: Settings;
+  private readonly folder: string;
   readonly cluster: InlineCluster;
   private readonly seats = new Map<string, Seat>();
   /** Reads the current step's output, once the step is over. */
   private output: () => Promise<string[]> | string[] = () => [];
 
   /** `folder` is the base directory for `copy`. */
-  constructor(
-    private readonly settings: Settings,
-    private readonly folder: string,
-  ) {
+  constructor(settings: Settings, folder: string) {
+    this.settings = settings;
+    this.folder = folder;
     const { nodes, seed, hub, engineVersion, containerStartUs } = settings;
     this.cluster = new InlineCluster({
       seed,

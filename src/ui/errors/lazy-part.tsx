@@ -8,12 +8,12 @@ type Fetch = () => Promise<NotLoaded | undefined>;
 
 /** A download failed, because the network is down or the page is older than the server's files. */
 export class NotLoaded extends Error {
-  constructor(
-    message: string,
-    /** Retries the download. */
-    readonly again: Fetch,
-  ) {
+  /** Retries the download. */
+  readonly again: Fetch;
+
+  constructor(message: string, again: Fetch) {
     super(message);
+    this.again = again;
   }
 }
 

@@ -22,6 +22,8 @@ export interface Track {
 }
 
 export class Playhead {
+  private readonly track: Track;
+  public at: number;
   /** The position that the keys have asked for. `at` follows it. */
   wanted: number;
   /** The speaker has changed the cluster, so the script's caption may be false. */
@@ -37,10 +39,9 @@ export class Playhead {
   private actions: (() => Promise<void>)[] = [];
   private following: Promise<void> | undefined;
 
-  constructor(
-    private readonly track: Track,
-    public at: number,
-  ) {
+  constructor(track: Track, at: number) {
+    this.track = track;
+    this.at = at;
     this.wanted = at;
   }
 

@@ -55,6 +55,8 @@ const TIME_MS = 2000;
 const OWNER = newId();
 
 export class Autosave {
+  private readonly runStore: RunStore;
+  private before: number;
   private run: KeptRun | undefined;
   /** The saved inputs, with only the fields that a seek needs. */
   private kept: Pick<Input, 'id' | 'at'>[] = [];
@@ -87,10 +89,9 @@ export class Autosave {
   private readonly branches: LeftBranches;
 
   /** `before`: inputs up to this ID came from a link, and are not saved unless the user adds to them. */
-  constructor(
-    private readonly runStore: RunStore,
-    private before = 0,
-  ) {
+  constructor(runStore: RunStore, before = 0) {
+    this.runStore = runStore;
+    this.before = before;
     this.branches = new LeftBranches(runStore);
   }
 

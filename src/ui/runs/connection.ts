@@ -12,9 +12,12 @@ const nameOf = (error: unknown): string => (error as Partial<Error> | undefined)
 export const isQuotaError = (error: unknown): boolean => nameOf(error) === 'QuotaExceededError';
 
 export class Connection<Schema> {
+  private readonly open: () => Promise<IDBPDatabase<Schema>>;
   private opening: Promise<IDBPDatabase<Schema>> | undefined;
 
-  constructor(private readonly open: () => Promise<IDBPDatabase<Schema>>) {}
+  constructor(open: () => Promise<IDBPDatabase<Schema>>) {
+    this.open = open;
+  }
 
   /** `work` runs a second time if the connection was lost, so it must be idempotent. */
   async use<T>(work: (database: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {

@@ -23,12 +23,15 @@ interface Unsaved {
 }
 
 export class LeftBranches {
+  private readonly runStore: RunStore;
   private unsaved: Unsaved[] = [];
   /** The branch that the page's run has returned to. Once the run is stored, that branch's copy is a duplicate. */
   entered: Branch | undefined;
   private readonly ids = new WeakMap<Branch, string>();
 
-  constructor(private readonly runStore: RunStore) {}
+  constructor(runStore: RunStore) {
+    this.runStore = runStore;
+  }
 
   /** Calls `changed` when there is something to store or to delete. */
   follow(changed: () => void): void {

@@ -37,7 +37,11 @@ export class NotOurs extends Error {}
 export class ThrownAway extends Error {}
 
 export class RunStore {
-  private constructor(private readonly connection: Connection<Shape>) {}
+  private readonly connection: Connection<Shape>;
+
+  private constructor(connection: Connection<Shape>) {
+    this.connection = connection;
+  }
 
   /** Rejects if storage is unavailable. */
   static async open(name = ownKey(RUNS_DATABASE)): Promise<RunStore> {

@@ -35,12 +35,15 @@ interface Screen {
 }
 
 export class PausedPrompt {
+  private readonly screen: Screen;
   /** The keys that are shown, but that the shell hasn't received. */
   private line = '';
   private prompt = '';
   private readonly queue: string[] = [];
 
-  constructor(private readonly screen: Screen) {}
+  constructor(screen: Screen) {
+    this.screen = screen;
+  }
 
   /** Takes the user's keys. Those of any other command go on to the shell, in order. */
   async type(keys: string): Promise<void> {

@@ -55,6 +55,8 @@ let largeType: number | undefined;
 const fontSize = () => largeType ?? (innerWidth < 1400 ? 12 : 13);
 
 export class TerminalSession {
+  readonly node: string;
+  private readonly slot: number;
   readonly terminal: Terminal;
   private readonly sizer: TerminalSizer;
   private readonly program: ReturnType<typeof followProgram>;
@@ -87,11 +89,9 @@ export class TerminalSession {
     send: (keys) => this.send(keys),
   });
 
-  constructor(
-    readonly node: string,
-    theme: Theme,
-    private readonly slot = 0,
-  ) {
+  constructor(node: string, theme: Theme, slot = 0) {
+    this.node = node;
+    this.slot = slot;
     const follow = (address: string) => openLink(node, address);
     this.terminal = new Terminal({
       // untranslated: CSS

@@ -17,6 +17,8 @@ const isReplaying = () =>
   useSeek.getState().underway || useCluster.getState().knownUntil !== undefined;
 
 export class TerminalSizer {
+  private readonly terminal: Terminal;
+  private readonly tellNode: (size: TerminalSize) => void;
   private readonly addon = new FitAddon();
   /** The number of writes that need another size than the pane's. */
   private borrowed = 0;
@@ -27,10 +29,9 @@ export class TerminalSizer {
   private isGone = false;
   private readonly stops: (() => void)[];
 
-  constructor(
-    private readonly terminal: Terminal,
-    private readonly tellNode: (size: TerminalSize) => void,
-  ) {
+  constructor(terminal: Terminal, tellNode: (size: TerminalSize) => void) {
+    this.terminal = terminal;
+    this.tellNode = tellNode;
     this.own = { cols: terminal.cols, rows: terminal.rows };
     terminal.loadAddon(this.addon);
     const catchUp = () => this.isUntold && !isReplaying() && this.tell();

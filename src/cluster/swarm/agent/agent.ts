@@ -30,6 +30,7 @@ const NODE_UPDATE_PERIOD_US = 20 * SECOND_US;
 const MODULE = Object.freeze({ module: 'node/agent' });
 
 export class Agent implements NodeAgent, Wakeable, StreamPort {
+  private readonly context: AgentContext;
   private readonly worker: Worker;
   private readonly remotes: Remotes;
   private readonly reporter = new StatusReporter();
@@ -48,7 +49,8 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
   private timer: TimerHandle | undefined;
   private heartbeatTimer: TimerHandle | undefined;
 
-  constructor(private readonly context: AgentContext) {
+  constructor(context: AgentContext) {
+    this.context = context;
     this.remotes = new Remotes(context.nodeId, context.runtime.random('agent-remotes'));
     this.worker = new Worker(context, this, this);
   }

@@ -24,6 +24,8 @@ interface Followed {
 }
 
 export class LogFollowers {
+  private readonly executor: Executor;
+  private readonly publisher: LogPublisher;
   private readonly followed = new Map<string, Followed>();
   /**
    * Maps the key of each log stream opened on the executor to the subscription ID and the task that it
@@ -31,10 +33,10 @@ export class LogFollowers {
    */
   private readonly keys = new Map<string, { readonly id: string; readonly task: StoredTask }>();
 
-  constructor(
-    private readonly executor: Executor,
-    private readonly publisher: LogPublisher,
-  ) {}
+  constructor(executor: Executor, publisher: LogPublisher) {
+    this.executor = executor;
+    this.publisher = publisher;
+  }
 
   open(subscription: LogSubscription, tasks: readonly StoredTask[]): void {
     if (this.followed.has(subscription.id)) return;

@@ -11,12 +11,14 @@ export const OBSERVATION_WEIGHT = 10;
 const WEIGHT_MAX = 256;
 
 export class Remotes {
+  private readonly ownNodeId: string;
+  private readonly random: RandomStream;
   private readonly weights = new Map<string, number>();
 
-  constructor(
-    private readonly ownNodeId: string,
-    private readonly random: RandomStream,
-  ) {}
+  constructor(ownNodeId: string, random: RandomStream) {
+    this.ownNodeId = ownNodeId;
+    this.random = random;
+  }
 
   /** Picks one manager, or returns undefined if there is none. */
   select(remotes: readonly Remote[]): Remote | undefined {

@@ -26,6 +26,10 @@ export interface TaskOwner {
 }
 
 export class TaskManager implements Wakeable {
+  private readonly context: AgentContext;
+  private readonly owner: TaskOwner;
+  /** The task. Its status is the one observed on this node, which may be newer than the manager's copy. */
+  public task: StoredTask;
   /** The executor command that is still pending. */
   private operation: '' | 'prepare' | 'start' | 'wait' | 'shutdown' = '';
   /** The timer for retrying a canceled operation; undefined if no retry is pending. */
@@ -40,12 +44,10 @@ export class TaskManager implements Wakeable {
   private hasContainer = false;
   private closing = false;
 
-  constructor(
-    private readonly context: AgentContext,
-    private readonly owner: TaskOwner,
-    /** The task. Its status is the one observed on this node, which may be newer than the manager's copy. */
-    public task: StoredTask,
-  ) {
+  constructor(context: AgentContext, owner: TaskOwner, task: StoredTask) {
+    this.context = context;
+    this.owner = owner;
+    this.task = task;
     const container = task.Status.ContainerStatus;
     this.containerId = container?.ContainerID ?? '';
     this.pid = container?.PID ?? 0;

@@ -17,6 +17,8 @@ export interface StatusListener {
 }
 
 export class Worker implements TaskOwner {
+  private readonly context: AgentContext;
+  private readonly listener: StatusListener;
   private readonly managers = new Map<string, TaskManager>();
   /** Tasks that are no longer assigned, whose containers are being removed. */
   private readonly closing = new Map<string, TaskManager>();
@@ -25,11 +27,9 @@ export class Worker implements TaskOwner {
   readonly logs: LogFollowers;
   private readonly storage: TaskStorage;
 
-  constructor(
-    private readonly context: AgentContext,
-    private readonly listener: StatusListener,
-    publisher: LogPublisher,
-  ) {
+  constructor(context: AgentContext, listener: StatusListener, publisher: LogPublisher) {
+    this.context = context;
+    this.listener = listener;
     this.storage = context.storage ?? new NoStorage();
     this.logs = new LogFollowers(context.executor, publisher);
   }

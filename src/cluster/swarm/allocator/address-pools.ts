@@ -36,12 +36,14 @@ interface Pool {
 }
 
 export class AddressPools {
+  private readonly settings: PoolSettings;
   private readonly pools = new Map<string, Pool>();
   private readonly sources: readonly Subnet[];
   /** Where the search for a free default subnet starts, as an index into all the subnets of the default pools. */
   private start = 0;
 
-  constructor(private readonly settings: PoolSettings = DEFAULT_POOLS) {
+  constructor(settings: PoolSettings = DEFAULT_POOLS) {
+    this.settings = settings;
     this.sources = settings.pools.map((text) => parseSubnet(text)!).filter((s) => s !== undefined);
   }
 

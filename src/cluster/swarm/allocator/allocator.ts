@@ -39,6 +39,7 @@ interface Item {
 }
 
 export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
+  private readonly context: ManagerContext;
   readonly name = 'allocator';
   private networks = new NetworkState(DEFAULT_POOLS);
   private endpoints = new ServiceEndpoints(this.networks);
@@ -57,7 +58,9 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
   private somethingFreed = false;
   private queued = false;
 
-  constructor(private readonly context: ManagerContext) {}
+  constructor(context: ManagerContext) {
+    this.context = context;
+  }
 
   start(): void {
     const { store, runtime } = this.context;

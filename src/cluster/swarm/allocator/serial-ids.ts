@@ -5,14 +5,15 @@
  */
 
 export class SerialIds {
+  readonly first: number;
+  readonly last: number;
   private readonly used = new Set<number>();
   private next: number;
 
   /** Creates an allocator for the numbers from `first` to `last`, inclusive. */
-  constructor(
-    readonly first: number,
-    readonly last: number,
-  ) {
+  constructor(first: number, last: number) {
+    this.first = first;
+    this.last = last;
     this.next = first;
   }
 

@@ -34,11 +34,14 @@ export function hasEndpoint(service: StoredService): boolean {
 }
 
 export class ServiceEndpoints {
+  private readonly networks: NetworkState;
   readonly ports = new PublishedPorts();
   /** Services that hold virtual IPs. */
   private readonly allocated = new Set<string>();
 
-  constructor(private readonly networks: NetworkState) {}
+  constructor(networks: NetworkState) {
+    this.networks = networks;
+  }
 
   isAllocated(service: StoredService, onInit = false): boolean {
     const networks = serviceNetworks(service);

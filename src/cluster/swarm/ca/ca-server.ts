@@ -96,14 +96,24 @@ export function newNode(id: string, role: NodeRole, availability: NodeAvailabili
 }
 
 class CreateNode implements Transaction {
+  private readonly context: ManagerContext;
+  private readonly id: string;
+  private readonly role: NodeRole;
+  private readonly request: IssueRequest;
+  private readonly responder: RpcResponder;
   readonly summary: string;
   constructor(
-    private readonly context: ManagerContext,
-    private readonly id: string,
-    private readonly role: NodeRole,
-    private readonly request: IssueRequest,
-    private readonly responder: RpcResponder,
+    context: ManagerContext,
+    id: string,
+    role: NodeRole,
+    request: IssueRequest,
+    responder: RpcResponder,
   ) {
+    this.context = context;
+    this.id = id;
+    this.role = role;
+    this.request = request;
+    this.responder = responder;
     this.summary = `node ${id} joins as ${role}`;
   }
   run(tx: WriteView): RpcError | undefined {
@@ -130,14 +140,17 @@ export function renewCertificate(
 }
 
 class RenewNode implements Transaction {
+  private readonly context: ManagerContext;
+  private readonly id: string;
+  private readonly publicKey: string;
+  private readonly responder: RpcResponder;
   readonly summary: string;
   private role: NodeRole = 'worker';
-  constructor(
-    private readonly context: ManagerContext,
-    private readonly id: string,
-    private readonly publicKey: string,
-    private readonly responder: RpcResponder,
-  ) {
+  constructor(context: ManagerContext, id: string, publicKey: string, responder: RpcResponder) {
+    this.context = context;
+    this.id = id;
+    this.publicKey = publicKey;
+    this.responder = responder;
     this.summary = `node ${id} renews its certificate`;
   }
   run(tx: WriteView): RpcError | undefined {

@@ -23,11 +23,14 @@ const INTERVAL_US = 3 * SECOND_US;
 const BATCH_MAX = 30;
 
 export class RootRotation implements LeaderComponent, StoreListener, Wakeable {
+  private readonly context: ManagerContext;
   readonly name = 'root rotation';
   private timer: TimerHandle | undefined;
   private stopped = false;
 
-  constructor(private readonly context: ManagerContext) {}
+  constructor(context: ManagerContext) {
+    this.context = context;
+  }
 
   start(): void {
     this.context.store.listen(this);
@@ -75,8 +78,10 @@ export class RootRotation implements LeaderComponent, StoreListener, Wakeable {
 }
 
 class AskToRotate implements Transaction {
+  private readonly nodeId: string;
   readonly summary: string;
-  constructor(private readonly nodeId: string) {
+  constructor(nodeId: string) {
+    this.nodeId = nodeId;
     this.summary = `node ${nodeId} is asked to renew its certificate`;
   }
   run(tx: WriteView): RpcError | undefined {
@@ -89,8 +94,11 @@ class AskToRotate implements Transaction {
 }
 
 class FinishRotation implements Transaction {
+  private readonly context: ManagerContext;
   readonly summary = 'the new root certificate takes over';
-  constructor(private readonly context: ManagerContext) {}
+  constructor(context: ManagerContext) {
+    this.context = context;
+  }
   run(tx: WriteView): RpcError | undefined {
     const [cluster] = tx.all('cluster');
     if (!cluster?.RootCA.RootRotation) return undefined;

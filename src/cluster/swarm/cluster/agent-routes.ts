@@ -47,6 +47,8 @@ export interface AgentWireSender {
  * as the leader.
  */
 export class AgentRoutes {
+  private readonly ownAddress: string;
+  private readonly sender: AgentWireSender;
   /**
    * The agents whose messages this manager forwards. Maps each agent's address to the leader that receives the
    * messages.
@@ -55,10 +57,10 @@ export class AgentRoutes {
   /** Routes to the agents that this node handles as the leader, by agent address. */
   private readonly served = new Map<string, AgentRoute>();
 
-  constructor(
-    private readonly ownAddress: string,
-    private readonly sender: AgentWireSender,
-  ) {}
+  constructor(ownAddress: string, sender: AgentWireSender) {
+    this.ownAddress = ownAddress;
+    this.sender = sender;
+  }
 
   serve(wire: AgentWire & { way: 'up' }): AgentRoute {
     const route: AgentRoute = { address: wire.origin, via: wire.via, nodeId: wire.nodeId };

@@ -31,16 +31,29 @@ export interface BecomeLeaderOwner {
 }
 
 export class BecomeLeader implements Transaction {
+  private readonly owner: BecomeLeaderOwner;
+  private readonly random: RandomStream;
+  private readonly clock: SwarmClock;
+  private readonly nodeId: string;
+  private readonly availability: NodeAvailability;
+  private readonly settings: NewClusterSettings;
   readonly summary = 'leader prepares the cluster';
 
   constructor(
-    private readonly owner: BecomeLeaderOwner,
-    private readonly random: RandomStream,
-    private readonly clock: SwarmClock,
-    private readonly nodeId: string,
-    private readonly availability: NodeAvailability,
-    private readonly settings: NewClusterSettings,
-  ) {}
+    owner: BecomeLeaderOwner,
+    random: RandomStream,
+    clock: SwarmClock,
+    nodeId: string,
+    availability: NodeAvailability,
+    settings: NewClusterSettings,
+  ) {
+    this.owner = owner;
+    this.random = random;
+    this.clock = clock;
+    this.nodeId = nodeId;
+    this.availability = availability;
+    this.settings = settings;
+  }
 
   run(tx: WriteView): RpcError | undefined {
     const isFresh = tx.all('cluster').length === 0;

@@ -44,12 +44,15 @@ export interface RenewerOwner {
 }
 
 export class CertificateRenewer implements Wakeable {
+  private readonly owner: RenewerOwner;
   private key: PrivateKey | undefined;
   private renewal: TimerHandle | undefined;
   private expiry: TimerHandle | undefined;
   private read: { readonly pem: string; readonly validity: Validity } | undefined;
 
-  constructor(private readonly owner: RenewerOwner) {}
+  constructor(owner: RenewerOwner) {
+    this.owner = owner;
+  }
 
   /** Returns the public key for the next certificate, base64-encoded for the signing request. */
   request(): string {

@@ -33,21 +33,36 @@ interface RootAnswer {
 const untimely = (problem: string) => apiRefusal(500, { rule: 'certificate-time', problem });
 
 export class JoinAttempt implements RpcReply, Wakeable {
+  private readonly runtime: Runtime;
+  private readonly hub: RpcHub;
+  private readonly owner: JoinOwner;
+  private readonly remotes: readonly string[];
+  private readonly token: string;
+  private readonly availability: NodeAvailability;
+  /** The public key to be certified. */
+  private readonly publicKey: string;
   private attempts = 0;
   private root: RootAnswer | undefined;
   private callId: number | undefined;
   private cancelled = false;
 
   constructor(
-    private readonly runtime: Runtime,
-    private readonly hub: RpcHub,
-    private readonly owner: JoinOwner,
-    private readonly remotes: readonly string[],
-    private readonly token: string,
-    private readonly availability: NodeAvailability,
-    /** The public key to be certified. */
-    private readonly publicKey: string,
-  ) {}
+    runtime: Runtime,
+    hub: RpcHub,
+    owner: JoinOwner,
+    remotes: readonly string[],
+    token: string,
+    availability: NodeAvailability,
+    publicKey: string,
+  ) {
+    this.runtime = runtime;
+    this.hub = hub;
+    this.owner = owner;
+    this.remotes = remotes;
+    this.token = token;
+    this.availability = availability;
+    this.publicKey = publicKey;
+  }
 
   private get remote(): string {
     return this.remotes[(this.attempts - 1) % this.remotes.length]!;

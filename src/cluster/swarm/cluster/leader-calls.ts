@@ -32,12 +32,14 @@ export interface LeaderRoute {
 }
 
 export class LeaderCalls implements Wakeable {
+  readonly runtime: Runtime;
+  readonly route: LeaderRoute;
   private readonly calls = new Set<LeaderCall>();
 
-  constructor(
-    readonly runtime: Runtime,
-    readonly route: LeaderRoute,
-  ) {}
+  constructor(runtime: Runtime, route: LeaderRoute) {
+    this.runtime = runtime;
+    this.route = route;
+  }
 
   call(service: string, body: unknown, reply: RpcReply, from: string): void {
     const call = new LeaderCall(this, service, body, reply, from);
@@ -68,6 +70,11 @@ export class LeaderCalls implements Wakeable {
 }
 
 class LeaderCall implements RpcReply {
+  private readonly calls: LeaderCalls;
+  private readonly service: string;
+  private readonly body: unknown;
+  private readonly reply: RpcReply;
+  private readonly from: string;
   /** True once the call has been sent to the leader, or this node has started handling it as the leader. */
   underWay = false;
   private closed = false;
@@ -76,13 +83,12 @@ class LeaderCall implements RpcReply {
   private remoteId: number | undefined;
   private readonly deadlineAt: number;
 
-  constructor(
-    private readonly calls: LeaderCalls,
-    private readonly service: string,
-    private readonly body: unknown,
-    private readonly reply: RpcReply,
-    private readonly from: string,
-  ) {
+  constructor(calls: LeaderCalls, service: string, body: unknown, reply: RpcReply, from: string) {
+    this.calls = calls;
+    this.service = service;
+    this.body = body;
+    this.reply = reply;
+    this.from = from;
     this.deadlineAt = calls.runtime.now + REQUEST_TIMEOUT_US;
   }
 

@@ -193,10 +193,13 @@ function forceNewCluster(owner: LocalNode, call: SwarmCall, own: OwnAddresses): 
 }
 
 class ForceWaiter implements ReadyWaiter {
-  constructor(
-    private readonly call: SwarmCall,
-    private readonly life: NodeLife,
-  ) {}
+  private readonly call: SwarmCall;
+  private readonly life: NodeLife;
+
+  constructor(call: SwarmCall, life: NodeLife) {
+    this.call = call;
+    this.life = life;
+  }
   ready(): void {
     this.call.json(200, this.life.nodeId);
   }
@@ -207,13 +210,17 @@ class ForceWaiter implements ReadyWaiter {
 
 /** Once the node is up, merges the request's spec over the defaults and responds with the node's ID. */
 class InitWaiter implements ReadyWaiter, RpcReply {
+  private readonly owner: LocalNode;
+  private readonly call: SwarmCall;
+  private readonly life: NodeLife;
+  private readonly spec: Partial<SwarmSpec>;
   private isReady = false;
-  constructor(
-    private readonly owner: LocalNode,
-    private readonly call: SwarmCall,
-    private readonly life: NodeLife,
-    private readonly spec: Partial<SwarmSpec>,
-  ) {}
+  constructor(owner: LocalNode, call: SwarmCall, life: NodeLife, spec: Partial<SwarmSpec>) {
+    this.owner = owner;
+    this.call = call;
+    this.life = life;
+    this.spec = spec;
+  }
   ready(): void {
     this.isReady = true;
     this.owner.controlCall({ method: 'swarm.init-spec', params: this.spec }, this);
@@ -307,11 +314,15 @@ function remoteAddresses(owner: LocalNode, given: readonly string[]): string[] |
 }
 
 class JoinWaiter implements ReadyWaiter {
-  constructor(
-    private readonly owner: LocalNode,
-    private readonly call: SwarmCall,
-    private readonly life: NodeLife,
-  ) {}
+  private readonly owner: LocalNode;
+  private readonly call: SwarmCall;
+  private readonly life: NodeLife;
+
+  constructor(owner: LocalNode, call: SwarmCall, life: NodeLife) {
+    this.owner = owner;
+    this.call = call;
+    this.life = life;
+  }
   ready(): void {
     this.call.empty(200);
   }
@@ -340,7 +351,11 @@ function unlockSwarm(owner: LocalNode, call: SwarmCall): void {
 }
 
 class UnlockWaiter implements ReadyWaiter {
-  constructor(private readonly call: SwarmCall) {}
+  private readonly call: SwarmCall;
+
+  constructor(call: SwarmCall) {
+    this.call = call;
+  }
   ready(): void {
     this.call.empty(200);
   }
@@ -382,14 +397,22 @@ const NO_FILTERS = Object.freeze({
 });
 
 class LeftReply implements Wakeable {
-  constructor(private readonly call: SwarmCall) {}
+  private readonly call: SwarmCall;
+
+  constructor(call: SwarmCall) {
+    this.call = call;
+  }
   wake(): void {
     new AnswerReply(this.call, answerEmpty).answered(null);
   }
 }
 
 class LeaveReply implements RpcReply {
-  constructor(private readonly call: SwarmCall) {}
+  private readonly call: SwarmCall;
+
+  constructor(call: SwarmCall) {
+    this.call = call;
+  }
   answered(value: unknown): void {
     let reachable = 0;
     let unreachable = 0;

@@ -76,15 +76,24 @@ function begin(
 const SYSTEM_ERROR = 3;
 
 class LogsCall implements RpcReply, LogSink, ApiReceiver {
+  private readonly owner: LocalNode;
+  private readonly call: SwarmCall;
+  private readonly method: 'service.get' | 'task.get';
+  private readonly options: LogOptions | string;
   private stream: LogStream | undefined;
   private isTty = false;
 
   constructor(
-    private readonly owner: LocalNode,
-    private readonly call: SwarmCall,
-    private readonly method: 'service.get' | 'task.get',
-    private readonly options: LogOptions | string,
-  ) {}
+    owner: LocalNode,
+    call: SwarmCall,
+    method: 'service.get' | 'task.get',
+    options: LogOptions | string,
+  ) {
+    this.owner = owner;
+    this.call = call;
+    this.method = method;
+    this.options = options;
+  }
 
   answered(value: unknown): void {
     const { options, call } = this;

@@ -37,6 +37,8 @@ export interface LogStreamsOwner {
 const LEADER_GONE = 'rpc error: code = Unavailable desc = transport is closing';
 
 export class LogStreams {
+  private readonly parts: LifeParts;
+  private readonly owner: LogStreamsOwner;
   /** Log subscriptions that this manager has opened on the leader, when the leader is another manager. */
   private readonly remote = new Map<string, { sink: LogSink; leader: string }>();
   /**
@@ -46,10 +48,10 @@ export class LogStreams {
   private readonly served = new Map<string, string>();
   private nextId = 1;
 
-  constructor(
-    private readonly parts: LifeParts,
-    private readonly owner: LogStreamsOwner,
-  ) {}
+  constructor(parts: LifeParts, owner: LogStreamsOwner) {
+    this.parts = parts;
+    this.owner = owner;
+  }
 
   open(request: LogRequest, sink: LogSink): LogStream {
     const manager = this.owner.life?.manager;
@@ -128,11 +130,15 @@ export class LogStreams {
 }
 
 class WireSink implements LogSink {
-  constructor(
-    private readonly streams: LogStreams,
-    private readonly address: string,
-    private readonly id: string,
-  ) {}
+  private readonly streams: LogStreams;
+  private readonly address: string;
+  private readonly id: string;
+
+  constructor(streams: LogStreams, address: string, id: string) {
+    this.streams = streams;
+    this.address = address;
+    this.id = id;
+  }
   lines(from: LogFrom, lines: readonly LogLine[]): void {
     this.streams.send(this.address, { logs: 'lines', id: this.id, from, lines });
   }
@@ -143,21 +149,28 @@ class WireSink implements LogSink {
 }
 
 class LocalStream implements LogStream {
-  constructor(
-    private readonly broker: LogBroker,
-    private readonly id: string,
-  ) {}
+  private readonly broker: LogBroker;
+  private readonly id: string;
+
+  constructor(broker: LogBroker, id: string) {
+    this.broker = broker;
+    this.id = id;
+  }
   close(): void {
     this.broker.unsubscribeLogs(this.id);
   }
 }
 
 class RemoteStream implements LogStream {
-  constructor(
-    private readonly streams: LogStreams,
-    private readonly id: string,
-    private readonly leader: string,
-  ) {}
+  private readonly streams: LogStreams;
+  private readonly id: string;
+  private readonly leader: string;
+
+  constructor(streams: LogStreams, id: string, leader: string) {
+    this.streams = streams;
+    this.id = id;
+    this.leader = leader;
+  }
   close(): void {
     this.streams.closeRemote(this.id, this.leader);
   }

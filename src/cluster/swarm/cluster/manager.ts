@@ -85,6 +85,7 @@ export interface ManagerHost extends AgentWireSender {
 export class Manager
   implements ConsensusOwner, LeaderRoute, StoreListener, ManagerContext, AgentWireSender, Wakeable
 {
+  private readonly host: ManagerHost;
   readonly runtime: Runtime;
   readonly clock: SwarmClock;
   readonly store: Store;
@@ -101,10 +102,8 @@ export class Manager
   isReady = false;
   private readyAt = 0;
 
-  constructor(
-    private readonly host: ManagerHost,
-    start: ConsensusStart,
-  ) {
+  constructor(host: ManagerHost, start: ConsensusStart) {
+    this.host = host;
     this.startKind = start.kind;
     this.runtime = host.runtime;
     this.clock = host.clock;
@@ -378,7 +377,11 @@ export function hostOf(address: string): string {
 }
 
 class ReplyResponder implements RpcResponder {
-  constructor(private readonly reply: RpcReply) {}
+  private readonly reply: RpcReply;
+
+  constructor(reply: RpcReply) {
+    this.reply = reply;
+  }
   answer(value: unknown): void {
     this.reply.answered(value);
   }
@@ -394,7 +397,11 @@ export interface JoinedRaft {
 }
 
 class JoinReply implements ConsensusReply {
-  constructor(private readonly responder: RpcResponder) {}
+  private readonly responder: RpcResponder;
+
+  constructor(responder: RpcResponder) {
+    this.responder = responder;
+  }
   done(self: ConsensusMember, members: readonly ConsensusMember[]): void {
     const joined: JoinedRaft = { self, members };
     this.responder.answer(joined);

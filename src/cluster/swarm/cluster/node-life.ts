@@ -90,6 +90,7 @@ export class NodeLife
     RenewerOwner,
     Wakeable
 {
+  private readonly parts: LifeParts;
   status: LifeStatus = 'pending';
   error = '';
   manager: Manager | undefined;
@@ -110,7 +111,8 @@ export class NodeLife
     dataPathPort: 4789,
   };
 
-  constructor(private readonly parts: LifeParts) {
+  constructor(parts: LifeParts) {
+    this.parts = parts;
     const { runtime, address } = parts;
     this.hub = new RpcHub(runtime, this, this, address);
     this.roles = new RoleChanges(this);

@@ -48,6 +48,7 @@ export interface RoleOwner {
 }
 
 export class RoleChanges implements Wakeable {
+  readonly owner: RoleOwner;
   private renewal: Renewal | undefined;
   private join: RaftJoin | undefined;
   private waiting: TimerHandle | undefined;
@@ -55,7 +56,9 @@ export class RoleChanges implements Wakeable {
   private removed = false;
   private stopped = false;
 
-  constructor(readonly owner: RoleOwner) {}
+  constructor(owner: RoleOwner) {
+    this.owner = owner;
+  }
 
   /**
    * Renews the node's certificate. Called when the role in the certificate differs from the role in the node
@@ -155,7 +158,11 @@ export class RoleChanges implements Wakeable {
 }
 
 class Renewal implements RpcReply {
-  constructor(private readonly changes: RoleChanges) {}
+  private readonly changes: RoleChanges;
+
+  constructor(changes: RoleChanges) {
+    this.changes = changes;
+  }
   begin(): void {
     const { hub, nodeId } = this.changes.owner;
     const { owner } = this.changes;
@@ -179,7 +186,11 @@ class Renewal implements RpcReply {
 }
 
 class RaftJoin implements RpcReply {
-  constructor(private readonly changes: RoleChanges) {}
+  private readonly changes: RoleChanges;
+
+  constructor(changes: RoleChanges) {
+    this.changes = changes;
+  }
   begin(): void {
     const { hub, nodeId, advertiseAddress } = this.changes.owner;
     const remote = this.changes.owner.otherManager();

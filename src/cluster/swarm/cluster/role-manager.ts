@@ -23,16 +23,18 @@ const RETRY_US = 5_000_000;
 const START_US = 300_000;
 
 export class RoleManager implements LeaderComponent, StoreListener, Wakeable, ConsensusReply {
+  private readonly context: ManagerContext;
+  private readonly consensus: Consensus;
   readonly name = 'rolemanager';
   private timer: TimerHandle | undefined;
   private begun = false;
   private stopped = false;
   private readonly removing = new Set<string>();
 
-  constructor(
-    private readonly context: ManagerContext,
-    private readonly consensus: Consensus,
-  ) {}
+  constructor(context: ManagerContext, consensus: Consensus) {
+    this.context = context;
+    this.consensus = consensus;
+  }
 
   start(): void {
     this.context.store.listen(this);
@@ -114,11 +116,12 @@ function concernsRole(event: StoreEvent & { readonly table: 'node' }): boolean {
 }
 
 class SetRole implements Transaction {
+  private readonly nodeId: string;
+  private readonly role: 'manager' | 'worker';
   readonly summary: string;
-  constructor(
-    private readonly nodeId: string,
-    private readonly role: 'manager' | 'worker',
-  ) {
+  constructor(nodeId: string, role: 'manager' | 'worker') {
+    this.nodeId = nodeId;
+    this.role = role;
     this.summary = `node ${nodeId} becomes ${role}`;
   }
   run(tx: WriteView): RpcError | undefined {

@@ -8,10 +8,13 @@ export interface StatusReceiver {
 }
 
 export class StatusRequest implements RpcReply {
-  constructor(
-    private readonly local: SwarmStatus,
-    private readonly receiver: StatusReceiver,
-  ) {}
+  private readonly local: SwarmStatus;
+  private readonly receiver: StatusReceiver;
+
+  constructor(local: SwarmStatus, receiver: StatusReceiver) {
+    this.local = local;
+    this.receiver = receiver;
+  }
 
   answered(value: unknown): void {
     const { nodes, managers, cluster } = value as {

@@ -45,17 +45,30 @@ export type ControlMethod = (
  * data.
  */
 export class ControlWrite<P> implements Transaction {
+  readonly summary: string;
+  private readonly change: (tx: WriteView, params: P, context: ControlContext) => WriteResult;
+  private readonly params: P;
+  private readonly context: ControlContext;
+  private readonly responder: RpcResponder;
+  readonly isByClient: boolean;
   private value: unknown;
   private failure: Failure | undefined;
 
   constructor(
-    readonly summary: string,
-    private readonly change: (tx: WriteView, params: P, context: ControlContext) => WriteResult,
-    private readonly params: P,
-    private readonly context: ControlContext,
-    private readonly responder: RpcResponder,
-    readonly isByClient = true,
-  ) {}
+    summary: string,
+    change: (tx: WriteView, params: P, context: ControlContext) => WriteResult,
+    params: P,
+    context: ControlContext,
+    responder: RpcResponder,
+    isByClient = true,
+  ) {
+    this.summary = summary;
+    this.change = change;
+    this.params = params;
+    this.context = context;
+    this.responder = responder;
+    this.isByClient = isByClient;
+  }
 
   run(tx: WriteView): RpcError | undefined {
     const result = this.change(tx, this.params, this.context);

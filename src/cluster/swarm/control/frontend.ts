@@ -45,10 +45,13 @@ export interface LogStream {
  * module-level function, because closures can't be copied when the simulation's state is cloned.
  */
 export class AnswerReply implements RpcReply {
-  constructor(
-    private readonly call: SwarmCall,
-    private readonly finish: (call: SwarmCall, value: unknown) => void,
-  ) {}
+  private readonly call: SwarmCall;
+  private readonly finish: (call: SwarmCall, value: unknown) => void;
+
+  constructor(call: SwarmCall, finish: (call: SwarmCall, value: unknown) => void) {
+    this.call = call;
+    this.finish = finish;
+  }
   answered(value: unknown): void {
     this.finish(this.call, value);
   }

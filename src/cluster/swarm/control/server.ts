@@ -26,10 +26,13 @@ const METHODS: Readonly<Record<string, ControlMethod>> = Object.freeze(
 );
 
 export class ControlServer implements ControlContext {
-  constructor(
-    readonly manager: ManagerContext,
-    readonly consensus: Pick<Consensus, 'members' | 'canRemoveMember'>,
-  ) {}
+  readonly manager: ManagerContext;
+  readonly consensus: Pick<Consensus, 'members' | 'canRemoveMember'>;
+
+  constructor(manager: ManagerContext, consensus: Pick<Consensus, 'members' | 'canRemoveMember'>) {
+    this.manager = manager;
+    this.consensus = consensus;
+  }
 
   serve(request: ControlRequest, responder: RpcResponder): void {
     const method = METHODS[request.method];

@@ -14,11 +14,14 @@ interface Connection {
 }
 
 export class AgentStreams implements LeaderComponent, StreamPort {
+  private readonly context: ManagerContext;
   readonly name = 'agent-streams';
   /** Connections by node. An agent has one at a time. */
   private readonly connections = new Map<string, Connection>();
 
-  constructor(private readonly context: ManagerContext) {}
+  constructor(context: ManagerContext) {
+    this.context = context;
+  }
 
   start(): void {}
 

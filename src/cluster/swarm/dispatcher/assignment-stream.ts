@@ -14,17 +14,21 @@ const BATCHING_WAIT_US = 100 * MILLISECOND_US;
 const BATCH_LIMIT = 100;
 
 export class AssignmentStream implements Wakeable {
+  private readonly context: ManagerContext;
+  readonly route: AgentRoute;
+  readonly session: number;
+  readonly sessionId: string;
   private readonly set = new AssignmentSet();
   private sequence = 0;
   private modifications = 0;
   private timer: TimerHandle | undefined;
 
-  constructor(
-    private readonly context: ManagerContext,
-    readonly route: AgentRoute,
-    readonly session: number,
-    readonly sessionId: string,
-  ) {}
+  constructor(context: ManagerContext, route: AgentRoute, session: number, sessionId: string) {
+    this.context = context;
+    this.route = route;
+    this.session = session;
+    this.sessionId = sessionId;
+  }
 
   /** Sends the node's complete set of assignments. */
   open(): void {

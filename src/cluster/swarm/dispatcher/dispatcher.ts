@@ -52,6 +52,7 @@ type Item =
 export class Dispatcher
   implements LeaderComponent, StoreListener, Wakeable, BatchWriter, ExpiryListener
 {
+  private readonly context: ManagerContext;
   readonly name = 'dispatcher';
   private readonly registry: NodeRegistry;
   private readonly sessions = new Map<string, SessionStream>();
@@ -65,7 +66,8 @@ export class Dispatcher
   private flushTimer: TimerHandle | undefined;
   private running = false;
 
-  constructor(private readonly context: ManagerContext) {
+  constructor(context: ManagerContext) {
+    this.context = context;
     this.registry = new NodeRegistry(context, this);
   }
 

@@ -36,13 +36,15 @@ export interface ExpiryListener {
 }
 
 export class NodeRegistry implements Wakeable {
+  private readonly context: ManagerContext;
+  private readonly listener: ExpiryListener;
   private readonly nodes = new Map<string, RegisteredNode>();
   private periodUs = DEFAULT_PERIOD_US;
 
-  constructor(
-    private readonly context: ManagerContext,
-    private readonly listener: ExpiryListener,
-  ) {}
+  constructor(context: ManagerContext, listener: ExpiryListener) {
+    this.context = context;
+    this.listener = listener;
+  }
 
   setPeriod(periodUs: number): void {
     if (periodUs > 0) this.periodUs = periodUs;

@@ -45,6 +45,11 @@ interface Unacknowledged {
 }
 
 export class Stream implements Wakeable {
+  private readonly runtime: Runtime;
+  private readonly port: StreamPort;
+  /** On the leader, the node at the other end of the stream; '' on the agent's side. */
+  readonly nodeId: string;
+  readonly session: number;
   private sent = 0;
   private received = 0;
   private waiting: Unacknowledged[] = [];
@@ -56,13 +61,12 @@ export class Stream implements Wakeable {
   private lastProgress = 0;
   private closed = false;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly port: StreamPort,
-    /** On the leader, the node at the other end of the stream; '' on the agent's side. */
-    readonly nodeId: string,
-    readonly session: number,
-  ) {}
+  constructor(runtime: Runtime, port: StreamPort, nodeId: string, session: number) {
+    this.runtime = runtime;
+    this.port = port;
+    this.nodeId = nodeId;
+    this.session = session;
+  }
 
   send(label: string, body: unknown): void {
     if (this.closed) return;

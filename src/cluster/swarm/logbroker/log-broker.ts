@@ -27,11 +27,14 @@ interface Listener {
 }
 
 export class LogBroker implements LogBrokerPart, StoreListener, Wakeable {
+  private readonly context: ManagerContext;
   readonly name = 'logbroker';
   private readonly readings = new Map<string, Reading>();
   private readonly listeners = new Map<string, Listener>();
 
-  constructor(private readonly context: ManagerContext) {}
+  constructor(context: ManagerContext) {
+    this.context = context;
+  }
 
   start(): void {
     this.context.store.listen(this);

@@ -7,6 +7,7 @@ import { RUNNING, stateRank } from '../orchestrator/task-state.ts';
 import type { ReadView, StoredTask } from '../store/index.ts';
 
 export class Subscription {
+  readonly message: LogSubscription;
   /**
    * The nodes that have logs for the subscription. A node is removed once it has sent all its logs, unless
    * the client asked to follow them.
@@ -15,7 +16,9 @@ export class Subscription {
   private readonly pendingTasks = new Set<string>();
   private readonly errors: string[] = [];
 
-  constructor(readonly message: LogSubscription) {}
+  constructor(message: LogSubscription) {
+    this.message = message;
+  }
 
   get follows(): boolean {
     return this.message.options.follow;

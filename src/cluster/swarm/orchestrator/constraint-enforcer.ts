@@ -16,9 +16,12 @@ import { ASSIGNED, COMPLETE, stateRank } from './task-state.ts';
 import { OwnedBatch, type BatchWriter } from './writing.ts';
 
 export class ConstraintEnforcer implements LeaderComponent, StoreListener, BatchWriter {
+  private readonly context: ManagerContext;
   readonly name = 'constraint-enforcer';
 
-  constructor(private readonly context: ManagerContext) {}
+  constructor(context: ManagerContext) {
+    this.context = context;
+  }
 
   start(): void {
     this.context.store.listen(this);

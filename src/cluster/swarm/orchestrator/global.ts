@@ -29,6 +29,7 @@ type Change =
 export class GlobalOrchestrator
   implements LeaderComponent, StoreListener, BatchWriter, InitHandler
 {
+  private readonly context: ManagerContext;
   readonly name = 'global-orchestrator';
   private readonly restarts: RestartSupervisor;
   private readonly updates: UpdateSupervisor;
@@ -38,7 +39,8 @@ export class GlobalOrchestrator
   private readonly toReconcile = new Set<string>();
   private globalServices = 0;
 
-  constructor(private readonly context: ManagerContext) {
+  constructor(context: ManagerContext) {
+    this.context = context;
     this.restarts = new RestartSupervisor(context);
     this.updates = new UpdateSupervisor(context, this.restarts);
   }

@@ -36,11 +36,13 @@ type Change =
   | { readonly kind: 'remove' | 'shutdown'; readonly taskId: string };
 
 export class JobsOrchestrator implements LeaderComponent, StoreListener, BatchWriter, InitHandler {
+  private readonly context: ManagerContext;
   readonly name = 'jobs-orchestrator';
   private readonly restarts: RestartSupervisor;
   private readonly queued = new Set<string>();
 
-  constructor(private readonly context: ManagerContext) {
+  constructor(context: ManagerContext) {
+    this.context = context;
     this.restarts = new RestartSupervisor(context);
   }
 

@@ -32,6 +32,7 @@ type Change =
 export class ReplicatedOrchestrator
   implements LeaderComponent, StoreListener, BatchWriter, InitHandler
 {
+  private readonly context: ManagerContext;
   readonly name = 'replicated-orchestrator';
   private readonly restarts: RestartSupervisor;
   private readonly updates: UpdateSupervisor;
@@ -39,7 +40,8 @@ export class ReplicatedOrchestrator
   private readonly reconcileQueued = new Set<string>();
   private readonly toRestart = new Set<string>();
 
-  constructor(private readonly context: ManagerContext) {
+  constructor(context: ManagerContext) {
+    this.context = context;
     this.restarts = new RestartSupervisor(context);
     this.updates = new UpdateSupervisor(context, this.restarts);
   }

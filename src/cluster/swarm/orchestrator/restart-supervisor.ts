@@ -40,13 +40,16 @@ interface DelayedStart {
 }
 
 export class RestartSupervisor implements Wakeable, Writer {
+  private readonly context: ManagerContext;
   readonly history = new RestartHistory();
   private readonly delays = new Map<string, DelayedStart>();
   /** Maps each old task to the new tasks that are waiting for it. */
   private readonly waiting = new Map<string, Set<string>>();
   private stopped = false;
 
-  constructor(private readonly context: ManagerContext) {}
+  constructor(context: ManagerContext) {
+    this.context = context;
+  }
 
   /** Replaces the task with a new one if its restart policy requires that. Runs within a store transaction. */
   restart(tx: WriteView, service: StoredService, task: StoredTask): RpcError | undefined {

@@ -15,10 +15,12 @@ export function setDesired(tx: WriteView, taskId: string, desired: TaskState): v
 }
 
 class RemoveTasks implements Batch {
+  private readonly service: StoredService;
   readonly summary: string;
   private taskIds: string[] | undefined;
 
-  constructor(private readonly service: StoredService) {
+  constructor(service: StoredService) {
+    this.service = service;
     this.summary = `tasks of removed service ${service.Spec.Name ?? ''} removed`;
   }
 

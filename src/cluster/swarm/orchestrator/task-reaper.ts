@@ -29,13 +29,16 @@ interface DirtySlot {
 }
 
 export class TaskReaper implements LeaderComponent, StoreListener, Wakeable, BatchWriter {
+  private readonly context: ManagerContext;
   readonly name = 'task-reaper';
   private history = DEFAULT_HISTORY;
   private readonly dirty = new Map<string, DirtySlot>();
   private cleanup = new Set<string>();
   private timer: TimerHandle | undefined;
 
-  constructor(private readonly context: ManagerContext) {}
+  constructor(context: ManagerContext) {
+    this.context = context;
+  }
 
   start(): void {
     const { store } = this.context;

@@ -9,12 +9,14 @@ import type { RestartSupervisor } from './restart-supervisor.ts';
 import { Updater, type Slot, type UpdaterOwner } from './updater.ts';
 
 export class UpdateSupervisor implements UpdaterOwner {
+  private readonly context: ManagerContext;
+  private readonly restarts: RestartSupervisor;
   private readonly updates = new Map<string, Updater>();
 
-  constructor(
-    private readonly context: ManagerContext,
-    private readonly restarts: RestartSupervisor,
-  ) {}
+  constructor(context: ManagerContext, restarts: RestartSupervisor) {
+    this.context = context;
+    this.restarts = restarts;
+  }
 
   /**
    * Starts updating the tasks in the given slots to the service's spec, unless an update to the same spec is

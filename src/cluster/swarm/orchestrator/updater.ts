@@ -43,6 +43,10 @@ export interface UpdaterOwner {
 }
 
 export class Updater implements DelayListener, Wakeable, Writer {
+  private readonly context: ManagerContext;
+  private readonly restarts: RestartSupervisor;
+  readonly service: StoredService;
+  private readonly owner: UpdaterOwner;
   private readonly plan: UpdatePlan;
   private readonly workers: Worker[] = [];
   private queue: Slot[] = [];
@@ -58,11 +62,15 @@ export class Updater implements DelayListener, Wakeable, Writer {
   private monitorTimer: TimerHandle | undefined;
 
   constructor(
-    private readonly context: ManagerContext,
-    private readonly restarts: RestartSupervisor,
-    readonly service: StoredService,
-    private readonly owner: UpdaterOwner,
+    context: ManagerContext,
+    restarts: RestartSupervisor,
+    service: StoredService,
+    owner: UpdaterOwner,
   ) {
+    this.context = context;
+    this.restarts = restarts;
+    this.service = service;
+    this.owner = owner;
     this.plan = updatePlan(service);
     this.monitorUs = this.plan.monitorUs;
   }

@@ -17,12 +17,17 @@ export interface Writer {
 }
 
 export class OwnedTransaction implements Transaction {
-  constructor(
-    readonly summary: string,
-    private readonly owner: Writer,
-    private readonly tag: string,
-    private readonly data: unknown,
-  ) {}
+  readonly summary: string;
+  private readonly owner: Writer;
+  private readonly tag: string;
+  private readonly data: unknown;
+
+  constructor(summary: string, owner: Writer, tag: string, data: unknown) {
+    this.summary = summary;
+    this.owner = owner;
+    this.tag = tag;
+    this.data = data;
+  }
 
   run(tx: WriteView): RpcError | undefined {
     return this.owner.write(this.tag, tx, this.data);
@@ -55,15 +60,19 @@ export interface BatchWriter {
  * because earlier writes in the queue may alter what needs to be done.
  */
 export class OwnedBatch implements Batch {
+  readonly summary: string;
+  private readonly owner: BatchWriter;
+  private readonly tag: string;
+  private readonly data: unknown;
   private items: readonly unknown[] | undefined;
   private at = 0;
 
-  constructor(
-    readonly summary: string,
-    private readonly owner: BatchWriter,
-    private readonly tag: string,
-    private readonly data: unknown,
-  ) {}
+  constructor(summary: string, owner: BatchWriter, tag: string, data: unknown) {
+    this.summary = summary;
+    this.owner = owner;
+    this.tag = tag;
+    this.data = data;
+  }
 
   step(tx: WriteView): boolean {
     this.items ??= this.owner.planBatch(this.tag, tx, this.data);

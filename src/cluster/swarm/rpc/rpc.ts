@@ -90,16 +90,19 @@ export interface RpcSender {
 }
 
 export class RpcHub {
+  private readonly runtime: Runtime;
+  private readonly sender: RpcSender;
+  private readonly handler: RpcHandler;
+  /** Our own LAN address. Calls to it never leave the host. */
+  private readonly ownAddress: string;
   private readonly outstanding = new Map<number, Outstanding>();
   private nextId: number;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly sender: RpcSender,
-    private readonly handler: RpcHandler,
-    /** Our own LAN address. Calls to it never leave the host. */
-    private readonly ownAddress: string,
-  ) {
+  constructor(runtime: Runtime, sender: RpcSender, handler: RpcHandler, ownAddress: string) {
+    this.runtime = runtime;
+    this.sender = sender;
+    this.handler = handler;
+    this.ownAddress = ownAddress;
     // Start at a random ID so that responses to calls from before a daemon restart are not mistaken for ours.
     this.nextId = runtime.random('rpc').below(0x40000000) * 1024;
   }
@@ -184,10 +187,13 @@ export class RpcHub {
 }
 
 class LocalResponder implements RpcResponder {
-  constructor(
-    private readonly hub: RpcHub,
-    private readonly id: number,
-  ) {}
+  private readonly hub: RpcHub;
+  private readonly id: number;
+
+  constructor(hub: RpcHub, id: number) {
+    this.hub = hub;
+    this.id = id;
+  }
   answer(value: unknown): void {
     this.hub.settle(this.id, value);
   }
@@ -197,13 +203,17 @@ class LocalResponder implements RpcResponder {
 }
 
 class RemoteResponder implements RpcResponder {
+  private readonly hub: RpcHub;
+  private readonly address: string;
+  private readonly id: number;
+  private readonly service: string;
   private done = false;
-  constructor(
-    private readonly hub: RpcHub,
-    private readonly address: string,
-    private readonly id: number,
-    private readonly service: string,
-  ) {}
+  constructor(hub: RpcHub, address: string, id: number, service: string) {
+    this.hub = hub;
+    this.address = address;
+    this.id = id;
+    this.service = service;
+  }
   answer(value: unknown): void {
     if (this.done) return;
     this.done = true;
@@ -218,7 +228,11 @@ class RemoteResponder implements RpcResponder {
 
 /** Forwards a response to the original caller. */
 export class RelayReply implements RpcReply {
-  constructor(private readonly responder: RpcResponder) {}
+  private readonly responder: RpcResponder;
+
+  constructor(responder: RpcResponder) {
+    this.responder = responder;
+  }
   answered(value: unknown): void {
     this.responder.answer(value);
   }

@@ -36,12 +36,15 @@ const LAN_US = MILLISECOND_US / 2;
 
 /** Commits every proposal after a short delay. */
 class FakeLog implements Proposer, Wakeable {
+  private readonly runtime: Runtime;
   commitIndex = 10;
   isLeader = true;
   entries = 0;
   store: Store | undefined;
 
-  constructor(private readonly runtime: Runtime) {}
+  constructor(runtime: Runtime) {
+    this.runtime = runtime;
+  }
 
   propose(_changes: readonly StoreChange[], token: number): void {
     this.entries++;
@@ -55,8 +58,11 @@ class FakeLog implements Proposer, Wakeable {
 
 /** A transaction written as a closure, which is safe here because test clusters are never cloned. */
 class Write implements Transaction {
+  private readonly change: (tx: WriteView) => RpcError | undefined | void;
   readonly summary = 'test';
-  constructor(private readonly change: (tx: WriteView) => RpcError | undefined | void) {}
+  constructor(change: (tx: WriteView) => RpcError | undefined | void) {
+    this.change = change;
+  }
   run(tx: WriteView): RpcError | undefined {
     return this.change(tx) ?? undefined;
   }
@@ -80,6 +86,11 @@ class FakeDisk implements TaskStorage {
 }
 
 export class FakeNode implements AgentOwner, AgentContext, Wakeable {
+  private readonly cluster: FakeCluster;
+  readonly name: string;
+  readonly nodeId: string;
+  readonly address: string;
+  readonly role: 'manager' | 'worker';
   readonly executor: FakeEngine;
   readonly storage = new FakeDisk();
   agent: Agent;
@@ -91,12 +102,17 @@ export class FakeNode implements AgentOwner, AgentContext, Wakeable {
   readonly clock: SwarmClock;
 
   constructor(
-    private readonly cluster: FakeCluster,
-    readonly name: string,
-    readonly nodeId: string,
-    readonly address: string,
-    readonly role: 'manager' | 'worker',
+    cluster: FakeCluster,
+    name: string,
+    nodeId: string,
+    address: string,
+    role: 'manager' | 'worker',
   ) {
+    this.cluster = cluster;
+    this.name = name;
+    this.nodeId = nodeId;
+    this.address = address;
+    this.role = role;
     this.runtime = cluster.runtime;
     this.clock = cluster.clock;
     this.executor = new FakeEngine(this.runtime);

@@ -21,6 +21,7 @@ interface Container {
 }
 
 export class FakeEngine implements Executor, Wakeable {
+  private readonly runtime: Runtime;
   listener: ExecutorListener | undefined;
   readonly containers = new Map<string, Container>();
   /** If true, every container start fails. */
@@ -28,7 +29,9 @@ export class FakeEngine implements Executor, Wakeable {
   /** Call log, with entries such as "shutdown ID at 12.5". */
   readonly calls: string[] = [];
 
-  constructor(private readonly runtime: Runtime) {}
+  constructor(runtime: Runtime) {
+    this.runtime = runtime;
+  }
 
   prepare(task: Task): void {
     this.note('prepare', task.ID);

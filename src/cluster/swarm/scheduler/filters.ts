@@ -194,10 +194,12 @@ export function placementOf(task: StoredTask, nodes: readonly NodeInfo[]): Place
 
 /** Runs the filters over nodes for one task, or a group of identical tasks, and counts the rejections. */
 export class Pipeline {
+  private readonly task: StoredTask;
   private readonly active: readonly Filter[];
   private readonly failures: number[];
 
-  constructor(private readonly task: StoredTask) {
+  constructor(task: StoredTask) {
+    this.task = task;
     this.active = FILTERS.filter((filter) => filter.enabled(task));
     this.failures = this.active.map(() => 0);
   }

@@ -14,6 +14,7 @@ export const MONITOR_FAILURES_US = 300 * SECOND_US;
 export const MAX_FAILURES = 5;
 
 export class NodeInfo {
+  public node: StoredNode;
   readonly tasks = new Map<string, StoredTask>();
   activeTasks = 0;
   readonly activeTasksByService = new Map<string, number>();
@@ -24,7 +25,8 @@ export class NodeInfo {
   /** Failure times, by service and spec version. */
   private readonly failures = new Map<string, number[]>();
 
-  constructor(public node: StoredNode) {
+  constructor(node: StoredNode) {
+    this.node = node;
     this.updateNode(node);
   }
 

@@ -39,15 +39,16 @@ export function nodeLessFor(task: StoredTask, now: number): NodeLess {
 }
 
 export class Placement {
+  /** Tasks not yet placed. Placed tasks are removed from the front. */
+  private readonly group: StoredTask[];
+  private readonly pipeline: Pipeline;
+  private readonly placer: Placer;
   private readonly less: NodeLess;
 
-  constructor(
-    /** Tasks not yet placed. Placed tasks are removed from the front. */
-    private readonly group: StoredTask[],
-    private readonly pipeline: Pipeline,
-    private readonly placer: Placer,
-    now: number,
-  ) {
+  constructor(group: StoredTask[], pipeline: Pipeline, placer: Placer, now: number) {
+    this.group = group;
+    this.pipeline = pipeline;
+    this.placer = placer;
     this.less = nodeLessFor(group[0]!, now);
   }
 

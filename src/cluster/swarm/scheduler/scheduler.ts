@@ -43,6 +43,7 @@ interface Decision {
 }
 
 export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Placer, BatchWriter {
+  private readonly context: ManagerContext;
   readonly name = 'scheduler';
   private readonly nodes = new Map<string, NodeInfo>();
   /** Tasks that hold resources or wait for a node. */
@@ -62,7 +63,9 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
   private applying = false;
   private scheduleAgain = false;
 
-  constructor(private readonly context: ManagerContext) {}
+  constructor(context: ManagerContext) {
+    this.context = context;
+  }
 
   start(): void {
     const { store } = this.context;

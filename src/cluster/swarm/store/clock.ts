@@ -9,12 +9,16 @@ import { MILLISECOND_US, type Runtime, type RandomStream } from '../../../lib/ba
 export const ZERO_TIME = '0001-01-01T00:00:00Z';
 
 export class SwarmClock {
-  constructor(
-    private readonly runtime: Runtime,
-    /** The Unix time, in microseconds, that corresponds to virtual time 0. */
-    readonly epochUs: number,
-    private readonly wallClock?: { now(): number },
-  ) {}
+  private readonly runtime: Runtime;
+  /** The Unix time, in microseconds, that corresponds to virtual time 0. */
+  readonly epochUs: number;
+  private readonly wallClock: { now(): number } | undefined;
+
+  constructor(runtime: Runtime, epochUs: number, wallClock?: { now(): number }) {
+    this.runtime = runtime;
+    this.epochUs = epochUs;
+    this.wallClock = wallClock;
+  }
 
   /** The time on this node's own clock, which may be wrong. Certificates are issued and verified with it. */
   localUs(): number {

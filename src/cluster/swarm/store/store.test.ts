@@ -34,11 +34,13 @@ class ManualLog implements Proposer {
 }
 
 class Put implements Transaction {
+  readonly summary: string;
+  private readonly make: (tx: WriteView) => RpcError | undefined;
   outcome = '';
-  constructor(
-    readonly summary: string,
-    private readonly make: (tx: WriteView) => RpcError | undefined,
-  ) {}
+  constructor(summary: string, make: (tx: WriteView) => RpcError | undefined) {
+    this.summary = summary;
+    this.make = make;
+  }
   run(tx: WriteView): RpcError | undefined {
     return this.make(tx);
   }

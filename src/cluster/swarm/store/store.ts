@@ -39,6 +39,9 @@ interface InFlight extends Queued {
 }
 
 export class Store implements ReadView {
+  private readonly runtime: Runtime;
+  private readonly clock: SwarmClock;
+  private proposer: Proposer | undefined;
   private tables = new StoreTables();
   private listeners: StoreListener[] = [];
   private queue: Queued[] = [];
@@ -49,11 +52,11 @@ export class Store implements ReadView {
   /** Increases whenever the contents change. */
   revision = 0;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly clock: SwarmClock,
-    private proposer: Proposer | undefined,
-  ) {}
+  constructor(runtime: Runtime, clock: SwarmClock, proposer: Proposer | undefined) {
+    this.runtime = runtime;
+    this.clock = clock;
+    this.proposer = proposer;
+  }
 
   setProposer(proposer: Proposer): void {
     this.proposer = proposer;
@@ -240,13 +243,14 @@ export function estimateBytes(changes: readonly StoreChange[]): number {
 }
 
 class BatchTransaction implements Transaction {
+  private readonly store: Store;
+  private readonly batch: Batch;
   readonly summary: string;
   private more = true;
 
-  constructor(
-    private readonly store: Store,
-    private readonly batch: Batch,
-  ) {
+  constructor(store: Store, batch: Batch) {
+    this.store = store;
+    this.batch = batch;
     this.summary = batch.summary;
   }
 

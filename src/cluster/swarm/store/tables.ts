@@ -153,16 +153,19 @@ function removeFrom(
  * writes are either discarded or turned into a log entry.
  */
 export class TransactionView implements WriteView {
+  private readonly base: StoreTables;
+  /** The Raft commit index when the transaction began, used as the version of the records that it writes. */
+  private readonly versionIndex: number;
+  private readonly timestamp: string;
   readonly changes: StoreChange[] = [];
   private readonly written = new Map<string, AnyRecord | null>();
   private readonly tasksWritten = new Map<string, StoredTask | null>();
 
-  constructor(
-    private readonly base: StoreTables,
-    /** The Raft commit index when the transaction began, used as the version of the records that it writes. */
-    private readonly versionIndex: number,
-    private readonly timestamp: string,
-  ) {}
+  constructor(base: StoreTables, versionIndex: number, timestamp: string) {
+    this.base = base;
+    this.versionIndex = versionIndex;
+    this.timestamp = timestamp;
+  }
 
   get changeCount(): number {
     return this.changes.length;

@@ -27,16 +27,18 @@ export function choose(
 }
 
 class Choice {
+  private readonly config: BakeConfig;
   private readonly overrides: Overrides;
   private readonly nesting = new Nesting(DEPTH_MAX, () =>
     notSimulated(`groups or targets that depend on more than ${DEPTH_MAX} others`),
   );
 
   constructor(
-    private readonly config: BakeConfig,
+    config: BakeConfig,
     overrides: readonly string[],
     env: Readonly<Record<string, string>>,
   ) {
+    this.config = config;
     this.overrides = parseOverrides(overrides, env, (pattern) => this.expand(pattern));
   }
 

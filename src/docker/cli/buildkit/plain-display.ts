@@ -13,12 +13,15 @@ const MIN_TIME_US = 5_000_000;
 const MIN_PROGRESS = 0.05;
 
 export class PlainDisplay {
+  private readonly description: string;
   private current = '';
   private notFirst = false;
   private readonly last = new Map<string, { timestamp: number; current: number }>();
 
   /** `description` names the builder in the first line of the output. */
-  constructor(private readonly description = '') {}
+  constructor(description = '') {
+    this.description = description;
+  }
 
   /** Returns the build progress text that should be printed at this time. */
   print(trace: Trace, nowUs: number): string {

@@ -9,6 +9,8 @@ import { TtyDisplay } from './tty-display.ts';
 const LIMIT_US = 100_000;
 
 export class BuildProgress {
+  private readonly terminal: boolean;
+  private readonly fd: number;
   private readonly trace: Trace;
   private readonly plain: PlainDisplay;
   private readonly tty: TtyDisplay;
@@ -16,14 +18,16 @@ export class BuildProgress {
   private notes: readonly string[] = [];
 
   constructor(
-    private readonly terminal: boolean,
-    private readonly fd = 2,
+    terminal: boolean,
+    fd = 2,
     /**
      * Two descriptions of the builder: a sentence for the plain display, and a short form for the terminal
      * display.
      */
     [sentence, short]: readonly [string, string] = ['', ''],
   ) {
+    this.terminal = terminal;
+    this.fd = fd;
     this.plain = new PlainDisplay(sentence);
     this.tty = new TtyDisplay(short);
     this.trace = new Trace(terminal);

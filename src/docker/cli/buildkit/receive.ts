@@ -16,13 +16,16 @@ import { sys, type Sys } from '../../../linux/kernel/index.ts';
 const SPECIAL = [0x0400_0000, 0x0200_0000, 0x0100_0000];
 
 export class FileReceiver {
+  private readonly folder: string;
   private readonly stats: SyncStat[] = [];
   private readonly data = new Map<number, Uint8Array[]>();
   private readonly open = new Set<number>();
   private listed = false;
   private said = false;
 
-  constructor(private readonly folder: string) {}
+  constructor(folder: string) {
+    this.folder = folder;
+  }
 
   /** Number of files and data chunks that the receiver holds, used to estimate the cost of cloning its state. */
   get entries(): number {

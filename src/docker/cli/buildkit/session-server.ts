@@ -64,15 +64,17 @@ interface Sending {
 }
 
 export class SessionServer {
+  private readonly fd: number;
+  private readonly offer: SessionOffer;
   private readonly grpc = new GrpcConnection('server');
   private readonly methods = new Map<number, string>();
   private readonly sendings = new Map<number, Sending>();
   private readonly receivers = new Map<number, FileReceiver>();
 
-  constructor(
-    private readonly fd: number,
-    private readonly offer: SessionOffer,
-  ) {}
+  constructor(fd: number, offer: SessionOffer) {
+    this.fd = fd;
+    this.offer = offer;
+  }
 
   /** Number of files and messages that the session holds, used to estimate the cost of cloning its state. */
   get entries(): number {

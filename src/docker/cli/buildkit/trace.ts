@@ -8,6 +8,7 @@ import { BUILD_DISPLAY } from '../../../api/versions/index.ts';
 import { inRelease } from '../release.ts';
 
 export class TracedVertex {
+  public vertex: BuildVertex;
   /** The step number shown after `#`. */
   index = 0;
   statuses: VertexStatus[] = [];
@@ -31,12 +32,15 @@ export class TracedVertex {
   /** The step's most recently shown log lines, which may be repeated at the end of the build if the step fails. */
   readonly lastLogs: string[] = [];
 
-  constructor(public vertex: BuildVertex) {}
+  constructor(vertex: BuildVertex) {
+    this.vertex = vertex;
+  }
 }
 
 const TERM_LINES = 6;
 
 export class Trace {
+  private readonly terminal: boolean;
   readonly byDigest = new Map<string, TracedVertex>();
   /** Steps in start order. */
   readonly started: TracedVertex[] = [];
@@ -44,7 +48,9 @@ export class Trace {
   startUs: number | undefined;
   private nextIndex = 0;
 
-  constructor(private readonly terminal: boolean) {}
+  constructor(terminal: boolean) {
+    this.terminal = terminal;
+  }
 
   update(status: BuildStatus, nowUs: number): void {
     for (const vertex of status.vertexes) this.updateVertex(vertex, nowUs);

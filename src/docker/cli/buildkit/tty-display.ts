@@ -21,11 +21,14 @@ interface Job {
 }
 
 export class TtyDisplay {
+  private readonly description: string;
   private lineCount = 0;
   private repeated = false;
 
   /** `description` identifies the builder at the right end of the first line. */
-  constructor(private readonly description = '') {}
+  constructor(description = '') {
+    this.description = description;
+  }
 
   print(trace: Trace, nowUs: number, width: number, height: number, all: boolean): string {
     let completed = 0;

@@ -54,14 +54,25 @@ function excludeRules(patterns: readonly string[]): IgnoreRules | undefined {
 }
 
 class FolderWalk {
+  private readonly root: string;
+  private readonly options: WalkOptions;
+  private readonly rules: IgnoreRules | undefined;
+  private readonly includes: readonly string[] | undefined;
+  private readonly out: SyncStat[];
   private readonly seen = new Map<string, string>();
   constructor(
-    private readonly root: string,
-    private readonly options: WalkOptions,
-    private readonly rules: IgnoreRules | undefined,
-    private readonly includes: readonly string[] | undefined,
-    private readonly out: SyncStat[],
-  ) {}
+    root: string,
+    options: WalkOptions,
+    rules: IgnoreRules | undefined,
+    includes: readonly string[] | undefined,
+    out: SyncStat[],
+  ) {
+    this.root = root;
+    this.options = options;
+    this.rules = rules;
+    this.includes = includes;
+    this.out = out;
+  }
 
   *walk(dir: string, included: boolean): Sys<void> {
     const names = (yield* sys.readdir(dir === '' ? this.root : `${this.root}/${dir}`))

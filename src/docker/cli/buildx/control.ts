@@ -42,11 +42,11 @@ const CODES = [
 
 /** A BuildKit error and the Dockerfile locations it refers to. */
 export class ControlError extends CliError {
-  constructor(
-    message: string,
-    readonly places: readonly SourceLocation[],
-  ) {
+  readonly places: readonly SourceLocation[];
+
+  constructor(message: string, places: readonly SourceLocation[]) {
     super(message);
+    this.places = places;
   }
 }
 
@@ -56,8 +56,11 @@ export function errorOf({ code, message, details }: GrpcStatus): ControlError {
 }
 
 export class ControlClient {
+  readonly fd: number;
   private readonly grpc = new GrpcConnection('client');
-  constructor(readonly fd: number) {}
+  constructor(fd: number) {
+    this.fd = fd;
+  }
 
   /** Starts a gRPC call, sends its one request message and closes the sending side. Returns the stream ID. */
   *ask(method: string, message: Uint8Array, metadata: readonly Header[] = []): Sys<number> {

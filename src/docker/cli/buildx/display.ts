@@ -40,16 +40,14 @@ export const isDisplayMode = (text: string): text is DisplayMode =>
   ['auto', 'plain', 'tty', 'quiet', 'rawjson'].includes(text);
 
 export class BuildxDisplay implements BuildDisplay {
+  private readonly options: DisplayOptions;
   /** A prefix for step names that shows which of several builds a step belongs to. */
   prefix = '';
   private readonly progress: BuildProgress;
   private lines = '';
 
-  private constructor(
-    private readonly options: DisplayOptions,
-    terminal: boolean,
-    builder: string,
-  ) {
+  private constructor(options: DisplayOptions, terminal: boolean, builder: string) {
+    this.options = options;
     const sentence = `building with "${builder}" instance using docker driver`;
     const about = builder === '' ? undefined : ([sentence, `docker:${builder}`] as const);
     this.progress = new BuildProgress(terminal, 2, about);

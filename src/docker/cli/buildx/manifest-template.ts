@@ -5,9 +5,12 @@ import type { FoundManifest } from './manifests.ts';
 
 /** An object whose fields are accessed by name in templates and keep their order in JSON. */
 class Fields implements GoObject {
+  private readonly fields: ReadonlyMap<string, unknown>;
   readonly isGoObject = true;
   readonly goType = 'imagetools.tplInput';
-  constructor(private readonly fields: ReadonlyMap<string, unknown>) {}
+  constructor(fields: ReadonlyMap<string, unknown>) {
+    this.fields = fields;
+  }
   get(name: string): unknown {
     if (['Image', 'SBOM', 'Provenance'].includes(name))
       throw notSimulated(`.${name} of an image in a registry`);

@@ -134,6 +134,9 @@ function* openSession(id: string, { offer, sharedKey }: SolveRequest): Sys<numbe
  * the build.
  */
 class Solving<D extends BuildDisplay> {
+  readonly control: ControlClient;
+  readonly session: SessionServer;
+  readonly display: D;
   response: Attributes = new Map();
   over: GrpcStatus | undefined;
   sessionIsOpen = true;
@@ -142,11 +145,11 @@ class Solving<D extends BuildDisplay> {
   private statusCall = 0;
   private gatewayCall = 0;
 
-  constructor(
-    readonly control: ControlClient,
-    readonly session: SessionServer,
-    readonly display: D,
-  ) {}
+  constructor(control: ControlClient, session: SessionServer, display: D) {
+    this.control = control;
+    this.session = session;
+    this.display = display;
+  }
 
   *begin(ref: string, session: string, request: SolveRequest): Sys<void> {
     const { attributes, exporters } = request;

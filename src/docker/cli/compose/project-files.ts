@@ -61,15 +61,17 @@ interface NameSteps {
 }
 
 class Search {
+  private readonly options: ProjectOptions;
+  private readonly cwd: string;
+  private readonly warn: (text: string) => void;
   paths: readonly string[];
   private environment: Record<string, string>;
   private envFiles: readonly string[] = [];
 
-  constructor(
-    private readonly options: ProjectOptions,
-    private readonly cwd: string,
-    private readonly warn: (text: string) => void,
-  ) {
+  constructor(options: ProjectOptions, cwd: string, warn: (text: string) => void) {
+    this.options = options;
+    this.cwd = cwd;
+    this.warn = warn;
     this.environment = { PWD: cwd, ...options.env };
     this.paths = options.files;
   }

@@ -38,12 +38,14 @@ export function columnsHere<T>({ columns, missing, ...rest }: Columns<T>): Colum
 }
 
 class Row<T> implements GoObject {
+  private readonly spec: Columns<T>;
+  private readonly row: T;
   readonly isGoObject = true;
   readonly escapesHtml = true;
-  constructor(
-    private readonly spec: Columns<T>,
-    private readonly row: T,
-  ) {}
+  constructor(spec: Columns<T>, row: T) {
+    this.spec = spec;
+    this.row = row;
+  }
   get goType(): string {
     return this.spec.type;
   }
@@ -98,6 +100,7 @@ function sourceOf(format: string): string {
  * `.Label "com.example.my-label"` gives "my label" (docker/cli's `HeaderContext.Label`).
  */
 class Header<T> implements GoObject {
+  private readonly spec: Columns<T>;
   readonly isGoObject = true;
   readonly goType = 'formatter.SubHeaderContext';
   /**
@@ -105,7 +108,9 @@ class Header<T> implements GoObject {
    * text.
    */
   readonly text = '';
-  constructor(private readonly spec: Columns<T>) {}
+  constructor(spec: Columns<T>) {
+    this.spec = spec;
+  }
   get(name: string): unknown {
     const column = Object.hasOwn(this.spec.columns, name) ? this.spec.columns[name] : undefined;
     if (!column) return '<no value>';

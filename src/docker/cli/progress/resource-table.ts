@@ -19,13 +19,16 @@ const SHORTEST_NAME = 10;
 const DOTS = '...';
 
 export class ResourceTable {
+  private readonly colors: Palette;
   private readonly lines = new Map<string, Line>();
   /** The layers of each image. Images can share a layer. */
   private readonly children = new Map<string, Set<string>>();
   /** The height of the previous frame. */
   private drawn = 0;
 
-  constructor(private readonly colors: Palette) {}
+  constructor(colors: Palette) {
+    this.colors = colors;
+  }
 
   get isOnScreen(): boolean {
     return this.drawn > 0;

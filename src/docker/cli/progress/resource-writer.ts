@@ -11,16 +11,17 @@ export const COMPOSE_ITSELF = 'Compose';
 const STATUS_NAMES = { working: 'Working', done: 'Done', warning: 'Warning', error: 'Error' };
 
 export class ResourceWriter implements Writer {
+  private readonly options: ProgressOptions;
+  private readonly isDetached: boolean;
   private readonly table: ResourceTable;
   /** The operation whose table is being drawn. Outside of one, each event gets its own line. */
   operation = '';
   /** True while a build draws its own progress. */
   private isBuilding = false;
 
-  constructor(
-    private readonly options: ProgressOptions,
-    private readonly isDetached: boolean,
-  ) {
+  constructor(options: ProgressOptions, isDetached: boolean) {
+    this.options = options;
+    this.isDetached = isDetached;
     this.table = new ResourceTable(options.colors);
   }
 

@@ -79,18 +79,21 @@ export function colored(status: Status, text: string, colors: Palette): string {
 }
 
 export class TtyWriter {
+  private readonly title: string;
+  private readonly colors: Palette;
+  /** Prefix for each event in a dry run. */
+  private readonly prefix: string;
   private readonly lines = new Map<string, Line>();
   private isRepeated = false;
   private lineCount = 0;
   private hidesChildren = false;
   private readonly tail: string[] = [];
 
-  constructor(
-    private readonly title: string,
-    private readonly colors: Palette,
-    /** Prefix for each event in a dry run. */
-    private readonly prefix: string,
-  ) {}
+  constructor(title: string, colors: Palette, prefix: string) {
+    this.title = title;
+    this.colors = colors;
+    this.prefix = prefix;
+  }
 
   event(event: Event, nowUs: number): void {
     record(this.lines, event, nowUs);

@@ -29,10 +29,13 @@ export const SILENT: Writer = { *event() {}, *say() {} };
 
 /** Prints one line per event. */
 export class PlainWriter implements Writer {
-  constructor(
-    private readonly fd: number,
-    private readonly prefix: string,
-  ) {}
+  private readonly fd: number;
+  private readonly prefix: string;
+
+  constructor(fd: number, prefix: string) {
+    this.fd = fd;
+    this.prefix = prefix;
+  }
 
   *event({ id, text = '', statusText = '' }: Event): Sys<void> {
     yield* sys.write(this.fd, `${[this.prefix, id, text, statusText].join(' ')}\n`);
@@ -44,10 +47,13 @@ export class PlainWriter implements Writer {
 }
 
 export class JsonWriter implements Writer {
-  constructor(
-    private readonly fd: number,
-    private readonly isDryRun: boolean,
-  ) {}
+  private readonly fd: number;
+  private readonly isDryRun: boolean;
+
+  constructor(fd: number, isDryRun: boolean) {
+    this.fd = fd;
+    this.isDryRun = isDryRun;
+  }
 
   *event(event: Event): Sys<void> {
     const { id, parent, text, statusText, current, total, percent } = event;
@@ -67,12 +73,11 @@ export class JsonWriter implements Writer {
 
 /** A progress writer for terminals, which redraws the display each time `draw` is called. */
 export class ScreenWriter implements Writer {
+  private readonly options: ProgressOptions;
   private readonly screen: TtyWriter;
 
-  constructor(
-    title: string,
-    private readonly options: ProgressOptions,
-  ) {
+  constructor(title: string, options: ProgressOptions) {
+    this.options = options;
     const prefix = options.isDryRun ? options.colors.prefix(DRY_RUN_PREFIX) : '';
     this.screen = new TtyWriter(title, options.colors, prefix);
   }

@@ -32,12 +32,17 @@ function endOf({ exitCode, termSignal }: WaitStatus): string | undefined {
 }
 
 export class SshConnection {
-  private constructor(
-    readonly fd: number,
-    private readonly pid: number,
-    private readonly errors: number,
-    private readonly words: readonly string[],
-  ) {}
+  readonly fd: number;
+  private readonly pid: number;
+  private readonly errors: number;
+  private readonly words: readonly string[];
+
+  private constructor(fd: number, pid: number, errors: number, words: readonly string[]) {
+    this.fd = fd;
+    this.pid = pid;
+    this.errors = errors;
+    this.words = words;
+  }
 
   /** Opens a connection by starting `ssh`. Returns undefined if ssh is not installed. */
   static *open(url: string, env: Environment): Sys<SshConnection | undefined> {

@@ -38,13 +38,14 @@ type ApiSyscall = Extract<Syscall, { call: 'api' }>;
 
 /** A connection failure, with the message from Go's `net` package. */
 export class DialError extends Error {
-  constructor(
-    message: string,
-    /** True if the failure is reported as "Cannot connect to the Docker daemon". */
-    readonly isNobody: boolean,
-    readonly errno?: Errno,
-  ) {
+  /** True if the failure is reported as "Cannot connect to the Docker daemon". */
+  readonly isNobody: boolean;
+  readonly errno: Errno | undefined;
+
+  constructor(message: string, isNobody: boolean, errno?: Errno) {
     super(message);
+    this.isNobody = isNobody;
+    this.errno = errno;
   }
 }
 
@@ -110,7 +111,11 @@ function atVersion(request: ApiRequest, version: string): ApiRequest {
 
 /** A client for the local daemon that uses a non-default API version. */
 class VersionedClient {
-  constructor(private readonly version: string) {}
+  private readonly version: string;
+
+  constructor(version: string) {
+    this.version = version;
+  }
 
   *request({ request, stream, soon }: ApiSyscall): Sys<ApiOpened> {
     const made = atVersion(request, this.version);
@@ -123,20 +128,22 @@ class VersionedClient {
 }
 
 class RemoteClient {
+  private readonly connection: Connection;
+  /**
+   * The API version for requests; undefined until it is negotiated. Older clients use 1.24 if the daemon
+   * doesn't respond to the ping.
+   */
+  private version: string | undefined;
+  private readonly env: Environment;
   private readonly secure: boolean;
   private readonly tls: TlsSettings;
   /** The daemon's address as it appears in request URLs. */
   private readonly address: string;
 
-  constructor(
-    private readonly connection: Connection,
-    /**
-     * The API version for requests; undefined until it is negotiated. Older clients use 1.24 if the daemon
-     * doesn't respond to the ping.
-     */
-    private version: string | undefined,
-    private readonly env: Environment,
-  ) {
+  constructor(connection: Connection, version: string | undefined, env: Environment) {
+    this.connection = connection;
+    this.version = version;
+    this.env = env;
     const { host, tls, skipTlsVerify } = connection;
     this.secure = tls !== undefined || skipTlsVerify;
     this.tls = tlsSettings(tls ?? {}, skipTlsVerify);

@@ -4,7 +4,11 @@ import { isDict, type Dict } from './document.ts';
 const NAMESPACE = 'com.docker.stack.namespace';
 
 export class Namespace {
-  constructor(readonly name: string) {}
+  readonly name: string;
+
+  constructor(name: string) {
+    this.name = name;
+  }
 
   scope(name: string): string {
     return `${this.name}_${name}`;

@@ -54,10 +54,13 @@ const PROBLEM = -2;
 const NAME = /^[a-zA-Z0-9._-]+$/;
 
 class Check {
+  private readonly version: number;
   readonly complaints: Problem[] = [];
   private score = 0;
 
-  constructor(private readonly version: number) {}
+  constructor(version: number) {
+    this.version = version;
+  }
 
   value(rule: Rule, value: unknown, path: readonly string[]): void {
     if (rule.oneOf) return this.oneOf(rule.oneOf, value, path);

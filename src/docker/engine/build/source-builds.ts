@@ -35,9 +35,12 @@ import { BuildKit } from './buildkit/index.ts';
 import { readBuildOptions } from './dockerfile/options.ts';
 
 export class SourceBuilds implements ImagePreparer {
+  readonly core: EngineCore;
   private readonly attempts = new Map<string, SourceBuild>();
 
-  constructor(readonly core: EngineCore) {}
+  constructor(core: EngineCore) {
+    this.core = core;
+  }
 
   prepareImage(reference: ImageReference, waiter: ImageWaiter): boolean {
     const build = this.runningFor(reference);
@@ -79,6 +82,8 @@ export class SourceBuilds implements ImagePreparer {
 }
 
 class SourceBuild implements Computed, ApiSink, ImagePreparer {
+  private readonly builds: SourceBuilds;
+  private readonly name: string;
   readonly waiters: ImageWaiter[] = [];
   isOver = false;
   call: ApiCall | undefined;
@@ -90,10 +95,9 @@ class SourceBuild implements Computed, ApiSink, ImagePreparer {
   private error: string | undefined;
   private readonly hadPlaceholders: boolean;
 
-  constructor(
-    private readonly builds: SourceBuilds,
-    private readonly name: string,
-  ) {
+  constructor(builds: SourceBuilds, name: string) {
+    this.builds = builds;
+    this.name = name;
     this.job = { source: 'image', name };
     this.hadPlaceholders = this.core.kernel.placeholders.allowed;
   }

@@ -111,12 +111,14 @@ interface Loaded {
 }
 
 class ArchiveReader {
+  private readonly files: ArchiveFiles;
+  private readonly known: Map<string, Layer>;
   private manifests = 0;
 
-  constructor(
-    private readonly files: ArchiveFiles,
-    private readonly known: Map<string, Layer>,
-  ) {}
+  constructor(files: ArchiveFiles, known: Map<string, Layer>) {
+    this.files = files;
+    this.known = known;
+  }
 
   read(): Loaded[] {
     const index = this.files.find('index.json');

@@ -255,12 +255,15 @@ function checkEntry(entry: ReadEntry): void {
 }
 
 class Extraction {
+  private readonly walker: Walker;
+  private readonly path: string;
+  private readonly options: ExtractOptions;
   private readonly folders: { inode: Inode; mtimeUs: number }[] = [];
-  constructor(
-    private readonly walker: Walker,
-    private readonly path: string,
-    private readonly options: ExtractOptions,
-  ) {}
+  constructor(walker: Walker, path: string, options: ExtractOptions) {
+    this.walker = walker;
+    this.path = path;
+    this.options = options;
+  }
 
   /** Restores directory times, which adding entries has changed. */
   finish(): void {

@@ -45,18 +45,29 @@ export function parseDetachKeys(text: string): readonly number[] | undefined {
 }
 
 export class Attachment implements ApiReceiver, StreamReader {
+  private readonly call: Pick<ApiCall, 'end'> & { write(data: Uint8Array): void };
+  private readonly target: AttachTarget;
+  readonly streams: StreamChoice;
+  /** Output is sent raw, without frames. */
+  private readonly raw: boolean;
+  /** The key sequence that detaches the client; empty if the process has no TTY. */
+  private readonly detachKeys: readonly number[];
   /** Number of detach keys matched so far. */
   private matched = 0;
 
   constructor(
-    private readonly call: Pick<ApiCall, 'end'> & { write(data: Uint8Array): void },
-    private readonly target: AttachTarget,
-    readonly streams: StreamChoice,
-    /** Output is sent raw, without frames. */
-    private readonly raw: boolean,
-    /** The key sequence that detaches the client; empty if the process has no TTY. */
-    private readonly detachKeys: readonly number[],
-  ) {}
+    call: Pick<ApiCall, 'end'> & { write(data: Uint8Array): void },
+    target: AttachTarget,
+    streams: StreamChoice,
+    raw: boolean,
+    detachKeys: readonly number[],
+  ) {
+    this.call = call;
+    this.target = target;
+    this.streams = streams;
+    this.raw = raw;
+    this.detachKeys = detachKeys;
+  }
 
   output(stream: 'stdout' | 'stderr', data: Uint8Array): void {
     if (stream === 'stdout' ? !this.streams.stdout : !this.streams.stderr) return;

@@ -29,10 +29,13 @@ function cgroupNames(kernel: Kernel, { id, hostConfig: { CgroupParent } }: Conta
 
 /** Reports each OOM kill in a container, even if it survives (moby `daemon/monitor.go`: ProcessEvent). */
 class OomReporter {
-  constructor(
-    private readonly core: EngineCore,
-    private readonly id: string,
-  ) {}
+  private readonly core: EngineCore;
+  private readonly id: string;
+
+  constructor(core: EngineCore, id: string) {
+    this.core = core;
+    this.id = id;
+  }
 
   noteOomKill(): void {
     const { core } = this;

@@ -44,13 +44,25 @@ interface CommitOptions {
 
 /** A `docker commit` in progress. The response is sent once the new layer's digest is ready. */
 export class Commit implements LayersTaker {
+  private readonly core: EngineCore;
+  private readonly call: ApiCall;
+  private readonly container: Container;
+  private readonly options: CommitOptions;
+  private readonly pauses: boolean;
+
   constructor(
-    private readonly core: EngineCore,
-    private readonly call: ApiCall,
-    private readonly container: Container,
-    private readonly options: CommitOptions,
-    private readonly pauses: boolean,
-  ) {}
+    core: EngineCore,
+    call: ApiCall,
+    container: Container,
+    options: CommitOptions,
+    pauses: boolean,
+  ) {
+    this.core = core;
+    this.call = call;
+    this.container = container;
+    this.options = options;
+    this.pauses = pauses;
+  }
 
   begin(): void {
     const tree = writtenIn(this.container.fs.root.upper);

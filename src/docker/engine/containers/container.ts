@@ -96,6 +96,22 @@ export interface ExitWaiter {
 }
 
 export class Container {
+  readonly id: string;
+  /** When the container was created, in Unix microseconds. */
+  readonly createdAt: number;
+  readonly path: string;
+  readonly args: readonly string[];
+  readonly config: ContainerConfig;
+  public hostConfig: HostConfig;
+  /** The image's ID (`sha256:...`); '' if the container has no image. */
+  readonly imageId: string;
+  readonly mounts: readonly ContainerMount[];
+  readonly fs: UnionFs;
+  readonly log: ContainerLog;
+  /** The container's directory name in overlay2. */
+  readonly layerId: string;
+  /** The overlay2 directories of the image's layers. */
+  readonly lowerFolders: readonly string[];
   name: string;
   /** Linked containers on the default network, with their aliases. */
   readonly links: { readonly child: Container; readonly alias: string }[] = [];
@@ -182,24 +198,32 @@ export class Container {
   snapshot: { readonly numbers: readonly number[]; readonly image: Image | undefined } | undefined;
 
   constructor(
-    readonly id: string,
+    id: string,
     name: string,
-    /** When the container was created, in Unix microseconds. */
-    readonly createdAt: number,
-    readonly path: string,
-    readonly args: readonly string[],
-    readonly config: ContainerConfig,
-    public hostConfig: HostConfig,
-    /** The image's ID (`sha256:...`); '' if the container has no image. */
-    readonly imageId: string,
-    readonly mounts: readonly ContainerMount[],
-    readonly fs: UnionFs,
-    readonly log: ContainerLog,
-    /** The container's directory name in overlay2. */
-    readonly layerId: string,
-    /** The overlay2 directories of the image's layers. */
-    readonly lowerFolders: readonly string[],
+    createdAt: number,
+    path: string,
+    args: readonly string[],
+    config: ContainerConfig,
+    hostConfig: HostConfig,
+    imageId: string,
+    mounts: readonly ContainerMount[],
+    fs: UnionFs,
+    log: ContainerLog,
+    layerId: string,
+    lowerFolders: readonly string[],
   ) {
+    this.id = id;
+    this.createdAt = createdAt;
+    this.path = path;
+    this.args = args;
+    this.config = config;
+    this.hostConfig = hostConfig;
+    this.imageId = imageId;
+    this.mounts = mounts;
+    this.fs = fs;
+    this.log = log;
+    this.layerId = layerId;
+    this.lowerFolders = lowerFolders;
     this.name = name;
     this.filesOf = id;
   }

@@ -62,6 +62,10 @@ export interface ExecWaiter {
 }
 
 export class Exec implements ContainerExec, StdioOwner {
+  private readonly core: EngineCore;
+  readonly id: string;
+  readonly container: Container;
+  readonly config: ExecConfig;
   pid = 0;
   /** The Unix session of the command and its children. */
   session: { readonly isUnconnected: boolean; readonly unresolved: string | undefined } | undefined;
@@ -86,12 +90,12 @@ export class Exec implements ContainerExec, StdioOwner {
   rows = 24;
   private endedCode = 0;
 
-  constructor(
-    private readonly core: EngineCore,
-    readonly id: string,
-    readonly container: Container,
-    readonly config: ExecConfig,
-  ) {}
+  constructor(core: EngineCore, id: string, container: Container, config: ExecConfig) {
+    this.core = core;
+    this.id = id;
+    this.container = container;
+    this.config = config;
+  }
 
   streamOutput(stream: 'stdout' | 'stderr', data: Uint8Array): void {
     this.attachment?.output(stream, data);
@@ -144,10 +148,13 @@ function execEnvironment(
 }
 
 export class Execs implements Wakeable {
+  private readonly core: EngineCore;
   /** All execs that can still be looked up, by ID. */
   private readonly execs = new Map<string, Exec>();
 
-  constructor(private readonly core: EngineCore) {}
+  constructor(core: EngineCore) {
+    this.core = core;
+  }
 
   find(id: string): Exec | ApiError {
     const exec = this.execs.get(id);

@@ -40,12 +40,14 @@ export interface MonitoredEngine {
 }
 
 export class HealthMonitor implements Wakeable, ExecListener {
+  readonly lifecycle: MonitoredEngine;
+  private readonly execs: Execs;
   listener: HealthListener | undefined;
 
-  constructor(
-    readonly lifecycle: MonitoredEngine,
-    private readonly execs: Execs,
-  ) {}
+  constructor(lifecycle: MonitoredEngine, execs: Execs) {
+    this.lifecycle = lifecycle;
+    this.execs = execs;
+  }
 
   /** Called when a probe is due or has timed out. */
   wake(tag: string, data: unknown): void {

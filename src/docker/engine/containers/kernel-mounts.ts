@@ -27,11 +27,13 @@ const ROOT = { uid: 0, gid: 0 };
 
 /** The daemon's error for a mount or device that cannot be set up. */
 export class MountFailure extends Error {
-  constructor(
-    readonly error: ApiError,
-    readonly exitCode: 127 | 128 = 128,
-  ) {
+  readonly error: ApiError;
+  readonly exitCode: 127 | 128;
+
+  constructor(error: ApiError, exitCode: 127 | 128 = 128) {
     super(error.message);
+    this.error = error;
+    this.exitCode = exitCode;
   }
 }
 

@@ -58,11 +58,13 @@ export const STOP_TIMEOUT_SECONDS = 10;
 
 /** The standard streams of a container's main process. */
 class MainStdio implements StdioOwner {
+  private readonly lifecycle: Lifecycle;
+  readonly container: Container;
   exitCode = 0;
-  constructor(
-    private readonly lifecycle: Lifecycle,
-    readonly container: Container,
-  ) {}
+  constructor(lifecycle: Lifecycle, container: Container) {
+    this.lifecycle = lifecycle;
+    this.container = container;
+  }
   streamOutput(stream: 'stdout' | 'stderr', data: Uint8Array): void {
     this.lifecycle.output(this.container, stream, data);
   }
@@ -75,6 +77,7 @@ class MainStdio implements StdioOwner {
 }
 
 export class Lifecycle implements Wakeable {
+  readonly core: EngineCore;
   readonly stdios = new Map<string, Stdio>();
   /** The daemon is shutting down, so restart policies do not apply. */
   shuttingDown = false;
@@ -85,7 +88,8 @@ export class Lifecycle implements Wakeable {
 
   private readonly logFiles: LogFiles;
 
-  constructor(readonly core: EngineCore) {
+  constructor(core: EngineCore) {
+    this.core = core;
     this.logFiles = new LogFiles(core);
   }
 
@@ -464,18 +468,26 @@ export function volumeUsers(core: EngineCore, name: string): string[] {
 
 /** Continues a container's start once its addresses on swarm networks have been allocated. */
 class NetworkWaiter implements Completion {
-  constructor(
-    private readonly lifecycle: Lifecycle,
-    private readonly container: Container,
-    private readonly completion: Completion | undefined,
-  ) {}
+  private readonly lifecycle: Lifecycle;
+  private readonly container: Container;
+  private readonly completion: Completion | undefined;
+
+  constructor(lifecycle: Lifecycle, container: Container, completion: Completion | undefined) {
+    this.lifecycle = lifecycle;
+    this.container = container;
+    this.completion = completion;
+  }
   done(refusal: ApiError | undefined): void {
     this.lifecycle.networksAttached(this.container, this.completion, refusal);
   }
 }
 
 class KillWaiter implements ExitWaiter {
-  constructor(private readonly completion: Completion) {}
+  private readonly completion: Completion;
+
+  constructor(completion: Completion) {
+    this.completion = completion;
+  }
   containerExited(container: Container): void {
     container.exitWaiters.delete(this);
     this.completion.done(undefined);
@@ -486,12 +498,15 @@ class KillWaiter implements ExitWaiter {
 }
 
 class Stopping implements ExitWaiter, Wakeable {
+  private readonly lifecycle: Lifecycle;
+  private readonly container: Container;
+  private readonly completion: Completion;
   timer: TimerHandle | undefined;
-  constructor(
-    private readonly lifecycle: Lifecycle,
-    private readonly container: Container,
-    private readonly completion: Completion,
-  ) {}
+  constructor(lifecycle: Lifecycle, container: Container, completion: Completion) {
+    this.lifecycle = lifecycle;
+    this.container = container;
+    this.completion = completion;
+  }
   wake(_tag: string, data: unknown): void {
     recordStopTimeout(this.lifecycle.core, this.container, ...(data as [Signal, number]));
     if (this.container.isRunning) this.lifecycle.signal(this.container, 'KILL', 9);
@@ -514,12 +529,15 @@ class Stopping implements ExitWaiter, Wakeable {
 
 /** Starts a container again once it has stopped. */
 class Restarting implements Completion {
+  private readonly lifecycle: Lifecycle;
+  private readonly container: Container;
+  private readonly completion: Completion;
   private started = false;
-  constructor(
-    private readonly lifecycle: Lifecycle,
-    private readonly container: Container,
-    private readonly completion: Completion,
-  ) {}
+  constructor(lifecycle: Lifecycle, container: Container, completion: Completion) {
+    this.lifecycle = lifecycle;
+    this.container = container;
+    this.completion = completion;
+  }
   done(error: ApiError | undefined): void {
     if (this.started || (error && error.status !== 304)) {
       if (!error) this.lifecycle.core.containerEvent(this.container, 'restart');
@@ -532,11 +550,15 @@ class Restarting implements Completion {
 
 /** Removes a container once it has been killed. */
 class Removal implements ExitWaiter {
-  constructor(
-    private readonly lifecycle: Lifecycle,
-    private readonly container: Container,
-    private readonly completion: Completion,
-  ) {}
+  private readonly lifecycle: Lifecycle;
+  private readonly container: Container;
+  private readonly completion: Completion;
+
+  constructor(lifecycle: Lifecycle, container: Container, completion: Completion) {
+    this.lifecycle = lifecycle;
+    this.container = container;
+    this.completion = completion;
+  }
   containerExited(container: Container): void {
     container.exitWaiters.delete(this);
     this.lifecycle.removeSoon(this.container, this.completion);

@@ -72,12 +72,14 @@ export function loadOf({ disk, kernel, runtime: { now } }: EngineCore): LoadScre
 
 /** Keeps the node's load as evidence while a container is overloaded, so that it can be explained later. */
 export class OverloadRecorder {
+  private readonly core: EngineCore;
+  private readonly container: string;
   private nextAt = 0;
 
-  constructor(
-    private readonly core: EngineCore,
-    private readonly container: string,
-  ) {}
+  constructor(core: EngineCore, container: string) {
+    this.core = core;
+    this.container = container;
+  }
 
   noteWait(): void {
     const { core, container } = this;

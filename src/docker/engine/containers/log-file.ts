@@ -113,9 +113,12 @@ const TRICKLE_BYTES = 16_384;
 
 /** Batches writes to log files, since writing a hundred lines takes as long as writing one. */
 export class LogFiles implements Wakeable {
+  private readonly core: EngineCore;
   private readonly waiting = new Set<Container>();
 
-  constructor(private readonly core: EngineCore) {}
+  constructor(core: EngineCore) {
+    this.core = core;
+  }
 
   /** Schedules a write of the container's log file, because the container has new log lines. */
   note(container: Container): void {
@@ -150,6 +153,10 @@ function fileQuota({ disk: { containers } }: EngineCore): number {
 
 /** Buffers lines for the file, and rotates it when it is full. */
 class LogFileWriter implements LineVisitor {
+  private readonly folder: Inode;
+  private readonly container: Container;
+  private readonly rotation: Rotation;
+  private readonly room: number;
   private readonly json: JsonLines;
   private readonly name: string;
   private size: number;
@@ -159,12 +166,11 @@ class LogFileWriter implements LineVisitor {
    */
   isCut = false;
 
-  constructor(
-    private readonly folder: Inode,
-    private readonly container: Container,
-    private readonly rotation: Rotation,
-    private readonly room: number,
-  ) {
+  constructor(folder: Inode, container: Container, rotation: Rotation, room: number) {
+    this.folder = folder;
+    this.container = container;
+    this.rotation = rotation;
+    this.room = room;
     this.json = new JsonLines(logAttributes(container));
     this.name = `${container.id}-json.log`;
     const known = folder.fs.lookup(folder, this.name);

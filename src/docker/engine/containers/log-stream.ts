@@ -35,14 +35,25 @@ interface Format {
 }
 
 class LogStream implements LogListener, ApiReceiver, Wakeable {
+  private readonly core: EngineCore;
+  private readonly container: Container;
+  private readonly call: ApiCall;
+  private readonly want: LogSelection;
+  private readonly format: Format;
   timer: TimerHandle | undefined;
   constructor(
-    private readonly core: EngineCore,
-    private readonly container: Container,
-    private readonly call: ApiCall,
-    private readonly want: LogSelection,
-    private readonly format: Format,
-  ) {}
+    core: EngineCore,
+    container: Container,
+    call: ApiCall,
+    want: LogSelection,
+    format: Format,
+  ) {
+    this.core = core;
+    this.container = container;
+    this.call = call;
+    this.want = want;
+    this.format = format;
+  }
   logged(entry: LogEntry): void {
     if (wantsEntry(entry, this.want)) this.call.write(formatEntry(entry, this.format));
   }

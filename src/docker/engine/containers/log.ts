@@ -42,6 +42,9 @@ export function missingLines(at: number): LogEntry {
 }
 
 export class ContainerLog {
+  /** The logging driver. With `none`, no lines are kept. */
+  readonly driver: string;
+  private readonly groupsBursts: boolean;
   private readonly lines = new LogLines();
   /** True if lines were dropped because the log exceeded its size limit. */
   private cut = false;
@@ -58,11 +61,10 @@ export class ContainerLog {
   /** When the file was last written, and how many small writes came in a row. */
   readonly trickle = { writtenAt: 0, batches: 0 };
 
-  constructor(
-    /** The logging driver. With `none`, no lines are kept. */
-    readonly driver: string,
-    private readonly groupsBursts = false,
-  ) {}
+  constructor(driver: string, groupsBursts = false) {
+    this.driver = driver;
+    this.groupsBursts = groupsBursts;
+  }
 
   get all(): readonly LogEntry[] {
     return this.last(Infinity);

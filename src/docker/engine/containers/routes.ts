@@ -50,7 +50,11 @@ import { containerFor, listedContainerFor } from './versions.ts'; // deferred
 
 /** A 304 response has no body; other error responses do. */
 class AnswerOrNotModified implements Completion {
-  constructor(private readonly call: ApiCall) {}
+  private readonly call: ApiCall;
+
+  constructor(call: ApiCall) {
+    this.call = call;
+  }
   done(error: ApiError | undefined): void {
     if (!error) this.call.empty(204);
     else if (error.status === 304) this.call.empty(304);
@@ -175,11 +179,11 @@ function restart(engine: EngineParts, call: ApiCall, { name = '' }: RouteParams)
 
 /** Responds to a restart request, prefixing any error with "Cannot restart container". */
 class AnswerRestart extends AnswerEmpty {
-  constructor(
-    call: ApiCall,
-    private readonly shown: string,
-  ) {
+  private readonly shown: string;
+
+  constructor(call: ApiCall, shown: string) {
     super(call, 204);
+    this.shown = shown;
   }
   override done(error: ApiError | undefined): void {
     const message = `Cannot restart container ${this.shown}: ${error?.message ?? ''}`;

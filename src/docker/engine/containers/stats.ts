@@ -34,6 +34,11 @@ const UNLIMITED = 9223372036854772000;
 const NAMELESS = { name: undefined, id: undefined };
 
 class StatsStream implements Wakeable, ApiReceiver {
+  private readonly core: EngineCore;
+  private readonly container: Container;
+  private readonly call: ApiCall;
+  private readonly single: boolean;
+  private readonly oneShot: boolean;
   private before: { readonly cpu: CpuStats; readonly read: string } = {
     cpu: NO_CPU,
     read: ZERO_TIME,
@@ -41,12 +46,18 @@ class StatsStream implements Wakeable, ApiReceiver {
   private timer: TimerHandle | undefined;
 
   constructor(
-    private readonly core: EngineCore,
-    private readonly container: Container,
-    private readonly call: ApiCall,
-    private readonly single: boolean,
-    private readonly oneShot: boolean,
-  ) {}
+    core: EngineCore,
+    container: Container,
+    call: ApiCall,
+    single: boolean,
+    oneShot: boolean,
+  ) {
+    this.core = core;
+    this.container = container;
+    this.call = call;
+    this.single = single;
+    this.oneShot = oneShot;
+  }
 
   begin(): void {
     const wait = this.single && !this.oneShot && this.container.isRunning;

@@ -32,13 +32,16 @@ export interface StdioOptions {
 }
 
 export class Stdio implements OutputListener, TerminalListener, ProcessListener {
+  private readonly owner: StdioOwner;
   terminal: Terminal | undefined;
   input: InputPipe | undefined;
   private openPipes = 0;
   private exited = false;
   private told = false;
 
-  constructor(private readonly owner: StdioOwner) {}
+  constructor(owner: StdioOwner) {
+    this.owner = owner;
+  }
 
   /** Opens stdin, stdout and stderr for `startProcess`. */
   open(kernel: Kernel, options: StdioOptions): [OpenFile, OpenFile, OpenFile] {

@@ -27,10 +27,13 @@ import type { Exec, ExecConfig, ExecListener, ExecWaiter } from './exec.ts';
 
 /** Sends client input to a container's main process. */
 class ContainerTarget implements AttachTarget {
-  constructor(
-    private readonly engine: EngineParts,
-    private readonly container: Container,
-  ) {}
+  private readonly engine: EngineParts;
+  private readonly container: Container;
+
+  constructor(engine: EngineParts, container: Container) {
+    this.engine = engine;
+    this.container = container;
+  }
   input(data: Uint8Array): void {
     const { container } = this;
     if (!container.config.OpenStdin) return;
@@ -224,11 +227,13 @@ export function requestedSize(
 
 /** A client's connection to an exec. */
 class ExecCall implements ExecListener, AttachTarget {
+  private readonly exec: Exec;
+  private readonly call: ApiCall;
   attachment: Attachment | undefined;
-  constructor(
-    private readonly exec: Exec,
-    private readonly call: ApiCall,
-  ) {}
+  constructor(exec: Exec, call: ApiCall) {
+    this.exec = exec;
+    this.call = call;
+  }
   execStarted(exec: Exec, error: ApiError | undefined): void {
     if (!this.attachment) {
       if (error) this.call.fail(error);
@@ -351,10 +356,13 @@ const EXEC_READY_US = 10 * SECOND_US;
  * `ContainerExecResize`).
  */
 class ExecResize implements ExecWaiter, Wakeable {
-  constructor(
-    private readonly call: ApiCall,
-    private readonly size: { readonly rows: number; readonly cols: number },
-  ) {}
+  private readonly call: ApiCall;
+  private readonly size: { readonly rows: number; readonly cols: number };
+
+  constructor(call: ApiCall, size: { readonly rows: number; readonly cols: number }) {
+    this.call = call;
+    this.size = size;
+  }
   execReady(exec: Exec): void {
     const { call, size } = this;
     if (exec.running) {

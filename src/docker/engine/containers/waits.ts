@@ -6,11 +6,15 @@ import type { EngineCore } from '../core.ts';
 import type { Container, ExitWaiter } from './container.ts';
 
 class WaitCall implements ExitWaiter, ApiReceiver {
-  constructor(
-    private readonly call: ApiCall,
-    private readonly container: Container,
-    private readonly untilRemoved: boolean,
-  ) {}
+  private readonly call: ApiCall;
+  private readonly container: Container;
+  private readonly untilRemoved: boolean;
+
+  constructor(call: ApiCall, container: Container, untilRemoved: boolean) {
+    this.call = call;
+    this.container = container;
+    this.untilRemoved = untilRemoved;
+  }
   containerExited(container: Container): void {
     if (!this.untilRemoved) this.answer(container);
   }

@@ -36,10 +36,13 @@ export type MessageReceiver = Pick<ApiReceiver, 'receive' | 'hangUp'>;
 
 /** The daemon's end of a WebSocket connection, including the handshake. */
 export class WebSocketLink implements ApiReceiver {
+  private readonly call: ApiCall;
   private held: Uint8Array = NO_BYTES;
   receiver: MessageReceiver | undefined;
 
-  private constructor(private readonly call: ApiCall) {}
+  private constructor(call: ApiCall) {
+    this.call = call;
+  }
 
   /**
    * Accepts a WebSocket connection. If the request is not a valid handshake, sends the client an error and

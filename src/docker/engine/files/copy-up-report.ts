@@ -5,11 +5,14 @@ import type { CopyUpWatcher, UnionFs } from './union-fs.ts';
 import type { UnionInode } from './union-inode.ts';
 
 export class CopyUpReporter implements CopyUpWatcher {
-  constructor(
-    private readonly runtime: Runtime,
-    /** The container's ID. */
-    private readonly container: string,
-  ) {}
+  private readonly runtime: Runtime;
+  /** The container's ID. */
+  private readonly container: string;
+
+  constructor(runtime: Runtime, container: string) {
+    this.runtime = runtime;
+    this.container = container;
+  }
 
   copiedUp(_fs: UnionFs, path: string, type: UnionInode['type'], bytes: number, us: number): void {
     const shown = type === 'file' || type === 'dir' ? type : 'other';

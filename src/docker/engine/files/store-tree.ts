@@ -18,16 +18,30 @@ const DIR_BYTES = 4096;
 
 /** An inode generated for this tree. */
 export class Made {
+  readonly type: 'dir' | 'file' | 'symlink';
+  readonly mode: number;
+  readonly text: string;
+  readonly inside: ReadonlyMap<string, Shown>;
+  /** For a layer's directory, the size that Docker reports for the layer. */
+  readonly layerBytes: number;
+  /** A blob's content and declared size. */
+  readonly blob: { readonly bytes: Uint8Array; readonly size: number } | undefined;
+
   constructor(
-    readonly type: 'dir' | 'file' | 'symlink',
-    readonly mode: number,
-    readonly text = '',
-    readonly inside: ReadonlyMap<string, Shown> = new Map(),
-    /** For a layer's directory, the size that Docker reports for the layer. */
-    readonly layerBytes = 0,
-    /** A blob's content and declared size. */
-    readonly blob?: { readonly bytes: Uint8Array; readonly size: number },
-  ) {}
+    type: 'dir' | 'file' | 'symlink',
+    mode: number,
+    text = '',
+    inside: ReadonlyMap<string, Shown> = new Map(),
+    layerBytes = 0,
+    blob?: { readonly bytes: Uint8Array; readonly size: number },
+  ) {
+    this.type = type;
+    this.mode = mode;
+    this.text = text;
+    this.inside = inside;
+    this.layerBytes = layerBytes;
+    this.blob = blob;
+  }
 }
 /**
  * A generated inode, or one from a layer, a container's upper directory, or a running container's merged
@@ -35,8 +49,11 @@ export class Made {
  */
 export type Shown = Made | LayerNode | UpperNode | UnionInode;
 class Seen {
+  readonly shown: Shown;
   readonly known = new Map<string, Node>();
-  constructor(readonly shown: Shown) {}
+  constructor(shown: Shown) {
+    this.shown = shown;
+  }
 }
 type Node = TreeNode<Seen>;
 
@@ -52,11 +69,13 @@ export interface Listings {
 }
 
 class StoreSource implements TreeSource<Seen> {
+  private readonly listings: Listings;
+  readonly backing: FileSystem;
   readonly type = 'ext4';
-  constructor(
-    private readonly listings: Listings,
-    readonly backing: FileSystem,
-  ) {}
+  constructor(listings: Listings, backing: FileSystem) {
+    this.listings = listings;
+    this.backing = backing;
+  }
 
   child(dir: Node, name: string): Node | undefined {
     const shown = this.inside(dir).get(name);

@@ -41,6 +41,11 @@ export interface CopyUpWatcher {
 }
 
 export class UnionFs implements FileSystem {
+  readonly dev: number;
+  /** The read-only image layers, topmost first. */
+  readonly layers: readonly LayerNode[];
+  private clock: WallClock;
+  private disk: Disk;
   readonly type = 'overlay';
   readonly root: UnionInode;
   watcher: CopyUpWatcher | undefined;
@@ -51,13 +56,11 @@ export class UnionFs implements FileSystem {
   /** The inode that all of this mount's whiteouts (markers for deleted files) are hard links to. */
   private whiteout: UpperNode | undefined;
 
-  constructor(
-    readonly dev: number,
-    /** The read-only image layers, topmost first. */
-    readonly layers: readonly LayerNode[],
-    private clock: WallClock,
-    private disk: Disk,
-  ) {
+  constructor(dev: number, layers: readonly LayerNode[], clock: WallClock, disk: Disk) {
+    this.dev = dev;
+    this.layers = layers;
+    this.clock = clock;
+    this.disk = disk;
     // The storage driver creates a fresh upper directory, so `/` gets that directory's owner and mode, not
     // those of a lower layer's root.
     const upper = this.newNode({ type: 'dir', mode: 0o755, uid: 0, gid: 0 });

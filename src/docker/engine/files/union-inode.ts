@@ -21,6 +21,8 @@ export interface UpperSpec {
 
 /** An inode in the writable upper layer. Hard links share the same inode. */
 export class UpperNode {
+  /** Marks a deleted name. The other fields are then meaningless. */
+  readonly whiteout: boolean;
   readonly type: FileType;
   mode: number;
   uid: number;
@@ -38,11 +40,8 @@ export class UpperNode {
   xattrs: ReadonlyMap<string, string> | undefined;
   readonly children: Map<string, UpperNode> | undefined;
 
-  constructor(
-    spec: UpperSpec,
-    /** Marks a deleted name. The other fields are then meaningless. */
-    readonly whiteout = false,
-  ) {
+  constructor(spec: UpperSpec, whiteout = false) {
+    this.whiteout = whiteout;
     this.type = spec.type;
     this.mode = spec.mode;
     this.uid = spec.uid;
@@ -60,6 +59,8 @@ export class UpperNode {
 
 /** A file as processes see it: from the upper layer, from the first lower layer that has it, or merged. */
 export class UnionInode implements Inode {
+  readonly fs: FileSystem;
+  readonly type: FileType;
   upper: UpperNode | undefined;
   /** The visible lower nodes, topmost first. Only directories have more than one. */
   lowers: readonly LayerNode[];
@@ -77,14 +78,16 @@ export class UnionInode implements Inode {
   absentBelow: Set<string> | undefined;
 
   constructor(
-    readonly fs: FileSystem,
-    readonly type: FileType,
+    fs: FileSystem,
+    type: FileType,
     ino: number,
     parent: UnionInode | undefined,
     name: string,
     upper: UpperNode | undefined,
     lowers: readonly LayerNode[],
   ) {
+    this.fs = fs;
+    this.type = type;
     this.ino = ino;
     this.parent = parent;
     this.name = name;

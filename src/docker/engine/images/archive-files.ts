@@ -20,15 +20,14 @@ const PLACE = '/var/lib/docker/tmp/docker-import-';
 
 /** Files of the outer archive, keyed by normalized path. */
 export class ArchiveFiles {
+  /** The nine-digit suffix of the temporary directory that the engine names in its error messages. */
+  private readonly place: string;
   private readonly files = new Map<string, Uint8Array>();
   private readonly links = new Map<string, string>();
   private readonly comments = new Map<Uint8Array, string>();
 
-  constructor(
-    bytes: Uint8Array,
-    /** The nine-digit suffix of the temporary directory that the engine names in its error messages. */
-    private readonly place: string,
-  ) {
+  constructor(bytes: Uint8Array, place: string) {
+    this.place = place;
     for (const entry of processing(() => readTar(plainArchive(bytes)))) {
       const parts = processing(() => safePath(entry.name));
       const path = parts.join('/');

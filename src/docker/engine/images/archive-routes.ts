@@ -103,13 +103,16 @@ function findSaved(core: EngineCore, text: string): SavedImage | ApiError {
  * adds the images.
  */
 class Loading implements HashesTaker {
+  private readonly core: EngineCore;
+  private readonly call: ApiCall;
+  private readonly platforms: readonly string[];
   private files: ArchiveFiles | undefined;
 
-  constructor(
-    private readonly core: EngineCore,
-    private readonly call: ApiCall,
-    private readonly platforms: readonly string[],
-  ) {}
+  constructor(core: EngineCore, call: ApiCall, platforms: readonly string[]) {
+    this.core = core;
+    this.call = call;
+    this.platforms = platforms;
+  }
 
   begin(): void {
     const { core, call } = this;

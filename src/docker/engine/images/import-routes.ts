@@ -80,11 +80,15 @@ function importArchive(
 
 /** An import whose archive is still downloading. */
 class WebImport implements DownloadEnd {
-  constructor(
-    private readonly core: EngineCore,
-    private readonly call: ApiCall,
-    private readonly request: ImportRequest,
-  ) {}
+  private readonly core: EngineCore;
+  private readonly call: ApiCall;
+  private readonly request: ImportRequest;
+
+  constructor(core: EngineCore, call: ApiCall, request: ImportRequest) {
+    this.core = core;
+    this.call = call;
+    this.request = request;
+  }
 
   begin(): void {
     const { core, call, request } = this;

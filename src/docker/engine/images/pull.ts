@@ -78,6 +78,11 @@ export interface ImagePreparer {
 }
 
 export class Puller implements Wakeable {
+  private readonly host: RegistryHost;
+  private readonly hub: Hub;
+  private readonly disk: LayerStores & { readonly hub: HubContents };
+  private readonly events: Events;
+  private readonly registry: RegistryState;
   preparer: ImagePreparer | undefined;
   /** The failed builds of a teacher's images, by name. */
   readonly buildErrors = new Map<string, ApiError>();
@@ -86,12 +91,18 @@ export class Puller implements Wakeable {
   readonly buildable = new Set<string>();
 
   constructor(
-    private readonly host: RegistryHost,
-    private readonly hub: Hub,
-    private readonly disk: LayerStores & { readonly hub: HubContents },
-    private readonly events: Events,
-    private readonly registry: RegistryState,
-  ) {}
+    host: RegistryHost,
+    hub: Hub,
+    disk: LayerStores & { readonly hub: HubContents },
+    events: Events,
+    registry: RegistryState,
+  ) {
+    this.host = host;
+    this.hub = hub;
+    this.disk = disk;
+    this.events = events;
+    this.registry = registry;
+  }
 
   get store(): ImageStore {
     return this.disk.images;
@@ -457,10 +468,13 @@ export class Puller implements Wakeable {
 }
 
 class WaitingPull implements ImageWaiter {
-  constructor(
-    private readonly puller: Puller,
-    private readonly pull: Pull,
-  ) {}
+  private readonly puller: Puller;
+  private readonly pull: Pull;
+
+  constructor(puller: Puller, pull: Pull) {
+    this.puller = puller;
+    this.pull = pull;
+  }
 
   imageBuilding(): void {
     this.pull.emit({
@@ -475,15 +489,19 @@ class WaitingPull implements ImageWaiter {
 
 /** Runs pulls in sequence and stops at the first failure. */
 class AllTags implements PullWatcher, TagListener {
+  private readonly puller: Puller;
+  readonly repository: ImageReference;
+  private readonly watcher: PullWatcher;
+  private readonly auth: BasicAuth;
   private pending: string[] = [];
   private fresh = false;
 
-  constructor(
-    private readonly puller: Puller,
-    readonly repository: ImageReference,
-    private readonly watcher: PullWatcher,
-    private readonly auth: BasicAuth,
-  ) {}
+  constructor(puller: Puller, repository: ImageReference, watcher: PullWatcher, auth: BasicAuth) {
+    this.puller = puller;
+    this.repository = repository;
+    this.watcher = watcher;
+    this.auth = auth;
+  }
 
   tagsRead(tags: readonly string[] | ApiError): void {
     if (isApiError(tags)) return this.watcher.pullDone(tags);
@@ -515,10 +533,13 @@ class AllTags implements PullWatcher, TagListener {
 
 /** Forwards a registry's responses to the pull that requested them. */
 class ReaderOf implements ManifestReader {
-  constructor(
-    private readonly puller: Puller,
-    private readonly pull: Pull,
-  ) {}
+  private readonly puller: Puller;
+  private readonly pull: Pull;
+
+  constructor(puller: Puller, pull: Pull) {
+    this.puller = puller;
+    this.pull = pull;
+  }
 
   manifestRead(result: ReadManifest | ApiError): void {
     if (isApiError(result)) this.puller.refused(this.pull, result);

@@ -73,6 +73,12 @@ export interface PullHost {
 }
 
 export class Pull {
+  private readonly host: PullHost;
+  readonly reference: ImageReference;
+  readonly key: string;
+  /** True if this pull is part of `docker pull --all-tags`, which prints a single status for all tags. */
+  readonly isPart: boolean;
+  readonly platform: string;
   readonly watchers = new Set<PullWatcher>();
   readonly lines: Readonly<Record<string, unknown>>[] = [];
   /** Set when pulling from a registry on the network. */
@@ -85,13 +91,18 @@ export class Pull {
   private isContainerd = false;
 
   constructor(
-    private readonly host: PullHost,
-    readonly reference: ImageReference,
-    readonly key: string,
-    /** True if this pull is part of `docker pull --all-tags`, which prints a single status for all tags. */
-    readonly isPart: boolean,
-    readonly platform: string,
-  ) {}
+    host: PullHost,
+    reference: ImageReference,
+    key: string,
+    isPart: boolean,
+    platform: string,
+  ) {
+    this.host = host;
+    this.reference = reference;
+    this.key = key;
+    this.isPart = isPart;
+    this.platform = platform;
+  }
 
   emit(line: Readonly<Record<string, unknown>>): void {
     this.lines.push(line);

@@ -40,11 +40,15 @@ interface Care {
 }
 
 export class ManifestRemover {
-  constructor(
-    private readonly store: ImageStore,
-    private readonly events: Events,
-    private readonly users: readonly ImageUser[],
-  ) {}
+  private readonly store: ImageStore;
+  private readonly events: Events;
+  private readonly users: readonly ImageUser[];
+
+  constructor(store: ImageStore, events: Events, users: readonly ImageUser[]) {
+    this.store = store;
+    this.events = events;
+    this.users = users;
+  }
 
   remove(text: string, force: boolean, prune = false): RemovedImage[] | ApiError {
     const { store } = this;

@@ -34,16 +34,25 @@ interface Conflict {
 }
 
 export class ImageRemover {
+  private readonly store: ImageStore;
+  private readonly events: Events;
+  private readonly users: readonly ImageUser[];
+  /** Chain IDs of layers that are kept because the build cache holds them. */
+  private readonly held: ReadonlySet<string>;
   /** Total size of the deleted layers, in bytes. */
   private freed = 0;
 
   constructor(
-    private readonly store: ImageStore,
-    private readonly events: Events,
-    private readonly users: readonly ImageUser[],
-    /** Chain IDs of layers that are kept because the build cache holds them. */
-    private readonly held: ReadonlySet<string>,
-  ) {}
+    store: ImageStore,
+    events: Events,
+    users: readonly ImageUser[],
+    held: ReadonlySet<string>,
+  ) {
+    this.store = store;
+    this.events = events;
+    this.users = users;
+    this.held = held;
+  }
 
   remove(text: string, force: boolean, prune: boolean): RemovedImage[] | ApiError {
     const image = this.store.find(text);

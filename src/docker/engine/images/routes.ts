@@ -53,12 +53,13 @@ import { IMAGE_FILTERS, imageHistory, inspectImage, listImages } from './view.ts
  * Streams a pull's progress to one client. An error before the first line is sent as a plain error response.
  */
 class PullStream implements PullWatcher {
+  private readonly core: EngineCore;
+  private readonly call: ApiCall;
   private begun = false;
   private readonly cause: number;
-  constructor(
-    private readonly core: EngineCore,
-    private readonly call: ApiCall,
-  ) {
+  constructor(core: EngineCore, call: ApiCall) {
+    this.core = core;
+    this.call = call;
     this.cause = core.runtime.cause;
   }
   pullLayer(reference: ImageReference, layer: string, isDone: boolean): void {

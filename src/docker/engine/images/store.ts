@@ -71,10 +71,12 @@ const describingBytes = oncePer((image: Image): number => {
 });
 
 export class ImageStore implements ReferenceReader {
-  constructor(
-    /** True for the containerd image store, which identifies an image by its manifest and keeps its blobs. */
-    readonly keepsManifests = false,
-  ) {}
+  /** True for the containerd image store, which identifies an image by its manifest and keeps its blobs. */
+  readonly keepsManifests: boolean;
+
+  constructor(keepsManifests = false) {
+    this.keepsManifests = keepsManifests;
+  }
 
   /** Release of the engine that runs on this disk. */
   release: Release = OLDEST;

@@ -69,12 +69,17 @@ export function attachContainer(
 }
 
 class Joining implements AttachEnd {
-  constructor(
-    private readonly on: ConnectHost,
-    private readonly state: ContainerState,
-    private readonly name: string,
-    private readonly end: AttachEnd,
-  ) {}
+  private readonly on: ConnectHost;
+  private readonly state: ContainerState;
+  private readonly name: string;
+  private readonly end: AttachEnd;
+
+  constructor(on: ConnectHost, state: ContainerState, name: string, end: AttachEnd) {
+    this.on = on;
+    this.state = state;
+    this.name = name;
+    this.end = end;
+  }
 
   done(error: ApiError | undefined): void {
     const { on, state, name } = this;

@@ -569,11 +569,15 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
 
 /** Attaches a container to its networks one at a time. */
 class NetworkAttacher implements AttachEnd {
-  constructor(
-    private readonly controller: NetworkController,
-    private readonly containerId: string,
-    private readonly end: AttachEnd,
-  ) {}
+  private readonly controller: NetworkController;
+  private readonly containerId: string;
+  private readonly end: AttachEnd;
+
+  constructor(controller: NetworkController, containerId: string, end: AttachEnd) {
+    this.controller = controller;
+    this.containerId = containerId;
+    this.end = end;
+  }
 
   done(error: ApiError | undefined): void {
     if (error) this.end.done(error);

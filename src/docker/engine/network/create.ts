@@ -308,10 +308,13 @@ function fromConfig(
 
 /** The search for a network driver plugin. None is ever found, but the engine takes a while to give up. */
 class PluginSearch implements Wakeable {
-  constructor(
-    private readonly call: ApiCall,
-    private readonly driver: string,
-  ) {}
+  private readonly call: ApiCall;
+  private readonly driver: string;
+
+  constructor(call: ApiCall, driver: string) {
+    this.call = call;
+    this.driver = driver;
+  }
 
   begin(runtime: Runtime): void {
     runtime.setTimer(PLUGIN_SEARCH_US, this, 'give-up');

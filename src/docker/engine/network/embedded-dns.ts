@@ -18,10 +18,13 @@ export interface NameSource {
 }
 
 export class EmbeddedDns implements NameServer {
-  constructor(
-    private readonly source: NameSource,
-    private readonly container: ContainerState,
-  ) {}
+  private readonly source: NameSource;
+  private readonly container: ContainerState;
+
+  constructor(source: NameSource, container: ContainerState) {
+    this.source = source;
+    this.container = container;
+  }
 
   lookup(name: string, type: RecordType): NameAnswer | undefined {
     const bare = name.replace(/\.$/, '');

@@ -259,7 +259,11 @@ function connect(on: NetworkHost, call: ApiCall, params: RouteParams): void {
 }
 
 class Answer implements AttachEnd {
-  constructor(private readonly call: ApiCall) {}
+  private readonly call: ApiCall;
+
+  constructor(call: ApiCall) {
+    this.call = call;
+  }
   done(error: ApiError | undefined): void {
     if (error) this.call.fail(error);
     else this.call.empty(200);
@@ -296,11 +300,15 @@ function prune(on: NetworkHost, call: ApiCall): void {
 
 /** Prunes swarm networks first, then local ones. */
 class Pruning implements RemovalEnd {
-  constructor(
-    private readonly on: NetworkHost,
-    private readonly call: ApiCall,
-    private readonly filters: Filters,
-  ) {}
+  private readonly on: NetworkHost;
+  private readonly call: ApiCall;
+  private readonly filters: Filters;
+
+  constructor(on: NetworkHost, call: ApiCall, filters: Filters) {
+    this.on = on;
+    this.call = call;
+    this.filters = filters;
+  }
 
   removed(names: readonly string[]): void {
     const all = [...names, ...pruneNetworks(this.on, this.filters)];

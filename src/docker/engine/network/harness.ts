@@ -36,6 +36,8 @@ const OWNER = { pid: 1, program: 'test' };
 const NOBODY = undefined as never;
 
 export class Engine implements ContainerDirectory, NetworkEventSink, EndpointTables, LanPort {
+  private readonly lab: Lab;
+  readonly address: string;
   readonly stack: NetworkStack;
   net: NetworkController;
   readonly faces = new Map<string, { id: string; name: string; running: boolean }>();
@@ -43,11 +45,9 @@ export class Engine implements ContainerDirectory, NetworkEventSink, EndpointTab
   readonly joined = new Set<string>();
   hosts = '';
 
-  constructor(
-    private readonly lab: Lab,
-    readonly address: string,
-    name: string,
-  ) {
+  constructor(lab: Lab, address: string, name: string) {
+    this.lab = lab;
+    this.address = address;
     const { runtime } = lab;
     this.stack = new NetworkStack({
       runtime,

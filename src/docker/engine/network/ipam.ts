@@ -61,13 +61,14 @@ const EXHAUSTED: ApiError = Object.freeze({
 
 /** Addresses of one subnet. */
 export class AddressPool {
+  readonly prefix: Prefix;
+  /** The range to allocate from: the whole subnet, or `--ip-range`. */
+  readonly range: Prefix;
   private readonly taken = new Set<number>();
 
-  constructor(
-    readonly prefix: Prefix,
-    /** The range to allocate from: the whole subnet, or `--ip-range`. */
-    readonly range: Prefix,
-  ) {
+  constructor(prefix: Prefix, range: Prefix) {
+    this.prefix = prefix;
+    this.range = range;
     if (prefix.length >= 31) return;
     this.taken.add(prefix.base);
     this.taken.add(prefix.base + prefixSize(prefix.length) - 1);
@@ -118,6 +119,8 @@ export class AddressPool {
 
 /** All subnets in use on this node. */
 export class PoolBook {
+  private readonly foreign: readonly Prefix[];
+  private readonly settings;
   private readonly used: Prefix[] = [];
   /** Where the next search starts. A released pool is not reused until the search wraps around to it. */
   private next = 0;
@@ -125,10 +128,10 @@ export class PoolBook {
   /**
    * `foreign` lists the subnets that exist outside Docker (the LAN), which predefined pools must not overlap.
    */
-  constructor(
-    private readonly foreign: readonly Prefix[],
-    private readonly settings = BUILT_IN_POOLS,
-  ) {}
+  constructor(foreign: readonly Prefix[], settings = BUILT_IN_POOLS) {
+    this.foreign = foreign;
+    this.settings = settings;
+  }
 
   /** Allocates a predefined pool, or the given subnet with an optional range. */
   request(subnet: string | undefined, range: string | undefined): AddressPool | ApiError {

@@ -17,14 +17,18 @@ const EXHAUSTED: ApiError = Object.freeze({
 
 /** The IPv6 side of a network. */
 export class Subnet6 {
+  readonly prefix: Prefix6;
+  private readonly range: Prefix6;
   private readonly taken = new Set<string>();
   readonly gateway: string;
 
   constructor(
-    readonly prefix: Prefix6,
-    private readonly range: Prefix6,
+    prefix: Prefix6,
+    range: Prefix6,
     { Gateway: gateway = '', AuxiliaryAddresses: others = {} }: IpamConfig,
   ) {
+    this.prefix = prefix;
+    this.range = range;
     // The first address is the subnet-router anycast address.
     this.taken.add(formatAddress6(prefix.base));
     for (const text of Object.values(others)) this.takeThis(text);

@@ -49,6 +49,7 @@ interface OpenPort {
 const FIRST_MARK = 256;
 
 export class ServiceRegistry {
+  private readonly on: ServiceHost;
   /** Load balancers, keyed by "network/service/ports". */
   private readonly balancers = new Map<string, Balancer>();
   /** The endpoint records for which DNS names have been registered, keyed by "network/endpoint". */
@@ -62,7 +63,9 @@ export class ServiceRegistry {
   private readonly openPorts = new Map<string, OpenPort>();
   private nextMark = FIRST_MARK;
 
-  constructor(private readonly on: ServiceHost) {}
+  constructor(on: ServiceHost) {
+    this.on = on;
+  }
 
   // --- this node's tasks
   activate(container: ContainerState): void {

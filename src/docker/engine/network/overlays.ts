@@ -58,6 +58,7 @@ const IPVS_SETTINGS = {
 };
 
 export class Overlays {
+  private readonly on: OverlayHost;
   /** The node's own addresses by network id, without prefix length. */
   private readonly balancerAddresses = new Map<string, string>();
   /** The subnets reserved on this node, by network ID. */
@@ -65,7 +66,9 @@ export class Overlays {
   /** Endpoint of ingress-sbox on docker_gwbridge. */
   private ingressGateway: EndpointState | undefined;
 
-  constructor(private readonly on: OverlayHost) {}
+  constructor(on: OverlayHost) {
+    this.on = on;
+  }
 
   /** Address of ingress-sbox on docker_gwbridge: where DOCKER-INGRESS sends connections. */
   get ingressGatewayAddress(): string | undefined {

@@ -21,16 +21,19 @@ const EPHEMERAL_LAST = 60999;
 const ATTEMPTS_MAX = 10;
 
 export class PortBook {
+  private readonly stack: NetworkStack;
+  private readonly processes: ProxyProcesses | undefined;
+  private readonly release: Release;
   /** The host ports in use, each as protocol, address and port: "tcp/0.0.0.0/80". */
   private readonly taken = new Set<string>();
   /** The last ephemeral port allocated, keyed like "tcp/0.0.0.0". */
   private readonly last = new Map<string, number>();
 
-  constructor(
-    private readonly stack: NetworkStack,
-    private readonly processes: ProxyProcesses | undefined,
-    private readonly release: Release,
-  ) {}
+  constructor(stack: NetworkStack, processes: ProxyProcesses | undefined, release: Release) {
+    this.stack = stack;
+    this.processes = processes;
+    this.release = release;
+  }
 
   /**
    * Maps one port. A binding on all addresses also gets an IPv6 mapping. If any port will do, that mapping

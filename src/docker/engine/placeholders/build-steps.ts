@@ -66,14 +66,14 @@ const skipped = (program: string) =>
     : english`incomplete: skipped ${program}`;
 
 export class RunNotes {
+  private readonly core: EngineCore;
+  private readonly step: string;
   private known: readonly string[] = [];
   private readonly command: string;
 
-  constructor(
-    private readonly core: EngineCore,
-    private readonly step: string,
-    argv: readonly string[],
-  ) {
+  constructor(core: EngineCore, step: string, argv: readonly string[]) {
+    this.core = core;
+    this.step = step;
     this.command = (argv[1] === '-c' ? argv.slice(2) : argv).join(' ');
   }
 

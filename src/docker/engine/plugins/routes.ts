@@ -113,11 +113,15 @@ function pull(core: EngineCore, call: ApiCall): void {
 }
 
 class Pull implements Wakeable {
-  constructor(
-    private readonly core: EngineCore,
-    private readonly call: ApiCall,
-    private readonly name: string,
-  ) {}
+  private readonly core: EngineCore;
+  private readonly call: ApiCall;
+  private readonly name: string;
+
+  constructor(core: EngineCore, call: ApiCall, name: string) {
+    this.core = core;
+    this.call = call;
+    this.name = name;
+  }
   wake(): void {
     const { core, call, name } = this;
     const plugin = newPlugin(newId(core.ids), name);
@@ -159,7 +163,11 @@ const enableNow = changing((core, call, plugin) => {
 });
 
 class Answering implements Wakeable {
-  constructor(private readonly answer: AnswerEmpty) {}
+  private readonly answer: AnswerEmpty;
+
+  constructor(answer: AnswerEmpty) {
+    this.answer = answer;
+  }
   wake(): void {
     this.answer.done(undefined);
   }

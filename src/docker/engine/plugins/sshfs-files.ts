@@ -27,6 +27,10 @@ import type { Answer, Asker, SshfsLink } from './sshfs-link.ts';
 export const SSHFS = 'fuse.sshfs';
 
 class RemoteInode implements Inode, Asker {
+  readonly fs: SshFileSystem;
+  public parent: RemoteInode | undefined;
+  public name: string;
+  public stat: FileStat;
   readonly type: FileType;
   /** Cache of looked-up children, so that a file keeps its object identity. */
   readonly children = new Map<string, RemoteInode>();
@@ -35,12 +39,11 @@ class RemoteInode implements Inode, Asker {
   /** Error from an asynchronous write, reported by the next write. */
   failure: Errno | undefined;
 
-  constructor(
-    readonly fs: SshFileSystem,
-    public parent: RemoteInode | undefined,
-    public name: string,
-    public stat: FileStat,
-  ) {
+  constructor(fs: SshFileSystem, parent: RemoteInode | undefined, name: string, stat: FileStat) {
+    this.fs = fs;
+    this.parent = parent;
+    this.name = name;
+    this.stat = stat;
     this.type = stat.type;
   }
 
@@ -57,16 +60,16 @@ const remote = (inode: Inode) => inode as RemoteInode;
 const pathIn = (dir: Inode, name: string) => `${remote(dir).path}/${name}`;
 
 export class SshFileSystem implements FileSystem {
+  private readonly kernel: Kernel;
+  private readonly server: SshfsLink;
+  readonly dev: number;
   readonly type = SSHFS;
   readonly root: RemoteInode;
 
-  constructor(
-    private readonly kernel: Kernel,
-    private readonly server: SshfsLink,
-    readonly dev: number,
-    path: string,
-    stat: FileStat,
-  ) {
+  constructor(kernel: Kernel, server: SshfsLink, dev: number, path: string, stat: FileStat) {
+    this.kernel = kernel;
+    this.server = server;
+    this.dev = dev;
     this.root = new RemoteInode(this, undefined, path, stat);
   }
 

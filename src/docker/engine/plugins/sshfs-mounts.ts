@@ -13,6 +13,10 @@ export interface MountWaiter {
 }
 
 class Connection implements Asker {
+  private readonly kernel: Kernel;
+  readonly link: SshfsLink;
+  readonly source: string;
+  readonly folder: string;
   /**
    * The SSH server's response to the first request, which asks about the mounted directory; undefined until
    * the server responds or ssh exits.
@@ -22,12 +26,11 @@ class Connection implements Asker {
   mount: Mount | undefined;
   users = 0;
 
-  constructor(
-    private readonly kernel: Kernel,
-    readonly link: SshfsLink,
-    readonly source: string,
-    readonly folder: string,
-  ) {
+  constructor(kernel: Kernel, link: SshfsLink, source: string, folder: string) {
+    this.kernel = kernel;
+    this.link = link;
+    this.source = source;
+    this.folder = folder;
     link.send({ op: 'lstat', path: `${folder}/.` }, this);
   }
 
@@ -43,9 +46,12 @@ class Connection implements Asker {
 }
 
 export class SshfsMounts {
+  private readonly kernel: Kernel;
   private readonly connections = new Map<string, Connection>();
 
-  constructor(private readonly kernel: Kernel) {}
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   /**
    * Returns whether the volume's SSH server has responded, and starts connecting to it if necessary. If it

@@ -16,14 +16,17 @@ export interface DownloadEnd {
 }
 
 export class Download implements HttpListener, Wakeable {
+  private readonly host: RegistryHost;
+  private url: string;
+  private readonly end: DownloadEnd;
   private exchange: HttpExchange | undefined;
   private redirects = 0;
 
-  constructor(
-    private readonly host: RegistryHost,
-    private url: string,
-    private readonly end: DownloadEnd,
-  ) {}
+  constructor(host: RegistryHost, url: string, end: DownloadEnd) {
+    this.host = host;
+    this.url = url;
+    this.end = end;
+  }
 
   begin(): void {
     const { kernel, stack } = this.host;

@@ -94,6 +94,12 @@ export function splitHost({ host, secure }: HttpTarget): { name: string; port: n
 }
 
 export class HttpExchange implements Waiter, Wakeable {
+  private readonly kernel: Kernel;
+  private readonly net: Dialler;
+  private readonly target: HttpTarget;
+  private readonly ask: HttpAsk;
+  private readonly listener: HttpListener;
+  private readonly tag: string;
   private lookUp: PendingCall<{ readonly addresses: readonly string[] }> | undefined;
   private dial: PendingCall<StreamSocket> | undefined;
   private socket: StreamSocket | undefined;
@@ -109,13 +115,19 @@ export class HttpExchange implements Waiter, Wakeable {
   private isOpen: boolean;
 
   constructor(
-    private readonly kernel: Kernel,
-    private readonly net: Dialler,
-    private readonly target: HttpTarget,
-    private readonly ask: HttpAsk,
-    private readonly listener: HttpListener,
-    private readonly tag: string,
+    kernel: Kernel,
+    net: Dialler,
+    target: HttpTarget,
+    ask: HttpAsk,
+    listener: HttpListener,
+    tag: string,
   ) {
+    this.kernel = kernel;
+    this.net = net;
+    this.target = target;
+    this.ask = ask;
+    this.listener = listener;
+    this.tag = tag;
     this.isOpen = !target.secure;
     this.outgoing = target.secure ? [CLIENT_HELLO] : requestBytes(target, ask);
     this.wakeUp();

@@ -43,13 +43,16 @@ type Later =
   | { readonly kind: 'offered'; readonly digest: string; readonly offered: Offered };
 
 export class HubTarget implements PushTarget, Wakeable {
+  private readonly core: EngineCore;
+  private readonly reference: ImageReference;
+  private readonly credentials: Credentials;
   private sink: PushSink | undefined;
 
-  constructor(
-    private readonly core: EngineCore,
-    private readonly reference: ImageReference,
-    private readonly credentials: Credentials,
-  ) {}
+  constructor(core: EngineCore, reference: ImageReference, credentials: Credentials) {
+    this.core = core;
+    this.reference = reference;
+    this.credentials = credentials;
+  }
 
   open(sink: PushSink): void {
     this.sink = sink;

@@ -57,15 +57,17 @@ const noSuch = (reference: ImageReference) => `no such manifest: ${shown(referen
  * ping to the registry fails.
  */
 abstract class ClientSession extends RegistrySession {
-  constructor(
-    core: EngineCore,
-    protected readonly call: ApiCall,
-    protected readonly reference: ImageReference,
-    private readonly isPlainAllowed: boolean,
-  ) {
+  protected readonly call: ApiCall;
+  protected readonly reference: ImageReference;
+  private readonly isPlainAllowed: boolean;
+
+  constructor(core: EngineCore, call: ApiCall, reference: ImageReference, isPlainAllowed: boolean) {
     const { domain } = reference;
     const host = { kernel: core.kernel, stack: core.stack, insecureRegistries: [domain] };
     super(host, domain, basicAuth(credentialsOf(call)));
+    this.call = call;
+    this.reference = reference;
+    this.isPlainAllowed = isPlainAllowed;
   }
 
   protected abstract begun(): void;
@@ -257,11 +259,15 @@ function storeOnHub(core: EngineCore, call: ApiCall, target: ImageReference, ord
 
 /** An image that is built from its source on first use exists only after that build. */
 class HubFetch {
-  constructor(
-    private readonly core: EngineCore,
-    private readonly call: ApiCall,
-    private readonly reference: ImageReference,
-  ) {}
+  private readonly core: EngineCore;
+  private readonly call: ApiCall;
+  private readonly reference: ImageReference;
+
+  constructor(core: EngineCore, call: ApiCall, reference: ImageReference) {
+    this.core = core;
+    this.call = call;
+    this.reference = reference;
+  }
 
   imagePrepared(): void {
     if (!this.call.ended) this.call.json(200, hubManifests(this.core, this.reference));

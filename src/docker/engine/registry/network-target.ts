@@ -19,16 +19,13 @@ interface Offer {
 const MOUNTS_MAX = 4;
 
 export class NetworkTarget extends RegistrySession implements PushTarget {
+  private readonly path: string;
   private sink: PushSink | undefined;
   private readonly offers = new Map<string, Offer>();
 
-  constructor(
-    host: RegistryHost,
-    domain: string,
-    private readonly path: string,
-    auth: BasicAuth,
-  ) {
+  constructor(host: RegistryHost, domain: string, path: string, auth: BasicAuth) {
     super(host, domain, auth);
+    this.path = path;
   }
 
   open(sink: PushSink): void {

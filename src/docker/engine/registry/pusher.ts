@@ -54,6 +54,13 @@ interface LayerPush {
 }
 
 export class Push implements PushSink, Wakeable {
+  private readonly host: { readonly kernel: { readonly runtime: PushRuntime } };
+  private readonly store: ImageStore;
+  private readonly image: Image;
+  private readonly reference: ImageReference;
+  private readonly target: PushTarget;
+  private readonly watcher: PushWatcher;
+  private readonly index: ImageIndex | undefined;
   private readonly layers: LayerPush[];
   private readonly configs: ContentBlob[];
   /** The manifests to store, last one first. */
@@ -64,14 +71,21 @@ export class Push implements PushSink, Wakeable {
   private readonly cause: number;
 
   constructor(
-    private readonly host: { readonly kernel: { readonly runtime: PushRuntime } },
-    private readonly store: ImageStore,
-    private readonly image: Image,
-    private readonly reference: ImageReference,
-    private readonly target: PushTarget,
-    private readonly watcher: PushWatcher,
-    private readonly index?: ImageIndex,
+    host: { readonly kernel: { readonly runtime: PushRuntime } },
+    store: ImageStore,
+    image: Image,
+    reference: ImageReference,
+    target: PushTarget,
+    watcher: PushWatcher,
+    index?: ImageIndex,
   ) {
+    this.host = host;
+    this.store = store;
+    this.image = image;
+    this.reference = reference;
+    this.target = target;
+    this.watcher = watcher;
+    this.index = index;
     const blobs = store.keepsContent ? blobsOf(image, index) : imageBlobs(image);
     const ofKind = (...kinds: ContentBlob['kind'][]) =>
       blobs.filter(({ kind }) => kinds.includes(kind));

@@ -54,6 +54,10 @@ const ACCEPT = [
 const LIST = /manifest\.list|image\.index/;
 
 export class RegistryReader extends RegistrySession {
+  private readonly reference: ImageReference;
+  private readonly reader: ManifestReader;
+  /** The platform that the containerd image store asks for. It also keeps that platform's attestations. */
+  private readonly platform: string | undefined;
   private manifest: Omit<ReadManifest, 'configText' | 'image'> | undefined;
   /** The manifest list that led to the manifest. Its digest is the image's digest. */
   private list: Pick<ReadManifest, 'digest' | 'size' | 'mediaType'> | undefined;
@@ -63,13 +67,15 @@ export class RegistryReader extends RegistrySession {
 
   constructor(
     host: RegistryHost,
-    private readonly reference: ImageReference,
+    reference: ImageReference,
     auth: BasicAuth,
-    private readonly reader: ManifestReader,
-    /** The platform that the containerd image store asks for. It also keeps that platform's attestations. */
-    private readonly platform?: string,
+    reader: ManifestReader,
+    platform?: string,
   ) {
     super(host, reference.domain, auth);
+    this.reference = reference;
+    this.reader = reader;
+    this.platform = platform;
   }
 
   protected reached(): void {

@@ -81,7 +81,11 @@ function search(core: EngineCore, call: ApiCall): void {
 // --- push
 
 class PushStream implements PushWatcher {
-  constructor(private readonly call: ApiCall) {}
+  private readonly call: ApiCall;
+
+  constructor(call: ApiCall) {
+    this.call = call;
+  }
 
   pushLine(line: Readonly<Record<string, unknown>>): void {
     this.call.write(`${JSON.stringify(line)}\r\n`);
@@ -129,6 +133,10 @@ export function push(core: EngineCore, call: ApiCall, { name = '' }: RouteParams
 
 /** Pushes all tags of a repository in sequence. */
 class PushRound implements PushWatcher {
+  private readonly core: EngineCore;
+  private readonly call: ApiCall;
+  private readonly reference: ImageReference;
+  private readonly stream: PushStream;
   private readonly pending: string[];
   /** The push in progress. `note` says that only one platform is pushed, because others are missing. */
   private current:
@@ -136,12 +144,16 @@ class PushRound implements PushWatcher {
     | undefined;
 
   constructor(
-    private readonly core: EngineCore,
-    private readonly call: ApiCall,
-    private readonly reference: ImageReference,
+    core: EngineCore,
+    call: ApiCall,
+    reference: ImageReference,
     tags: readonly string[],
-    private readonly stream: PushStream,
+    stream: PushStream,
   ) {
+    this.core = core;
+    this.call = call;
+    this.reference = reference;
+    this.stream = stream;
     this.pending = [...tags];
   }
 
@@ -207,7 +219,11 @@ function platformsOf(image: Platform, index: string | undefined): Platform[] {
 }
 
 class DistributionAnswer implements ManifestReader {
-  constructor(private readonly call: ApiCall) {}
+  private readonly call: ApiCall;
+
+  constructor(call: ApiCall) {
+    this.call = call;
+  }
 
   manifestRead(result: ReadManifest | ApiError): void {
     if (isApiError(result)) this.call.fail(distributionError(result));
@@ -236,11 +252,15 @@ function distribution(core: EngineCore, call: ApiCall, { name = '' }: RouteParam
 }
 
 class HubDistribution implements ImageWaiter {
-  constructor(
-    private readonly core: EngineCore,
-    private readonly call: ApiCall,
-    private readonly reference: ImageReference,
-  ) {}
+  private readonly core: EngineCore;
+  private readonly call: ApiCall;
+  private readonly reference: ImageReference;
+
+  constructor(core: EngineCore, call: ApiCall, reference: ImageReference) {
+    this.core = core;
+    this.call = call;
+    this.reference = reference;
+  }
 
   imagePrepared(): void {
     const { core, call, reference } = this;
@@ -292,13 +312,11 @@ function loggedIn(call: ApiCall): void {
 
 /** Credentials are valid if the registry accepts a ping that carries them. */
 class Login extends RegistrySession {
-  constructor(
-    core: EngineCore,
-    domain: string,
-    auth: string,
-    private readonly call: ApiCall,
-  ) {
+  private readonly call: ApiCall;
+
+  constructor(core: EngineCore, domain: string, auth: string, call: ApiCall) {
     super(core, domain, auth);
+    this.call = call;
   }
   protected reached(): void {
     loggedIn(this.call);
@@ -337,11 +355,15 @@ function auth(core: EngineCore, call: ApiCall): void {
 const HUB_LOGIN_US = 340 * MILLISECOND_US;
 
 class HubLogin implements Wakeable {
-  constructor(
-    private readonly core: EngineCore,
-    private readonly call: ApiCall,
-    private readonly credentials: Credentials,
-  ) {}
+  private readonly core: EngineCore;
+  private readonly call: ApiCall;
+  private readonly credentials: Credentials;
+
+  constructor(core: EngineCore, call: ApiCall, credentials: Credentials) {
+    this.core = core;
+    this.call = call;
+    this.credentials = credentials;
+  }
 
   wake(): void {
     const { core, call, credentials } = this;

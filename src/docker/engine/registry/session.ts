@@ -27,16 +27,18 @@ export interface RegistryHost {
 export type BasicAuth = string;
 
 export abstract class RegistrySession implements HttpListener {
+  protected readonly host: RegistryHost;
+  readonly domain: string;
+  private readonly basicAuth: BasicAuth;
   private readonly endpoints: readonly Endpoint[];
   private at = 0;
   private readonly asked = new Map<string, HttpAsk>();
   private readonly exchanges = new Set<HttpExchange>();
 
-  constructor(
-    protected readonly host: RegistryHost,
-    readonly domain: string,
-    private readonly basicAuth: BasicAuth,
-  ) {
+  constructor(host: RegistryHost, domain: string, basicAuth: BasicAuth) {
+    this.host = host;
+    this.domain = domain;
+    this.basicAuth = basicAuth;
     this.endpoints = registryEndpoints(host.kernel, domain, host.insecureRegistries);
   }
 

@@ -9,13 +9,18 @@ export interface TagListener {
 }
 
 export class TagReader extends RegistrySession {
+  private readonly repository: ImageReference;
+  private readonly listener: TagListener;
+
   constructor(
     host: RegistryHost,
-    private readonly repository: ImageReference,
+    repository: ImageReference,
     auth: BasicAuth,
-    private readonly listener: TagListener,
+    listener: TagListener,
   ) {
     super(host, repository.domain, auth);
+    this.repository = repository;
+    this.listener = listener;
   }
 
   protected reached(): void {

@@ -239,6 +239,7 @@ const LEAKS =
   /is not a function|Cannot (read|convert|use)|call stack|\[object |"undefined"|undefined:|NaN|not iterable/;
 
 export class RequestWalk {
+  readonly asked: Asked;
   readonly complaints: Complaint[] = [];
   /** The number of responses with a 2xx status. */
   accepted = 0;
@@ -247,7 +248,8 @@ export class RequestWalk {
   private cluster: InlineCluster;
   private said = '';
 
-  constructor(readonly asked: Asked) {
+  constructor(asked: Asked) {
+    this.asked = asked;
     this.swarm = new InlineCluster({ seed: 5, nodes: 1, hub: 'stand-in' });
     this.swarm.runFor(1_000_000);
     this.alone = this.swarm.clone();

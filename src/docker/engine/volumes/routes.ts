@@ -39,10 +39,13 @@ const PLUGIN_SEARCH_US = 15 * SECOND_US;
 
 /** Fails an API call after a delay, when the search for a missing volume plugin times out. */
 class LateRefusal implements Wakeable {
-  constructor(
-    private readonly call: ApiCall,
-    private readonly error: ApiError,
-  ) {}
+  private readonly call: ApiCall;
+  private readonly error: ApiError;
+
+  constructor(call: ApiCall, error: ApiError) {
+    this.call = call;
+    this.error = error;
+  }
   wake(): void {
     this.call.fail(this.error);
   }

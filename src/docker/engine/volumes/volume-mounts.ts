@@ -37,9 +37,12 @@ const REASONS: Readonly<Partial<Record<Errno, string>>> = {
 const ON_DISKS = ['ext4', 'ext3', 'ext2'];
 
 export class VolumeMounts {
+  private readonly kernel: Kernel;
   private readonly mounted = new Map<string, Mounted>();
 
-  constructor(private readonly kernel: Kernel) {}
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   /** Mounts the volume's device at `path`, or increments the use count if it is already mounted there. */
   mount(path: string, options: Labels | null): ApiError | undefined {

@@ -92,18 +92,30 @@ function optionFlaw(options: Labels): string | undefined {
 }
 
 export class Volumes {
+  private readonly kernel: Kernel;
+  private readonly disk: VolumeDisk;
+  private readonly events: Events;
+  private readonly random: RandomStream;
+  /** The labels that mark an anonymous volume. */
+  private readonly anonymous: Labels | null;
+  private readonly createdAgain: boolean;
   readonly mounts: VolumeMounts;
   readonly overSsh: SshfsMounts;
 
   constructor(
-    private readonly kernel: Kernel,
-    private readonly disk: VolumeDisk,
-    private readonly events: Events,
-    private readonly random: RandomStream,
-    /** The labels that mark an anonymous volume. */
-    private readonly anonymous: Labels | null,
-    private readonly createdAgain: boolean,
+    kernel: Kernel,
+    disk: VolumeDisk,
+    events: Events,
+    random: RandomStream,
+    anonymous: Labels | null,
+    createdAgain: boolean,
   ) {
+    this.kernel = kernel;
+    this.disk = disk;
+    this.events = events;
+    this.random = random;
+    this.anonymous = anonymous;
+    this.createdAgain = createdAgain;
     this.mounts = new VolumeMounts(kernel);
     this.overSsh = new SshfsMounts(kernel);
   }

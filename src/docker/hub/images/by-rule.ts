@@ -46,14 +46,23 @@ const CODENAMES = new Set(
 
 /** An image from the release tables of official images (hub/official), generated when it is first requested. */
 class OfficialOffer implements Offered {
+  private readonly official: OfficialImage;
+  readonly tags: readonly string[];
+  private readonly models: () => readonly Model[];
+  private readonly edition: Edition;
   private made: CatalogImage | undefined;
 
   constructor(
-    private readonly official: OfficialImage,
-    readonly tags: readonly string[],
-    private readonly models: () => readonly Model[],
-    private readonly edition: Edition,
-  ) {}
+    official: OfficialImage,
+    tags: readonly string[],
+    models: () => readonly Model[],
+    edition: Edition,
+  ) {
+    this.official = official;
+    this.tags = tags;
+    this.models = models;
+    this.edition = edition;
+  }
 
   image(): CatalogImage {
     this.made ??= this.make();

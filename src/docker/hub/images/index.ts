@@ -111,12 +111,14 @@ const FOLLOWED: Readonly<Record<string, string>> = wordTable({
 });
 
 class Follower implements Offered {
+  private readonly family: Family;
+  readonly tags: readonly string[];
   private made: CatalogImage | undefined;
 
-  constructor(
-    private readonly family: Family,
-    readonly tags: readonly string[],
-  ) {}
+  constructor(family: Family, tags: readonly string[]) {
+    this.family = family;
+    this.tags = tags;
+  }
 
   image(): CatalogImage {
     const release = releasesOf(linesOf(this.family.releases)[0]!)[0]!;
@@ -128,12 +130,11 @@ class Follower implements Offered {
 
 /** A tag that is an alias for another image. */
 class Copy implements Offered {
+  private readonly original: string;
   readonly tags: readonly string[];
 
-  constructor(
-    tag: string,
-    private readonly original: string,
-  ) {
+  constructor(tag: string, original: string) {
+    this.original = original;
     this.tags = [tag];
   }
 

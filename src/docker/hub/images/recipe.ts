@@ -78,15 +78,18 @@ export interface Offered {
 
 /** An image listed in a release table. It is built when first requested. */
 class Offer implements Offered {
+  private readonly family: Family;
+  private readonly release: Release;
+  private readonly build: Build;
+  private readonly baseOf: BaseFinder;
   readonly tags: readonly string[];
   private made: CatalogImage | undefined;
 
-  constructor(
-    private readonly family: Family,
-    private readonly release: Release,
-    private readonly build: Build,
-    private readonly baseOf: BaseFinder,
-  ) {
+  constructor(family: Family, release: Release, build: Build, baseOf: BaseFinder) {
+    this.family = family;
+    this.release = release;
+    this.build = build;
+    this.baseOf = baseOf;
     // Tags name only the base image's major and minor version, so 3.19.1 becomes 3.19.
     const on = build.on.replace(/^(\d+\.\d+)\..*/, '$1');
     const { endings } = family.flavours[build.flavour]!;

@@ -65,14 +65,16 @@ function addressOf(vm: Vm, value: unknown): number {
 }
 
 export class Printer {
+  private readonly vm: Vm;
+  private readonly answers: readonly string[] | undefined;
   readonly asks: Iface[] = [];
   private given = 0;
   private hiding = 0;
 
-  constructor(
-    private readonly vm: Vm,
-    private readonly answers: readonly string[] | undefined,
-  ) {}
+  constructor(vm: Vm, answers: readonly string[] | undefined) {
+    this.vm = vm;
+    this.answers = answers;
+  }
 
   private pad(text: string, flags: Flags): string {
     const missing = (flags.width ?? 0) - lengthOf(text);

@@ -84,18 +84,22 @@ export interface Reading {
 }
 
 export class Decoder {
+  private readonly vm: Vm;
+  private readonly source: string;
+  private readonly isStrict: boolean;
+  private readonly keepsNumbers: boolean;
   readonly calls: Reading[] = [];
   /** The first value that did not fit; the others are read all the same. */
   mismatch = '';
   private readonly path: string[] = [];
   private holder = '';
 
-  constructor(
-    private readonly vm: Vm,
-    private readonly source: string,
-    private readonly isStrict: boolean,
-    private readonly keepsNumbers: boolean,
-  ) {}
+  constructor(vm: Vm, source: string, isStrict: boolean, keepsNumbers: boolean) {
+    this.vm = vm;
+    this.source = source;
+    this.isStrict = isStrict;
+    this.keepsNumbers = keepsNumbers;
+  }
 
   private wrong(node: JsonNode, type: Type): void {
     const isExact =

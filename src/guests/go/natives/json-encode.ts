@@ -39,15 +39,18 @@ export class JsonFlaw extends Error {}
 const DEPTH_MAX = 400;
 
 export class Encoder {
+  private readonly vm: Vm;
+  private readonly answers: readonly string[] | undefined;
+  private readonly escapes: boolean;
   readonly asks: Iface[] = [];
   private given = 0;
   private depth = 0;
 
-  constructor(
-    private readonly vm: Vm,
-    private readonly answers: readonly string[] | undefined,
-    private readonly escapes: boolean,
-  ) {}
+  constructor(vm: Vm, answers: readonly string[] | undefined, escapes: boolean) {
+    this.vm = vm;
+    this.answers = answers;
+    this.escapes = escapes;
+  }
 
   text(text: string): string {
     const json = goJsonString(fromBytes(text));

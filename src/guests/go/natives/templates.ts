@@ -39,22 +39,27 @@ import type { Vm } from '../vm.ts';
 
 /** What has to be called before the template can go on. */
 class Ask extends Error {
-  constructor(
-    readonly fn: Iface,
-    readonly args: readonly (Iface | null)[],
-  ) {
+  readonly fn: Iface;
+  readonly args: readonly (Iface | null)[];
+
+  constructor(fn: Iface, args: readonly (Iface | null)[]) {
     super('ask');
+    this.fn = fn;
+    this.args = args;
   }
 }
 
 /** A value of the program, as templates look at it; it remembers itself for functions that get it. */
 class Shown implements GoObject {
+  private readonly view: View;
+  readonly face: Iface;
+  private readonly fields: readonly unknown[];
   readonly isGoObject = true;
-  constructor(
-    private readonly view: View,
-    readonly face: Iface,
-    private readonly fields: readonly unknown[],
-  ) {}
+  constructor(view: View, face: Iface, fields: readonly unknown[]) {
+    this.view = view;
+    this.face = face;
+    this.fields = fields;
+  }
   get goType(): string {
     return typeText(this.face.type);
   }
@@ -73,11 +78,13 @@ class Shown implements GoObject {
 }
 
 class View {
+  private readonly vm: Vm;
+  private readonly answers: readonly (Iface | null)[];
   private given = 0;
-  constructor(
-    private readonly vm: Vm,
-    private readonly answers: readonly (Iface | null)[],
-  ) {}
+  constructor(vm: Vm, answers: readonly (Iface | null)[]) {
+    this.vm = vm;
+    this.answers = answers;
+  }
 
   call(fn: Iface, args: readonly (Iface | null)[]): unknown {
     if (this.given >= this.answers.length) throw new Ask(fn, args);

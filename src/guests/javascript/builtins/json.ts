@@ -24,12 +24,14 @@ const READ_MAX = 1000;
 const WRITE_MAX = 400;
 
 class Reader {
+  /** Without one a text is only looked through. */
+  private readonly vm: Vm | undefined;
+  private readonly text: string;
   private at = 0;
-  constructor(
-    /** Without one a text is only looked through. */
-    private readonly vm: Vm | undefined,
-    private readonly text: string,
-  ) {}
+  constructor(vm: Vm | undefined, text: string) {
+    this.vm = vm;
+    this.text = text;
+  }
 
   read(): Value {
     try {

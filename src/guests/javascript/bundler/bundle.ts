@@ -21,6 +21,7 @@ function load(id) {
 const exporting = (value: unknown) => `module.exports = ${JSON.stringify(value)};`;
 
 export class Bundle {
+  private readonly project: Project;
   /** The output, by path. */
   readonly files = new Map<string, Uint8Array>();
   readonly modules = new Map<
@@ -29,7 +30,9 @@ export class Bundle {
   >();
   private readonly styles = new Map<string, string>();
 
-  constructor(private readonly project: Project) {}
+  constructor(project: Project) {
+    this.project = project;
+  }
 
   *build(): Sys<void> {
     const { root, base, isVite, variables } = this.project;

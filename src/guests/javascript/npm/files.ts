@@ -99,9 +99,12 @@ class Folders {
 const VERSION = /("version"\s*:\s*)"[^"]*"/;
 
 export class PackageWriter {
+  private readonly files: Files;
   private readonly folders = new Folders();
 
-  constructor(private readonly files: Files) {}
+  constructor(files: Files) {
+    this.files = files;
+  }
 
   /** Returns the size of the package's files. */
   *write(folder: string, found: Package): Sys<number> {

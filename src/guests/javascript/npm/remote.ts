@@ -46,12 +46,15 @@ interface Told {
 }
 
 export class Remote {
+  private readonly registries: ReadonlyMap<string, string>;
   private readonly known = new Map<string, Told | 'not found' | undefined>();
   /** Registries that do not answer or were not allowed: packages come as if they were not named. */
   private readonly silent = new Set<string>();
 
   /** URLs by their settings: `registry`, `@scope:registry`. */
-  constructor(private readonly registries: ReadonlyMap<string, string>) {}
+  constructor(registries: ReadonlyMap<string, string>) {
+    this.registries = registries;
+  }
 
   /**
    * The version that a lock has, or the best of a range; undefined if no registry could be asked. With

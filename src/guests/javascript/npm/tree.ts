@@ -65,13 +65,15 @@ const suits = (found: Package, range: string) => {
 };
 
 export class TreeMaker {
+  private readonly find: Find;
+  private readonly lock;
   readonly tree: Tree = new Map();
   private queue: Wish[] = [];
 
-  constructor(
-    private readonly find: Find,
-    private readonly lock = NO_LOCK,
-  ) {}
+  constructor(find: Find, lock = NO_LOCK) {
+    this.find = find;
+    this.lock = lock;
+  }
 
   /** All that the project asks for, and what that needs. */
   *make(wishes: Readonly<Record<string, string>>, optional: readonly string[] = []): Sys<Tree> {

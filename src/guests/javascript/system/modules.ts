@@ -110,8 +110,11 @@ const EVALUATE = native('evaluate', 0, (vm, _self, _args, _new, fn) => {
   return TAIL;
 });
 class ScopeHolder extends JsObject {
-  constructor(readonly held: Scope) {
+  readonly held: Scope;
+
+  constructor(held: Scope) {
     super(null);
+    this.held = held;
   }
 }
 

@@ -7,8 +7,11 @@ import { natives } from '../realm.ts';
 import { JsObject, type Value } from '../values.ts';
 
 class Handle<Stream> extends JsObject {
-  constructor(readonly stream: Stream) {
+  readonly stream: Stream;
+
+  constructor(stream: Stream) {
     super(null);
+    this.stream = stream;
   }
 }
 const compression = (v: Value) => (v as Handle<Compression>).stream;

@@ -68,8 +68,11 @@ NATIVE_MODULES.set(
 const STREAM = builtInType('_PackingStream');
 
 class Handle<Stream> extends PyObject {
-  constructor(readonly stream: Stream) {
+  readonly stream: Stream;
+
+  constructor(stream: Stream) {
     super(STREAM);
+    this.stream = stream;
   }
 }
 const compression = (v: Value | undefined) => (v as Handle<Compression>).stream;

@@ -218,14 +218,15 @@ function framesOf(vm: Vm, message: string): TraceLine[] {
 }
 
 class Reader {
+  private readonly vm: Vm;
+  private readonly text: string;
+  private readonly hooks: Keywords;
   private at = 0;
   private depth = 0;
-  constructor(
-    private readonly vm: Vm,
-    private readonly text: string,
-    private readonly hooks: Keywords = new Map(),
-    from = 0,
-  ) {
+  constructor(vm: Vm, text: string, hooks: Keywords = new Map(), from = 0) {
+    this.vm = vm;
+    this.text = text;
+    this.hooks = hooks;
     this.at = from;
   }
 

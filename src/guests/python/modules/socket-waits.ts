@@ -21,9 +21,12 @@ export const timeoutOf = (socket: PyObject) => socket.names.get('$timeout') as n
 
 /** A time limit that starts when it is first asked. */
 export class Deadline {
+  readonly seconds: number | undefined;
   private endUs: number | undefined;
 
-  constructor(readonly seconds: number | undefined) {}
+  constructor(seconds: number | undefined) {
+    this.seconds = seconds;
+  }
 
   *leftUs(): Sys<number | undefined> {
     if (!this.seconds) return this.seconds;

@@ -23,7 +23,11 @@ export const blockIn = (ruby: Interpreter, block: Proc | undefined): Proc =>
 
 /** The loop of a server, which the program hands to its process: see program.ts. */
 export class Forever {
-  constructor(readonly round: Proc) {}
+  readonly round: Proc;
+
+  constructor(round: Proc) {
+    this.round = round;
+  }
 }
 
 function copyOf(self: Value): Value {

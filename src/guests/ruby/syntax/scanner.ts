@@ -20,21 +20,29 @@ export interface Scope {
 }
 
 export abstract class Scanner {
+  protected readonly source: string;
+  protected scope: Scope;
+  protected readonly file: string;
+  private readonly firstLine: number;
+  protected readonly nesting;
   protected at = 0;
   /** Where the text goes on behind a line that has begun here documents, by the end of that line. */
   protected readonly behindDocuments = new Map<number, number>();
   private counted = { at: 0, lines: 0 };
 
   constructor(
-    protected readonly source: string,
-    protected scope: Scope,
-    protected readonly file: string,
-    private readonly firstLine = 1,
-    protected readonly nesting = new Nesting(
-      NESTING_MAX,
-      () => new NotSimulated('very deeply nested programs'),
-    ),
-  ) {}
+    source: string,
+    scope: Scope,
+    file: string,
+    firstLine = 1,
+    nesting = new Nesting(NESTING_MAX, () => new NotSimulated('very deeply nested programs')),
+  ) {
+    this.source = source;
+    this.scope = scope;
+    this.file = file;
+    this.firstLine = firstLine;
+    this.nesting = nesting;
+  }
 
   abstract statements(): Node;
 

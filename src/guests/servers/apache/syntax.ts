@@ -69,17 +69,23 @@ const CONDITIONS = /^<(IfModule|IfDefine|IfVersion|IfFile)$/i;
 const BUILT_IN = ['core', 'so', 'http'];
 
 export class ConfigReader {
+  public serverRoot: string;
+  private readonly env: Readonly<Record<string, string>>;
+  private readonly version: string;
   readonly modules: string[] = [...BUILT_IN];
   readonly warnings: string[] = [];
   private readonly defines: Map<string, string>;
   private files = 0;
 
   constructor(
-    public serverRoot: string,
+    serverRoot: string,
     defines: readonly string[],
-    private readonly env: Readonly<Record<string, string>>,
-    private readonly version: string,
+    env: Readonly<Record<string, string>>,
+    version: string,
   ) {
+    this.serverRoot = serverRoot;
+    this.env = env;
+    this.version = version;
     this.defines = new Map(defines.map((one) => [one, '']));
   }
 

@@ -79,12 +79,14 @@ interface Variable {
   value: Value;
 }
 class Scope {
+  private readonly outer: Scope | undefined;
+  readonly more: readonly Value[];
   private readonly own = new Map<string, Variable>();
 
-  constructor(
-    private readonly outer: Scope | undefined,
-    readonly more: readonly Value[],
-  ) {}
+  constructor(outer: Scope | undefined, more: readonly Value[]) {
+    this.outer = outer;
+    this.more = more;
+  }
 
   declare(name: string, value: Value): void {
     this.own.set(name, { value });
@@ -113,15 +115,17 @@ export function checkLength(length: number): void {
 const isTrue = (value: Value) => value !== null && value !== false;
 
 export class Machine {
+  readonly globals: Table;
+  private readonly chunk: string;
   private steps = 0;
   private allocated = 0;
   private lastJoined = 0;
   private readonly calls = new Nesting(100, () => new LuaError('stack overflow'));
 
-  constructor(
-    readonly globals: Table,
-    private readonly chunk: string,
-  ) {}
+  constructor(globals: Table, chunk: string) {
+    this.globals = globals;
+    this.chunk = chunk;
+  }
 
   run(body: FunctionBody): readonly Value[] {
     return this.closure(body, undefined)([], 0);

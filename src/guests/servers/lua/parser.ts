@@ -4,11 +4,13 @@ import type { Block, Expression, FunctionBody, Item, Statement } from './tree.ts
 
 /** What the interpreter says of a script, with its line. */
 export class LuaError extends Error {
-  constructor(
-    readonly value: unknown,
-    readonly line = 1,
-  ) {
+  readonly value: unknown;
+  readonly line: number;
+
+  constructor(value: unknown, line = 1) {
     super(typeof value === 'string' ? value : 'error');
+    this.value = value;
+    this.line = line;
   }
 }
 
@@ -122,16 +124,18 @@ export function parseLua(source: string, chunk: string): FunctionBody {
 }
 
 class Parser {
+  private readonly tokens: readonly Token[];
+  private readonly complain: (line: number, text: string) => never;
   private at = 0;
   private readonly nesting = new Nesting(
     150,
     () => new LuaError('chunk has too many syntax levels'),
   );
 
-  constructor(
-    private readonly tokens: readonly Token[],
-    private readonly complain: (line: number, text: string) => never,
-  ) {}
+  constructor(tokens: readonly Token[], complain: (line: number, text: string) => never) {
+    this.tokens = tokens;
+    this.complain = complain;
+  }
 
   private get token(): Token {
     return this.tokens[this.at]!;

@@ -33,14 +33,16 @@ const CAPTURES_MAX = 32;
 const DEPTH_MAX = 400;
 
 class Matcher {
+  private readonly text: string;
+  private readonly pattern: string;
   private steps = 0;
   private depth = 0;
   readonly captures: Capture[] = [];
 
-  constructor(
-    private readonly text: string,
-    private readonly pattern: string,
-  ) {}
+  constructor(text: string, pattern: string) {
+    this.text = text;
+    this.pattern = pattern;
+  }
 
   /** Behind the class that begins there. */
   private classEnd(at: number): number {

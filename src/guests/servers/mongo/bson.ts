@@ -22,11 +22,12 @@ const INT32 = 2 ** 31;
 
 /** Reads a document; counts how deep it is. */
 class Reader {
+  private readonly bytes: Uint8Array;
+  public at: number;
   private readonly view: DataView;
-  constructor(
-    private readonly bytes: Uint8Array,
-    public at: number,
-  ) {
+  constructor(bytes: Uint8Array, at: number) {
+    this.bytes = bytes;
+    this.at = at;
     this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   }
 

@@ -65,10 +65,13 @@ const listOf = (value: Value | undefined) => (Array.isArray(value) ? value : [])
 const docOf = (value: Value | undefined): Doc => (isPlainDoc(value) ? value : {});
 
 export class Work {
-  constructor(
-    public store: Store,
-    readonly scene: Scene,
-  ) {}
+  public store: Store;
+  readonly scene: Scene;
+
+  constructor(store: Store, scene: Scene) {
+    this.store = store;
+    this.scene = scene;
+  }
 
   private get own(): Database {
     return at(this.store.databases, this.scene.database) ?? {};

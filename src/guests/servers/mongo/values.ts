@@ -79,12 +79,13 @@ export const isSame = (a: Value | undefined, b: Value | undefined) => compare(a,
 
 /** What the server refuses, with its own number. */
 export class MongoError extends Error {
-  constructor(
-    readonly code: number,
-    readonly codeName: string,
-    message: string,
-  ) {
+  readonly code: number;
+  readonly codeName: string;
+
+  constructor(code: number, codeName: string, message: string) {
     super(message);
+    this.code = code;
+    this.codeName = codeName;
   }
 }
 export const badValue = (text: string) => new MongoError(2, 'BadValue', text);

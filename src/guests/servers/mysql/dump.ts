@@ -101,13 +101,16 @@ const END = `/*!40103 SET TIME_ZONE=@OLD_TIME_ZONE */;
 class Refused extends Error {}
 
 class Dump {
+  private readonly fd: number;
+  private readonly wishes: Wishes;
+  private readonly flavour: Flavour;
   text = '';
 
-  constructor(
-    private readonly fd: number,
-    private readonly wishes: Wishes,
-    private readonly flavour: Flavour,
-  ) {}
+  constructor(fd: number, wishes: Wishes, flavour: Flavour) {
+    this.fd = fd;
+    this.wishes = wishes;
+    this.flavour = flavour;
+  }
 
   private has(name: string): boolean {
     return this.wishes.flags.has(name);

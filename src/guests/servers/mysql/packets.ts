@@ -52,10 +52,13 @@ export const string = (bytes: string) => counted(bytes.length) + bytes;
 
 /** Reads a packet's fields one after the other. */
 export class Fields {
-  constructor(
-    readonly body: string,
-    public at = 0,
-  ) {}
+  readonly body: string;
+  public at: number;
+
+  constructor(body: string, at = 0) {
+    this.body = body;
+    this.at = at;
+  }
 
   get isOver(): boolean {
     return this.at >= this.body.length;

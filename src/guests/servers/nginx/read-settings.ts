@@ -98,6 +98,7 @@ function mapsOf(http: readonly Directive[]): Settings['maps'] {
 const markOf = (text: string) => /^~\*?/.exec(text)![0];
 
 class Reader {
+  private readonly http: readonly Directive[];
   readonly upstreams = new Map<string, Upstream>();
   readonly ports6: number[] = [];
   readonly backlogs: Record<number, number> = {};
@@ -105,7 +106,8 @@ class Reader {
   private readonly formats = new Map([['combined', COMBINED]]);
   private readonly defaults = new Set<number>();
 
-  constructor(private readonly http: readonly Directive[]) {
+  constructor(http: readonly Directive[]) {
+    this.http = http;
     for (const directive of all(http, 'log_format')) {
       const [name = '', ...texts] = directive.args;
       if (this.formats.has(name)) throw faultAt(`duplicate "log_format" name "${name}"`, directive);

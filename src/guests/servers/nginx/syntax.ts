@@ -6,12 +6,15 @@ import { numberedError } from '../privileges.ts';
 
 /** A configuration that nginx refuses; the message ends with the place. */
 export class ConfigFault extends Error {
+  readonly reason: FatalReason | null;
+
   /** `reason` is null if the configuration is fine, and a name lookup failed. */
   constructor(
     message: string,
-    readonly reason: FatalReason | null = { kind: 'config-invalid', path: '', line: 0, message },
+    reason: FatalReason | null = { kind: 'config-invalid', path: '', line: 0, message },
   ) {
     super(message);
+    this.reason = reason;
   }
 }
 
@@ -145,16 +148,19 @@ export function* parse(file: string, text: string, depth = 0): Sys<readonly Dire
 }
 
 class Parser {
+  private readonly list: readonly Word[];
+  private readonly end: Place;
+  private readonly depth: number;
   private at = 0;
   private readonly nesting = new Nesting(BLOCKS_MAX, () =>
     faultAt('not simulated: very deeply nested blocks', this.list[this.at - 1]!),
   );
 
-  constructor(
-    private readonly list: readonly Word[],
-    private readonly end: Place,
-    private readonly depth: number,
-  ) {}
+  constructor(list: readonly Word[], end: Place, depth: number) {
+    this.list = list;
+    this.end = end;
+    this.depth = depth;
+  }
 
   *block(inner: boolean): Sys<Directive[]> {
     this.nesting.enter();

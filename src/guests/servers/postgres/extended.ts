@@ -29,8 +29,11 @@ const INTEGERS = new Set([20, 21, 23, 26]);
 
 /** Reads a message's fields one after the other. */
 class Fields {
+  private readonly body: string;
   private at = 0;
-  constructor(private readonly body: string) {}
+  constructor(body: string) {
+    this.body = body;
+  }
 
   text(): string {
     const end = this.body.indexOf('\0', this.at);

@@ -40,19 +40,23 @@ export interface Progress {
 
 /** A refusal that has used numbers up, and said something before. */
 export class Refused extends SqlError {
-  constructor(
-    { kind, subject, facts }: SqlError,
-    readonly database: Database,
-    readonly notices: readonly Notice[],
-  ) {
+  readonly database: Database;
+  readonly notices: readonly Notice[];
+
+  constructor({ kind, subject, facts }: SqlError, database: Database, notices: readonly Notice[]) {
     super(kind, subject, facts);
+    this.database = database;
+    this.notices = notices;
   }
 }
 
 /** Not an error: the statement comes again when `holder` has ended its transaction. */
 export class Waiting extends Error {
-  constructor(readonly holder: number) {
+  readonly holder: number;
+
+  constructor(holder: number) {
     super('waiting');
+    this.holder = holder;
   }
 }
 

@@ -142,14 +142,18 @@ const RAW =
 const ENDLESS = /^(subscribe|psubscribe|monitor)$/i;
 
 class Client {
+  private readonly fd: number;
+  private readonly style: Style;
+  private readonly endsOnError: boolean;
+  private readonly version: string;
   private held = '';
 
-  constructor(
-    private readonly fd: number,
-    private readonly style: Style,
-    private readonly endsOnError: boolean,
-    private readonly version: string,
-  ) {}
+  constructor(fd: number, style: Style, endsOnError: boolean, version: string) {
+    this.fd = fd;
+    this.style = style;
+    this.endsOnError = endsOnError;
+    this.version = version;
+  }
 
   /** Says who asks, and for which database. */
   *enter({ user, password, database }: Options): Sys<void> {

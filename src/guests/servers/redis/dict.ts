@@ -22,11 +22,18 @@ function hashOf(text: string): number {
 }
 
 export class Dict<V> {
+  readonly size: number;
+  private readonly list: readonly Pair<V>[] | undefined;
+  private readonly chunks: readonly (readonly Bucket<V>[])[];
+
   private constructor(
-    readonly size: number,
-    private readonly list: readonly Pair<V>[] | undefined,
-    private readonly chunks: readonly (readonly Bucket<V>[])[],
+    size: number,
+    list: readonly Pair<V>[] | undefined,
+    chunks: readonly (readonly Bucket<V>[])[],
   ) {
+    this.size = size;
+    this.list = list;
+    this.chunks = chunks;
     // Frozen, so that copies of a machine share it.
     Object.freeze(this);
   }

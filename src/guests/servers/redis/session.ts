@@ -61,6 +61,9 @@ const NO_PASSWORD = failure(
 const LISTENING = /^(p?(un)?subscribe|ping|quit|reset)$/i;
 
 export class Talk {
+  public world: World;
+  public session: Session;
+  private readonly now: number;
   readonly others: Push[] = [];
   readonly changes: Change[] = [];
   reply = '';
@@ -71,11 +74,11 @@ export class Talk {
   /** The command that waits for a key. */
   waiting: Words | undefined;
 
-  constructor(
-    public world: World,
-    public session: Session,
-    private readonly now: number,
-  ) {}
+  constructor(world: World, session: Session, now: number) {
+    this.world = world;
+    this.session = session;
+    this.now = now;
+  }
 
   hear(words: Words): void {
     const name = words[0]!.toUpperCase();

@@ -68,6 +68,10 @@ export interface World {
 export type Wish = 'save' | 'save-aside' | 'rewrite' | 'end' | 'end-unsaved';
 
 export class Work {
+  public world: World;
+  public visitor: Visitor;
+  /** Unix time in milliseconds. */
+  readonly now: number;
   private readonly databases: Keys[];
   private seed: number;
   index: number;
@@ -78,12 +82,10 @@ export class Work {
   changed: (readonly [index: number, key: string])[] | undefined = [];
   readonly published: (readonly [channel: string, text: string])[] = [];
 
-  constructor(
-    public world: World,
-    public visitor: Visitor,
-    /** Unix time in milliseconds. */
-    readonly now: number,
-  ) {
+  constructor(world: World, visitor: Visitor, now: number) {
+    this.world = world;
+    this.visitor = visitor;
+    this.now = now;
     this.databases = [...world.databases];
     this.seed = world.seed;
     this.index = visitor.index;

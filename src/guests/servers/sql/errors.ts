@@ -60,13 +60,16 @@ export interface SqlErrorFacts {
 }
 
 export class SqlError extends Error {
-  constructor(
-    readonly kind: SqlErrorKind,
-    /** The name or word that it is about. */
-    readonly subject: string,
-    readonly facts: SqlErrorFacts = {},
-  ) {
+  readonly kind: SqlErrorKind;
+  /** The name or word that it is about. */
+  readonly subject: string;
+  readonly facts: SqlErrorFacts;
+
+  constructor(kind: SqlErrorKind, subject: string, facts: SqlErrorFacts = {}) {
     super(`${kind}: ${subject}`);
+    this.kind = kind;
+    this.subject = subject;
+    this.facts = facts;
   }
 }
 

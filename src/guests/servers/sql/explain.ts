@@ -90,12 +90,14 @@ const join = (
 });
 
 class Planner {
+  readonly work: Work;
+  private readonly isRun: boolean;
   private readonly commons: PlanNode[] = [];
 
-  constructor(
-    readonly work: Work,
-    private readonly isRun: boolean,
-  ) {}
+  constructor(work: Work, isRun: boolean) {
+    this.work = work;
+    this.isRun = isRun;
+  }
 
   query(query: Query, around: Scope): PlanNode {
     let scope = around;

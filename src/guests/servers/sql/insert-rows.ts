@@ -18,14 +18,16 @@ type Insert = Of<'insert'>;
 
 /** One writer for each table that rows go into. */
 class Writers {
+  private readonly work: Work;
+  private readonly first: TableWriter;
+  private readonly alias: string | undefined;
   readonly all = new Map<string, TableWriter>();
   readonly isPart: boolean;
 
-  constructor(
-    private readonly work: Work,
-    private readonly first: TableWriter,
-    private readonly alias: string | undefined,
-  ) {
+  constructor(work: Work, first: TableWriter, alias: string | undefined) {
+    this.work = work;
+    this.first = first;
+    this.alias = alias;
     this.isPart = first.table.partition !== undefined;
     this.all.set(first.name, first);
   }

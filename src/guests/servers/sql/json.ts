@@ -27,12 +27,14 @@ const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?(?![\w.])/y;
 const RUN = /[\w.+\-\u0080-\uffff]+|[^]/y;
 
 class JsonReader {
+  readonly text: string;
+  private readonly place: number | undefined;
   at = 0;
 
-  constructor(
-    readonly text: string,
-    private readonly place: number | undefined,
-  ) {}
+  constructor(text: string, place: number | undefined) {
+    this.text = text;
+    this.place = place;
+  }
 
   match(pattern: RegExp): string | undefined {
     pattern.lastIndex = this.at;

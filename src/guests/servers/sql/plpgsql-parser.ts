@@ -112,11 +112,13 @@ export type PlStatement = { readonly line: number } & (
 );
 
 class Reader {
+  private readonly text: string;
   private at = 0;
   private readonly tokens: readonly Token[];
   readonly nesting = new Nesting(DEPTH_MAX, () => new SqlError('too-deep', ''));
 
-  constructor(private readonly text: string) {
+  constructor(text: string) {
+    this.text = text;
     this.tokens = tokensOf(text, 'postgres');
   }
 

@@ -23,15 +23,18 @@ export interface Variable {
 }
 
 export class Variables {
+  private readonly work: Work;
+  private readonly outer: Variables | undefined;
+  /** A name that means a column as well is refused. */
+  private readonly isStrict: boolean;
   private readonly own = new Map<string, Variable>();
   private scope: Scope | undefined;
 
-  constructor(
-    private readonly work: Work,
-    private readonly outer?: Variables,
-    /** A name that means a column as well is refused. */
-    private readonly isStrict = true,
-  ) {}
+  constructor(work: Work, outer?: Variables, isStrict = true) {
+    this.work = work;
+    this.outer = outer;
+    this.isStrict = isStrict;
+  }
 
   declare(name: string, variable: Variable): void {
     this.own.set(name, variable);

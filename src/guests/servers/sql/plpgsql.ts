@@ -57,6 +57,10 @@ const expressions = new Map<string, Expression>();
 const TEXTS_MAX = 2000;
 
 export class Runner {
+  private readonly work: Work;
+  private readonly carryOut: CarryOut;
+  /** `fact(integer)`, for what is said of errors. */
+  private readonly name: string;
   readonly rows: (readonly SqlValue[])[] = [];
   columns: readonly ResultColumn[] = [];
   returned: Value | undefined;
@@ -66,13 +70,10 @@ export class Runner {
   private failure: SqlError | undefined;
   private readonly nesting = new Nesting(60, () => new SqlError('too-deep', ''));
 
-  constructor(
-    private readonly work: Work,
-    private readonly carryOut: CarryOut,
-    /** `fact(integer)`, for what is said of errors. */
-    private readonly name: string,
-    variables: Variables,
-  ) {
+  constructor(work: Work, carryOut: CarryOut, name: string, variables: Variables) {
+    this.work = work;
+    this.carryOut = carryOut;
+    this.name = name;
     this.variables = variables;
   }
 

@@ -53,6 +53,8 @@ const nameOf = ({ columns, parts = [], where = '' }: Key) =>
   JSON.stringify([columns, parts, where]);
 
 export class TableWriter {
+  private readonly work: Work;
+  readonly name: string;
   readonly table: Table;
   /** Undefined where a row is gone. */
   readonly rows: (Row | undefined)[];
@@ -65,11 +67,9 @@ export class TableWriter {
   private isShorter = false;
   next: number;
 
-  constructor(
-    private readonly work: Work,
-    readonly name: string,
-    alias = name,
-  ) {
+  constructor(work: Work, name: string, alias = name) {
+    this.work = work;
+    this.name = name;
     this.table = entry(work.database.tables, name)!;
     this.rows = [...this.table.rows];
     this.next = work.around.dialect === 'sqlite' ? nextRowid(this.table) : this.table.next;

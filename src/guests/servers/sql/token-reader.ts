@@ -21,15 +21,17 @@ export interface Grammar {
 }
 
 export class TokenReader {
+  private readonly text: string;
+  readonly dialect: Dialect;
+  readonly grammar: Grammar;
   private readonly tokens: readonly Token[];
   private at = 0;
   private readonly nesting = new Nesting(DEPTH_MAX, () => new SqlError('too-deep', ''));
 
-  constructor(
-    private readonly text: string,
-    readonly dialect: Dialect,
-    readonly grammar: Grammar,
-  ) {
+  constructor(text: string, dialect: Dialect, grammar: Grammar) {
+    this.text = text;
+    this.dialect = dialect;
+    this.grammar = grammar;
     this.tokens = tokensOf(text, dialect);
   }
 

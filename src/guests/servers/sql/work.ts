@@ -92,6 +92,9 @@ const NO_HOOKS: Hooks = {
 };
 
 export class Work {
+  /** Sequences go on while values are made. */
+  public database: Database;
+  readonly around: Surroundings;
   hooks = NO_HOOKS;
   /** What WITH names before a statement that is no query. */
   common: ReadonlyMap<string, Plan> = new Map();
@@ -112,11 +115,9 @@ export class Work {
   private steps = 0;
   private seed: number;
 
-  constructor(
-    /** Sequences go on while values are made. */
-    public database: Database,
-    readonly around: Surroundings,
-  ) {
+  constructor(database: Database, around: Surroundings) {
+    this.database = database;
+    this.around = around;
     this.seed = around.seed;
     this.given = new Map(around.given);
     this.locks = around.locks ?? [];

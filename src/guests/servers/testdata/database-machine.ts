@@ -14,15 +14,17 @@ export interface Said {
 }
 
 export class DatabaseMachine {
+  private readonly env: Readonly<Record<string, string>>;
   private readonly machine: TestMachine;
 
   constructor(
     server: string,
     folder: string,
-    private readonly env: Readonly<Record<string, string>>,
+    env: Readonly<Record<string, string>>,
     databases: readonly string[],
     programs: readonly (readonly [string, Program])[] = [],
   ) {
+    this.env = env;
     this.machine = new TestMachine('real', programs);
     this.serve(server, folder, ...databases);
   }

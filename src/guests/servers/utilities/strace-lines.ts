@@ -30,12 +30,14 @@ export interface Seen {
 const RESULT_COLUMN = 40;
 
 export class Lines {
+  private readonly seen: Seen;
+  private readonly wishes: Wishes;
   text = '';
 
-  constructor(
-    private readonly seen: Seen,
-    private readonly wishes: Wishes,
-  ) {}
+  constructor(seen: Seen, wishes: Wishes) {
+    this.seen = seen;
+    this.wishes = wishes;
+  }
 
   add(event: TraceEvent): void {
     const { pid } = event;

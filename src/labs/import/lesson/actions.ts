@@ -21,6 +21,7 @@ const PODMAN = String.raw`printf '#!/bin/sh\nexec docker "$@"\n' > /usr/local/bi
 chmod +x /usr/local/bin/podman`;
 
 export class Actions {
+  private readonly lab: LabText;
   /** Whether the lesson has any command or file. */
   hasAny = false;
   private readonly hosts: Hosts;
@@ -34,11 +35,8 @@ export class Actions {
   private readonly podmanNodes = new Set<string>();
   private isLoggedIn = false;
 
-  constructor(
-    private readonly lab: LabText,
-    text: string,
-    home: LessonHome | undefined,
-  ) {
+  constructor(lab: LabText, text: string, home: LessonHome | undefined) {
+    this.lab = lab;
     this.hosts = new Hosts(text);
     this.places = new Places(text, this.hosts);
     this.workplace = new Workplace(lab, home);

@@ -58,11 +58,14 @@ export function splitWithBoxes<Piece>(
 
 /** Writes a box only once it has content, and again in each step that it reaches into. */
 export class OpenBoxes {
+  private readonly lab: LabText;
   private readonly open: Box[] = [];
   private written = 0;
   private empty: Box | undefined;
 
-  constructor(private readonly lab: LabText) {}
+  constructor(lab: LabText) {
+    this.lab = lab;
+  }
 
   /** Whether the piece closes a box that says everything in its label. */
   endsLabel({ box }: BoxPiece): boolean {

@@ -94,15 +94,17 @@ function cached<T>(make: (key: string) => T): (key: string) => T {
 }
 
 class Sites {
+  private readonly pages: readonly string[];
+  private readonly read: Read;
+  private readonly top: string;
   private readonly isLikeDocusaurus: boolean;
   /** The index pages in other formats, by the name that they would have in Markdown. */
   private readonly indexes: ReadonlyMap<string, string>;
 
-  constructor(
-    private readonly pages: readonly string[],
-    private readonly read: Read,
-    private readonly top: string,
-  ) {
+  constructor(pages: readonly string[], read: Read, top: string) {
+    this.pages = pages;
+    this.read = read;
+    this.top = top;
     const indexes = pages.filter((file) => /(^|\/)_?index\.\w+$/.test(file) && !isMarkdown(file));
     this.indexes = new Map(indexes.map((file) => [file.replace(/\w+$/, 'md'), file]));
     this.isLikeDocusaurus = pages.some(

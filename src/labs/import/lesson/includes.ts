@@ -58,6 +58,7 @@ const CODE_MARK =
 const IS_SHELL = /^\W*(?:sh|bash|zsh|shell|shell-session|console|terminal)\s*$/;
 
 export class Includes {
+  private readonly files: ReadonlyMap<string, string>;
   /** The files that pages include, which aren't pages themselves. */
   readonly used = new Set<string>();
   readonly missing = new Set<string>();
@@ -66,7 +67,9 @@ export class Includes {
   readonly nearMisses = new Set<string>();
   private letters = 0;
 
-  constructor(private readonly files: ReadonlyMap<string, string>) {}
+  constructor(files: ReadonlyMap<string, string>) {
+    this.files = files;
+  }
 
   expand(page: Page): Expanded {
     const expansion = new Expansion(page, this);
@@ -105,6 +108,8 @@ function rangeOf(lines: readonly string[], [from = '', to = '']: readonly string
 }
 
 class Expansion implements Expanded {
+  private readonly page: Page;
+  private readonly includes: Includes;
   readonly lines: string[] = [];
   readonly sources: LabSource[] = [];
   readonly withheld = new Set<number>();
@@ -114,10 +119,10 @@ class Expansion implements Expanded {
   private folder = '';
   private path: string | undefined;
 
-  constructor(
-    private readonly page: Page,
-    private readonly includes: Includes,
-  ) {}
+  constructor(page: Page, includes: Includes) {
+    this.page = page;
+    this.includes = includes;
+  }
 
   add(file: string, lines: readonly string[], indent: string, depth: number, first = 0): void {
     // Included code is literal.

@@ -66,16 +66,14 @@ function withLabelAsProse(piece: Piece): Piece[] {
 }
 
 class Lesson {
+  private readonly course: Course;
   readonly lab = new LabText(codeInfo);
   readonly actions: Actions;
   /** The titles of the pages so far, by file. */
   private readonly titles = new Map<string, string>();
 
-  constructor(
-    private readonly course: Course,
-    text: string,
-    home: LessonHome | undefined,
-  ) {
+  constructor(course: Course, text: string, home: LessonHome | undefined) {
+    this.course = course;
     this.actions = new Actions(this.lab, text, home);
   }
 

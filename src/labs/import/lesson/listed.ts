@@ -40,12 +40,15 @@ export async function readListed(read: Read, through: 'nav' | 'index' | 'book'):
 }
 
 class Listed {
+  private readonly read: Read;
   readonly files = new Map<string, string>();
   /** Whether a `.pages` file has `...`, which means all other pages. */
   hasRest = false;
   private readonly followed = new Set<string>();
 
-  constructor(private readonly read: Read) {}
+  constructor(read: Read) {
+    this.read = read;
+  }
 
   async takeAll(paths: readonly string[]): Promise<void> {
     await Promise.all(paths.map((path) => this.take(path)));

@@ -23,16 +23,18 @@ export function lessonFile(path: string, bytes: Uint8Array): string {
 }
 
 export class Pictures {
+  private readonly files: ReadonlyMap<string, string>;
+  private readonly base: string | undefined;
   private readonly inline = new Map<string, string>();
   /** The name of each picture in the lab, by its data. */
   private readonly names = new Map<string, string>();
   private readonly tooLarge = new Set<string>();
   private letters = 0;
 
-  constructor(
-    private readonly files: ReadonlyMap<string, string>,
-    private readonly base: string | undefined,
-  ) {}
+  constructor(files: ReadonlyMap<string, string>, base: string | undefined) {
+    this.files = files;
+    this.base = base;
+  }
 
   /** Replaces the pictures that are written into a page with short addresses. */
   extract(text: string): string {

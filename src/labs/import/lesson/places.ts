@@ -89,6 +89,7 @@ const loginOf = (text: string, said: Directives) =>
   said.run || said.skip || text.includes('git@') ? undefined : LOGIN.exec(text)?.[1];
 
 export class Places {
+  private readonly hosts: Hosts;
   private readonly terminals = new Map<string, Terminal>();
   /** The node that the prose named last, and the terminal in use on each node. */
   private node = 'node1';
@@ -100,10 +101,8 @@ export class Places {
   private isLoggedIn = false;
   private isAtLogin = false;
 
-  constructor(
-    text: string,
-    private readonly hosts: Hosts,
-  ) {
+  constructor(text: string, hosts: Hosts) {
+    this.hosts = hosts;
     this.createsSwarm = CREATES_SWARM.test(text);
   }
 

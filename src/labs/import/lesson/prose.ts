@@ -26,14 +26,20 @@ const escaped = (address: string): string =>
 const bracket = (sign: string) => (sign === '(' ? '%28' : '%29');
 
 export class PageProse {
+  private readonly file: string;
+  private readonly pages: ReadonlyMap<string, unknown>;
+  private readonly pictures: Pictures;
   private readonly definitions = new Map<string, string>();
 
   constructor(
-    private readonly file: string,
+    file: string,
     lines: readonly string[],
-    private readonly pages: ReadonlyMap<string, unknown>,
-    private readonly pictures: Pictures,
+    pages: ReadonlyMap<string, unknown>,
+    pictures: Pictures,
   ) {
+    this.file = file;
+    this.pages = pages;
+    this.pictures = pictures;
     for (const [, name, address] of lines.map((line) => DEFINITION.exec(line) ?? []))
       if (name) this.definitions.set(name.toLowerCase(), address!);
   }

@@ -37,6 +37,7 @@ const PLAIN_PATH = /^[\p{L}\d_ ./~+-]*$/u;
 const quoted = (word: string) => (/^[\w.:/-]+$/.test(word) ? word : singleQuote(word));
 
 export class Workplace {
+  private readonly lab: LabText;
   /** The paths of cloned repositories, by folder name. */
   readonly clones = new Map<string, string>();
   /** The file of the current page. */
@@ -56,10 +57,8 @@ export class Workplace {
   /** The folder's name as the text gave it. */
   private orderedName: string | undefined;
 
-  constructor(
-    private readonly lab: LabText,
-    home: LessonHome | undefined,
-  ) {
+  constructor(lab: LabText, home: LessonHome | undefined) {
+    this.lab = lab;
     if (home && PLAIN_PATH.test(Object.values(home).join(''))) this.home = home;
   }
 

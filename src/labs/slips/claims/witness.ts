@@ -12,10 +12,13 @@ import type { LabObject } from '../../effects/object-id.ts';
 import type { Check, LabStep } from '../../lab/lab.ts';
 
 export class Inspector {
-  constructor(
-    private readonly cluster: LabCluster,
-    readonly view: LabView,
-  ) {}
+  private readonly cluster: LabCluster;
+  readonly view: LabView;
+
+  constructor(cluster: LabCluster, view: LabView) {
+    this.cluster = cluster;
+    this.view = view;
+  }
 
   get manager(): string | undefined {
     return leaderOf(this.view.screens)?.name;

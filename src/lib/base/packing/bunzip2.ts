@@ -18,10 +18,13 @@ const broken = () => new PackingError('data integrity error');
 
 /** Reads bits, most significant first. */
 class BitReader {
+  private readonly data: Uint8Array;
   private held = 0;
   private count = 0;
   private at = 0;
-  constructor(private readonly data: Uint8Array) {}
+  constructor(data: Uint8Array) {
+    this.data = data;
+  }
 
   get bitsRead(): number {
     return 8 * this.at - this.count;

@@ -8,8 +8,11 @@ const DEPTHS = 256;
 
 /** A min-heap of nodes by weight. */
 class Heap {
+  private readonly weights: readonly number[];
   private readonly nodes: number[] = [];
-  constructor(private readonly weights: readonly number[]) {}
+  constructor(weights: readonly number[]) {
+    this.weights = weights;
+  }
 
   get size(): number {
     return this.nodes.length;

@@ -219,12 +219,15 @@ function writeBlock(out: BitWriter, { text, crc }: Block): void {
 }
 
 export class Bzip2Packing {
+  private readonly level: number;
   private readonly out = new BitWriter();
   private crc = 0;
   private isStarted = false;
 
   /** `level` is 1 to 9: the size of a block in units of 100,000 bytes. */
-  constructor(private readonly level: number) {}
+  constructor(level: number) {
+    this.level = level;
+  }
 
   pack(data: Uint8Array, isLast: boolean): Uint8Array {
     const { out, level } = this;

@@ -54,14 +54,18 @@ const zlibHeader = (level: number) =>
   Uint8Array.of(0x78, level < 2 ? 0x01 : level < 6 ? 0x5e : level === 6 ? 0x9c : 0xda);
 
 export class DeflatePacking {
+  private readonly level: number;
+  /** Empty once it is written. */
+  private header: Uint8Array;
   private readonly trailer: Trailer;
 
   constructor(
     wrapper: Wrapper,
-    private readonly level: number,
-    /** Empty once it is written. */
-    private header: Uint8Array = wrapper === 'zlib' ? zlibHeader(level) : NO_BYTES,
+    level: number,
+    header: Uint8Array = wrapper === 'zlib' ? zlibHeader(level) : NO_BYTES,
   ) {
+    this.level = level;
+    this.header = header;
     this.trailer = new Trailer(wrapper);
   }
 

@@ -8,9 +8,12 @@ export class TooLarge extends PackingError {
 }
 
 export class Growing {
+  private readonly bytesMax: number;
   data = new Uint8Array(1 << 16);
   length = 0;
-  constructor(private readonly bytesMax = Infinity) {}
+  constructor(bytesMax = Infinity) {
+    this.bytesMax = bytesMax;
+  }
 
   /** Ensures that the buffer has space for `count` more bytes. */
   reserve(count: number): void {

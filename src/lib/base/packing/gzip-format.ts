@@ -9,10 +9,13 @@ export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes
 
 /** The checksum of a stream's data, and for gzip its length. */
 export class Trailer {
+  private readonly wrapper: Wrapper;
   checksum: number | undefined;
   private length = 0;
 
-  constructor(private readonly wrapper: Wrapper) {}
+  constructor(wrapper: Wrapper) {
+    this.wrapper = wrapper;
+  }
 
   add(bytes: Uint8Array): void {
     if (this.wrapper === 'raw') return;

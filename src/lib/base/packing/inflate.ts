@@ -46,18 +46,18 @@ function headerLength(input: Uint8Array, wrapper: Wrapper): number {
 }
 
 export class Inflater extends Unpacker {
+  private readonly wrapper: Wrapper | 'any';
+  private readonly sliceBytes: number;
   /** Undefined outside of the deflated data. */
   private stream: Inflate | undefined;
   /** Undefined between streams. */
   trailer: Trailer | undefined;
 
   /** `any` is gzip or zlib. `sliceBytes` of input are inflated at once, and can expand a thousandfold. */
-  constructor(
-    private readonly wrapper: Wrapper | 'any',
-    private readonly sliceBytes: number,
-    { isSingle = false } = {},
-  ) {
+  constructor(wrapper: Wrapper | 'any', sliceBytes: number, { isSingle = false } = {}) {
     super({ isSingle });
+    this.wrapper = wrapper;
+    this.sliceBytes = sliceBytes;
   }
 
   protected step(): Uint8Array | undefined {

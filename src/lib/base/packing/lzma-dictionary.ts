@@ -3,6 +3,7 @@ import { CLONE } from '../clone.ts';
 import { Growing } from './growing.ts';
 
 export class Dictionary {
+  readonly size: number;
   /** The number of bytes since the dictionary was reset. */
   position = 0;
   /** The output in pieces that never change, so that clones can share them. */
@@ -11,7 +12,9 @@ export class Dictionary {
   /** The pieces in one buffer. A clone joins them again. */
   private joined: Growing | undefined;
 
-  constructor(readonly size: number) {}
+  constructor(size: number) {
+    this.size = size;
+  }
 
   /** Lets `decode` append to the latest output, and returns what it appended. */
   extend(decode: (out: Growing) => void): Uint8Array {

@@ -79,6 +79,7 @@ export interface LzmaSettings {
 }
 
 export class LzmaModel {
+  readonly settings: LzmaSettings;
   /**
    * The LZMA state, which summarizes the most recent symbols: 0 to 6 after a literal, higher after a match.
    */
@@ -97,7 +98,8 @@ export class LzmaModel {
   private readonly repeatedLengths = new Lengths();
   private readonly letters: Uint16Array;
 
-  constructor(readonly settings: LzmaSettings) {
+  constructor(settings: LzmaSettings) {
+    this.settings = settings;
     this.letters = evenOdds(0x300 << (settings.before + settings.letterPosition));
   }
 

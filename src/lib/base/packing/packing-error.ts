@@ -4,10 +4,10 @@
 export type Damage = 'format' | 'truncated' | 'checksum' | 'corrupt';
 
 export class PackingError extends Error {
-  constructor(
-    message: string,
-    readonly kind: Damage = 'corrupt',
-  ) {
+  readonly kind: Damage;
+
+  constructor(message: string, kind: Damage = 'corrupt') {
     super(message);
+    this.kind = kind;
   }
 }

@@ -11,14 +11,16 @@ const SPEED = 5;
 const LEAST = 1 << 24;
 
 export class RangeReader implements BitCoder {
+  private readonly data: Uint8Array;
+  private at: number;
+  private readonly end: number;
   private range = -1 >>> 0;
   private code = 0;
 
-  constructor(
-    private readonly data: Uint8Array,
-    private at: number,
-    private readonly end: number,
-  ) {
+  constructor(data: Uint8Array, at: number, end: number) {
+    this.data = data;
+    this.at = at;
+    this.end = end;
     // Read five bytes into the 32-bit code. The first byte of a range-coded stream is always zero.
     for (let i = 0; i < 5; i++) this.code = ((this.code << 8) | this.next()) >>> 0;
   }

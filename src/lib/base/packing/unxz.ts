@@ -33,10 +33,13 @@ const corrupt = () => new PackingError('Compressed data is corrupt');
 const ended = () => new InputEnded('Unexpected end of input');
 
 class ByteReader {
-  constructor(
-    readonly data: Uint8Array,
-    public at = 0,
-  ) {}
+  readonly data: Uint8Array;
+  public at: number;
+
+  constructor(data: Uint8Array, at = 0) {
+    this.data = data;
+    this.at = at;
+  }
 
   byte(): number {
     if (this.at >= this.data.length) throw ended();

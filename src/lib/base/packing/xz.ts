@@ -35,11 +35,13 @@ const HASH_BITS = 16;
 
 /** Hash chains of the earlier positions where the next three bytes occurred. */
 class MatchPositions {
+  readonly data: Uint8Array;
   private readonly latest = new Int32Array(1 << HASH_BITS).fill(-1);
   private readonly earlier: Int32Array;
   private known = 0;
 
-  constructor(readonly data: Uint8Array) {
+  constructor(data: Uint8Array) {
+    this.data = data;
     this.earlier = new Int32Array(data.length);
   }
 

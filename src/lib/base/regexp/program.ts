@@ -87,17 +87,23 @@ export class CharacterClass {
 }
 
 class Writer {
+  private readonly flags: string;
+  private slots: number;
+  private readonly remembers: boolean;
   readonly steps: Step[] = [];
   forks = 0;
   private readonly sets: Map<string, CharacterClass>;
   private readonly letterFlags: string;
 
   constructor(
-    private readonly flags: string,
-    private slots: number,
-    private readonly remembers: boolean,
+    flags: string,
+    slots: number,
+    remembers: boolean,
     sets = new Map<string, CharacterClass>(),
   ) {
+    this.flags = flags;
+    this.slots = slots;
+    this.remembers = remembers;
     this.sets = sets;
     this.letterFlags = flags.replace(/[^isu]/g, '');
   }

@@ -16,15 +16,16 @@ const BLIND_EFFORT_MAX = 1 << 23;
 
 /** State shared by one search and all of its lookarounds. */
 export class Search {
+  readonly text: string;
+  readonly unicode: boolean;
+  /** Find the longest match instead of the first one, as POSIX requires. */
+  readonly longest: boolean;
   private effort: number;
 
-  constructor(
-    readonly text: string,
-    readonly unicode: boolean,
-    /** Find the longest match instead of the first one, as POSIX requires. */
-    readonly longest: boolean,
-    remembers: boolean,
-  ) {
+  constructor(text: string, unicode: boolean, longest: boolean, remembers: boolean) {
+    this.text = text;
+    this.unicode = unicode;
+    this.longest = longest;
     this.effort = remembers ? EFFORT_MAX : BLIND_EFFORT_MAX;
   }
 
@@ -35,6 +36,12 @@ export class Search {
 }
 
 export class Matcher {
+  private readonly program: Program;
+  private readonly search: Search;
+  /** Start of the searched range of the text. */
+  private readonly from: number;
+  /** The text position at which a match must end, or -1 if it may end anywhere. */
+  private readonly end: number;
   /**
    * A bit set of the pairs of branch instruction and text position that were already tried. It is allocated
    * lazily, in pages of 32 positions.
@@ -47,14 +54,11 @@ export class Matcher {
    */
   private readonly pending: number[] = [];
 
-  constructor(
-    private readonly program: Program,
-    private readonly search: Search,
-    /** Start of the searched range of the text. */
-    private readonly from: number,
-    /** The text position at which a match must end, or -1 if it may end anywhere. */
-    private readonly end = -1,
-  ) {
+  constructor(program: Program, search: Search, from: number, end = -1) {
+    this.program = program;
+    this.search = search;
+    this.from = from;
+    this.end = end;
     for (let i = 0; i < program.slots; i++) this.slots.push(-1);
   }
 

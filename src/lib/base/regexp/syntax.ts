@@ -66,15 +66,16 @@ function withinDepth(source: string): string {
 }
 
 export class SyntaxReader {
+  private readonly source: string;
+  private readonly unicode: boolean;
   private at = 0;
   private opened = 0;
   /** The name of each group; '' for an unnamed one. */
   readonly names: readonly string[];
 
-  constructor(
-    private readonly source: string,
-    private readonly unicode: boolean,
-  ) {
+  constructor(source: string, unicode: boolean) {
+    this.source = source;
+    this.unicode = unicode;
     this.names = [...source.matchAll(/\\[^]|\[(?:\\[^]|[^\]\\])*\]|\((?!\?)|\(\?<([^=!][^>]*)>/g)]
       .filter(([found]) => found.startsWith('('))
       .map(([, name]) => name ?? '');

@@ -26,6 +26,8 @@ export interface ExecOptions {
 type Flow = 'next' | 'break' | 'continue';
 
 class Executor {
+  private readonly template: ParsedTemplate;
+  private readonly options: ExecOptions;
   private out = '';
   private steps = 0;
   private vars: { name: string; value: unknown }[];
@@ -34,11 +36,9 @@ class Executor {
     this.failure('exceeded maximum template depth (100000)'),
   );
 
-  constructor(
-    private readonly template: ParsedTemplate,
-    private readonly options: ExecOptions,
-    data: unknown,
-  ) {
+  constructor(template: ParsedTemplate, options: ExecOptions, data: unknown) {
+    this.template = template;
+    this.options = options;
     this.vars = [{ name: '$', value: data }];
   }
 

@@ -28,14 +28,12 @@ export type TemplateFunctions = Readonly<Record<string, TemplateFunction>>;
 
 /** A parsed template. */
 export class Template {
+  private readonly own: TemplateFunctions;
   private readonly parsed: ParsedTemplate;
 
   /** Parses a template. `name` appears in error messages, and `own` has functions to add to the default set. */
-  constructor(
-    text: string,
-    name = '',
-    private readonly own: TemplateFunctions = {},
-  ) {
+  constructor(text: string, name = '', own: TemplateFunctions = {}) {
+    this.own = own;
     this.parsed = parseTree(text, new Set([...FUNCTION_NAMES, ...Object.keys(own)]), name);
   }
 

@@ -61,12 +61,15 @@ function codePoint(ch: string): string {
 }
 
 class Lexer {
+  private readonly text: string;
   readonly tokens: Token[] = [];
   private pos = 0;
   private line = 1;
   private parens = 0;
 
-  constructor(private readonly text: string) {}
+  constructor(text: string) {
+    this.text = text;
+  }
 
   run(): Token[] {
     while (this.pos < this.text.length) {

@@ -30,6 +30,9 @@ interface Listed {
 }
 
 class Parser {
+  private readonly tokens: readonly Token[];
+  private readonly functions: ReadonlySet<string>;
+  private readonly name: string;
   private at = 0;
   private vars: string[] = ['$'];
   private rangeDepth = 0;
@@ -39,11 +42,11 @@ class Parser {
   );
   readonly defined = new Map<string, readonly Statement[]>();
 
-  constructor(
-    private readonly tokens: readonly Token[],
-    private readonly functions: ReadonlySet<string>,
-    private readonly name: string,
-  ) {}
+  constructor(tokens: readonly Token[], functions: ReadonlySet<string>, name: string) {
+    this.tokens = tokens;
+    this.functions = functions;
+    this.name = name;
+  }
 
   parse(): Statement[] {
     const list: Statement[] = [];

@@ -37,12 +37,20 @@ export function isGoObject(value: unknown): value is GoObject {
 
 /** A value of Go's `time.Duration` type. */
 export class GoDuration {
-  constructor(readonly nanoseconds: number) {}
+  readonly nanoseconds: number;
+
+  constructor(nanoseconds: number) {
+    this.nanoseconds = nanoseconds;
+  }
 }
 
 /** The permissions of a regular file, as a value of Go's `os.FileMode` type. */
 export class GoFileMode {
-  constructor(readonly bits: number) {}
+  readonly bits: number;
+
+  constructor(bits: number) {
+    this.bits = bits;
+  }
   toString(): string {
     const letter = (ch: string, i: number) => ((this.bits >> (8 - i)) & 1 ? ch : '-');
     return `-${'rwxrwxrwx'.split('').map(letter).join('')}`;
@@ -51,7 +59,11 @@ export class GoFileMode {
 
 /** A value of Go's `time.Time` type, kept as RFC 3339 text in UTC. */
 export class GoTime {
-  constructor(readonly text: string) {}
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
   /** Formats the time like Go's `Time.String()`. */
   toString(): string {
     return goTimeText(this.text);

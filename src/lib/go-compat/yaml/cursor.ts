@@ -20,14 +20,18 @@ interface Place {
  * versions of go-yaml differ in which one they report.
  */
 export class YamlError extends Error {
-  constructor(
-    readonly words: string,
-    /** The line where the failed construct started; 0 if unknown. */
-    readonly contextLine: number = 0,
-    readonly problemLine: number = 0,
-    private readonly place?: Place,
-  ) {
+  readonly words: string;
+  /** The line where the failed construct started; 0 if unknown. */
+  readonly contextLine: number;
+  readonly problemLine: number;
+  private readonly place: Place | undefined;
+
+  constructor(words: string, contextLine: number = 0, problemLine: number = 0, place?: Place) {
     super(words);
+    this.words = words;
+    this.contextLine = contextLine;
+    this.problemLine = problemLine;
+    this.place = place;
   }
 
   /** The line of the token that couldn't be read or didn't fit; 0 if unknown. Messages often name another. */
@@ -76,13 +80,16 @@ export const isBreak = (ch: string): boolean =>
 export const isBlankOrEnd = (ch: string): boolean => isBlank(ch) || isBreak(ch) || ch === END;
 
 export class Cursor implements Mark {
+  readonly text: string;
   index = 0;
   line = 0;
   column = 0;
   /** The kind of token that is being scanned, for errors. */
   token = '';
 
-  constructor(readonly text: string) {}
+  constructor(text: string) {
+    this.text = text;
+  }
 
   char(ahead = 0): string {
     return this.text[this.index + ahead] ?? END;

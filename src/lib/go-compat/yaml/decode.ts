@@ -38,6 +38,7 @@ export const isMergeKey = ({ kind, value, tag }: YamlNode): boolean =>
   kind === 'scalar' && value === '<<' && tag === '!!merge';
 
 export class NodeDecoder {
+  private readonly version: 3 | 4;
   /** Errors of the form "line N: ...". go-yaml keeps going and reports them all at once. */
   private readonly complaints: string[] = [];
   private readonly nesting = new Nesting(YAML_DEPTH_MAX, () => new YamlError(YAML_TOO_DEEP));
@@ -46,7 +47,9 @@ export class NodeDecoder {
   private aliasDepth = 0;
   private readonly open = new Set<YamlNode>();
 
-  constructor(private readonly version: 3 | 4 = 3) {}
+  constructor(version: 3 | 4 = 3) {
+    this.version = version;
+  }
 
   /** Throws if any errors were collected. */
   finish(): void {

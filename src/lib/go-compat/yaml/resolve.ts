@@ -3,10 +3,13 @@ import { formatFloat, parseFloat64 } from '../numbers.ts';
 
 /** A floating-point number: `1.0` is not the integer 1. */
 export class GoFloat {
-  constructor(
-    readonly value: number,
-    readonly bits: 32 | 64 = 64,
-  ) {}
+  readonly value: number;
+  readonly bits: 32 | 64;
+
+  constructor(value: number, bits: 32 | 64 = 64) {
+    this.value = value;
+    this.bits = bits;
+  }
 
   /** Formats the number like Go's `%v`. */
   toString(): string {
@@ -16,10 +19,12 @@ export class GoFloat {
 
 /** A date, which a plain scalar can resolve to. */
 export class GoDate {
-  constructor(
-    /** The date and time in RFC 3339 format. */
-    readonly text: string,
-  ) {}
+  /** The date and time in RFC 3339 format. */
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
 
   /** Formats the time like Go's `%v`. */
   toString(): string {

@@ -59,6 +59,8 @@ const NO_KEY: SimpleKey = { isPossible: false, isRequired: false, token: 0, mark
 const COLLECTIONS = '[]{}';
 
 export class Scanner {
+  /** The major version of go-yaml. */
+  private readonly version: 2 | 3 | 4;
   private readonly cursor: Cursor;
   private readonly tokens: Token[] = [];
   private taken = 0;
@@ -70,11 +72,8 @@ export class Scanner {
   private readonly keys: SimpleKey[] = [NO_KEY];
   private mayBeKey = true;
 
-  constructor(
-    text: string,
-    /** The major version of go-yaml. */
-    private readonly version: 2 | 3 | 4,
-  ) {
+  constructor(text: string, version: 2 | 3 | 4) {
+    this.version = version;
     this.cursor = new Cursor(text);
     this.add('stream-start', NO_MARK);
   }

@@ -95,14 +95,18 @@ export function openDevice(
 const RANDOM_BYTES_PER_US = 200;
 
 export class DeviceFile implements OpenFile {
+  private readonly kernel: Kernel;
+  private readonly name: DeviceName;
+  private readonly node: Inode | undefined;
+  private readonly path: string;
   readonly waitQueue = new WaitQueue();
 
-  constructor(
-    private readonly kernel: Kernel,
-    private readonly name: DeviceName,
-    private readonly node?: Inode,
-    private readonly path: string = `/dev/${name}`,
-  ) {}
+  constructor(kernel: Kernel, name: DeviceName, node?: Inode, path: string = `/dev/${name}`) {
+    this.kernel = kernel;
+    this.name = name;
+    this.node = node;
+    this.path = path;
+  }
 
   read(max: number): Uint8Array {
     const count = Math.min(max, READ_BYTES_MAX);

@@ -6,12 +6,16 @@ import { PTS_MAJOR, type TerminalRegistry, terminalStat } from '../terminal/term
 import type { FileSystem, Inode } from './filesystem.ts';
 
 class DevPtsInode implements Inode {
-  constructor(
-    readonly fs: DevPts,
-    readonly type: FileType,
-    /** Number of the terminal; -1 for the directory. */
-    readonly index: number,
-  ) {}
+  readonly fs: DevPts;
+  readonly type: FileType;
+  /** Number of the terminal; -1 for the directory. */
+  readonly index: number;
+
+  constructor(fs: DevPts, type: FileType, index: number) {
+    this.fs = fs;
+    this.type = type;
+    this.index = index;
+  }
 }
 
 function refuse(): never {
@@ -19,15 +23,17 @@ function refuse(): never {
 }
 
 export class DevPts implements FileSystem {
+  readonly dev: number;
+  readonly registry: TerminalRegistry;
+  private readonly createdUs: number;
   readonly type = 'devpts';
   readonly root: DevPtsInode;
   private readonly inodes = new Map<number, DevPtsInode>();
 
-  constructor(
-    readonly dev: number,
-    readonly registry: TerminalRegistry,
-    private readonly createdUs: number,
-  ) {
+  constructor(dev: number, registry: TerminalRegistry, createdUs: number) {
+    this.dev = dev;
+    this.registry = registry;
+    this.createdUs = createdUs;
     this.root = new DevPtsInode(this, 'dir', -1);
   }
 

@@ -5,6 +5,7 @@ import { SysError } from '../syscalls.ts';
 export const STORED_BYTES_MAX = 2 ** 30;
 
 export class Disk {
+  readonly totalBytes: number;
   usedBytes = 0;
   /** The part of the used space that was written on this node and is held in memory. */
   storedBytes = 0;
@@ -19,7 +20,9 @@ export class Disk {
    */
   private workUs = 0;
 
-  constructor(readonly totalBytes: number) {}
+  constructor(totalBytes: number) {
+    this.totalBytes = totalBytes;
+  }
 
   get freeBytes(): number {
     if (this.full) return 0;

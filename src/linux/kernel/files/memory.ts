@@ -42,6 +42,14 @@ interface Preinstalled {
 const indexesOf = oncePer((files: SharedFiles) => new Map(files.map(({ name }, i) => [name, i])));
 
 export class MemoryInode implements Inode {
+  readonly fs: MemoryFileSystem;
+  readonly ino: number;
+  readonly type: FileType;
+  public mode: number;
+  public uid: number;
+  public gid: number;
+  readonly target: string;
+  readonly rdev: number;
   nlink = 1;
   content: FileContent | undefined;
   /** The map is created with the first entry, because most mount points stay empty. */
@@ -55,16 +63,24 @@ export class MemoryInode implements Inode {
   ctimeUs: number;
 
   constructor(
-    readonly fs: MemoryFileSystem,
-    readonly ino: number,
-    readonly type: FileType,
-    public mode: number,
-    public uid: number,
-    public gid: number,
-    readonly target: string,
-    readonly rdev: number,
+    fs: MemoryFileSystem,
+    ino: number,
+    type: FileType,
+    mode: number,
+    uid: number,
+    gid: number,
+    target: string,
+    rdev: number,
     nowUs: number,
   ) {
+    this.fs = fs;
+    this.ino = ino;
+    this.type = type;
+    this.mode = mode;
+    this.uid = uid;
+    this.gid = gid;
+    this.target = target;
+    this.rdev = rdev;
     this.atimeUs = nowUs;
     this.mtimeUs = nowUs;
     this.ctimeUs = nowUs;

@@ -36,6 +36,10 @@ export interface MountOptions {
 }
 
 export class Mount {
+  readonly id: number;
+  /** The mount that contains the mount point; undefined at the root of a namespace. */
+  readonly parent: Mount | undefined;
+  readonly mountPoint: Inode | undefined;
   readonly fs: FileSystem;
   /**
    * The inode visible at the mount point: the filesystem's root or, for a bind mount, a subdirectory or file.
@@ -49,13 +53,15 @@ export class Mount {
   readonly isHidden: boolean;
 
   constructor(
-    readonly id: number,
-    /** The mount that contains the mount point; undefined at the root of a namespace. */
-    readonly parent: Mount | undefined,
-    readonly mountPoint: Inode | undefined,
+    id: number,
+    parent: Mount | undefined,
+    mountPoint: Inode | undefined,
     fs: FileSystem,
     options: MountOptions,
   ) {
+    this.id = id;
+    this.parent = parent;
+    this.mountPoint = mountPoint;
     this.fs = fs;
     this.root = options.root ?? fs.root;
     this.rootPath = options.rootPath ?? '/';
@@ -81,17 +87,16 @@ export class MountIds {
 }
 
 export class MountNamespace {
+  readonly id: number;
+  private readonly ids: MountIds;
   /** The namespace's mounts, oldest first. */
   private list: Mount[] = [];
   /** The mounts, keyed by the inode of their mount point. */
   private readonly covering = new Map<Inode, Mount[]>();
 
-  constructor(
-    readonly id: number,
-    private readonly ids: MountIds,
-    rootFs: FileSystem | undefined,
-    options: MountOptions,
-  ) {
+  constructor(id: number, ids: MountIds, rootFs: FileSystem | undefined, options: MountOptions) {
+    this.id = id;
+    this.ids = ids;
     if (rootFs) this.list.push(new Mount(ids.next(), undefined, undefined, rootFs, options));
   }
 

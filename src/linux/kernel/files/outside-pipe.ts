@@ -24,13 +24,16 @@ function pipeStat(ino: number): FileStat {
 
 /** An output pipe that never blocks: each write goes straight to its listener. */
 export class OutputPipe implements OpenFile {
+  private readonly ino: number;
+  private readonly listener: OutputListener;
+  private readonly tag: string;
   readonly waitQueue = new WaitQueue();
 
-  constructor(
-    private readonly ino: number,
-    private readonly listener: OutputListener,
-    private readonly tag: string,
-  ) {}
+  constructor(ino: number, listener: OutputListener, tag: string) {
+    this.ino = ino;
+    this.listener = listener;
+    this.tag = tag;
+  }
 
   read(): Uint8Array | undefined {
     throw new SysError('EBADF');
@@ -60,12 +63,15 @@ export class OutputPipe implements OpenFile {
 
 /** An input pipe that the daemon feeds and a process reads. */
 export class InputPipe implements OpenFile {
+  private readonly ino: number;
   readonly waitQueue = new WaitQueue();
   private readonly bytes = new ByteQueue();
   private ended = false;
   private closed = false;
 
-  constructor(private readonly ino: number) {}
+  constructor(ino: number) {
+    this.ino = ino;
+  }
 
   feed(data: Uint8Array): void {
     if (this.closed || this.ended) return;

@@ -36,10 +36,13 @@ interface Entry {
 const isLarge = (inode: Inode) => inode.fs.stat(inode).size > MAX_BYTES;
 
 export class PageCache {
+  private readonly runtime: Runtime;
   private readonly dirty = new Map<Inode, DirtyFile>();
   private sweptAt = 0;
 
-  constructor(private readonly runtime: Runtime) {}
+  constructor(runtime: Runtime) {
+    this.runtime = runtime;
+  }
 
   /** Must be called before the change. */
   noteWrite(inode: Inode, file: { describe(): string }): void {

@@ -74,6 +74,12 @@ export class ByteQueue {
 }
 
 export class Pipe {
+  /** Inode number as in "pipe:[123]". */
+  readonly ino: number;
+  /** Stat of the backing FIFO; undefined for an anonymous pipe. */
+  readonly stat: FileStat | undefined;
+  readonly path: string;
+  readonly createdUs: number;
   readonly waitQueue = new WaitQueue();
   readonly bytes = new ByteQueue();
   readers = 0;
@@ -82,14 +88,12 @@ export class Pipe {
   readersEver = 0;
   writersEver = 0;
 
-  constructor(
-    /** Inode number as in "pipe:[123]". */
-    readonly ino: number,
-    /** Stat of the backing FIFO; undefined for an anonymous pipe. */
-    readonly stat: FileStat | undefined,
-    readonly path: string,
-    readonly createdUs: number,
-  ) {}
+  constructor(ino: number, stat: FileStat | undefined, path: string, createdUs: number) {
+    this.ino = ino;
+    this.stat = stat;
+    this.path = path;
+    this.createdUs = createdUs;
+  }
 
   openEnd(reads: boolean, writes: boolean): PipeEnd {
     if (reads) {
@@ -106,13 +110,15 @@ export class Pipe {
 }
 
 export class PipeEnd implements OpenFile {
+  readonly pipe: Pipe;
+  private readonly reads: boolean;
+  private readonly writes: boolean;
   readonly waitQueue: WaitQueue;
 
-  constructor(
-    readonly pipe: Pipe,
-    private readonly reads: boolean,
-    private readonly writes: boolean,
-  ) {
+  constructor(pipe: Pipe, reads: boolean, writes: boolean) {
+    this.pipe = pipe;
+    this.reads = reads;
+    this.writes = writes;
     this.waitQueue = pipe.waitQueue;
   }
 

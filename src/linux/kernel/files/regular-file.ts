@@ -23,17 +23,22 @@ export interface OpenedAt {
  * An open regular file. Files are always ready and nothing ever blocks on them, so all share one wait queue.
  */
 export class RegularFile implements OpenFile {
+  readonly place: VfsPath;
+  /** The inode used for reads and writes. On a union filesystem, it belongs to the layer that holds the data. */
+  private readonly data: Inode;
+  private readonly flags: OpenFlags;
+  private readonly openedAt: OpenedAt;
+  private readonly cache: PageCache;
   readonly waitQueue = new WaitQueue();
   private offset = 0;
 
-  constructor(
-    readonly place: VfsPath,
-    /** The inode used for reads and writes. On a union filesystem, it belongs to the layer that holds the data. */
-    private readonly data: Inode,
-    private readonly flags: OpenFlags,
-    private readonly openedAt: OpenedAt,
-    private readonly cache: PageCache,
-  ) {}
+  constructor(place: VfsPath, data: Inode, flags: OpenFlags, openedAt: OpenedAt, cache: PageCache) {
+    this.place = place;
+    this.data = data;
+    this.flags = flags;
+    this.openedAt = openedAt;
+    this.cache = cache;
+  }
 
   private get isDirectory(): boolean {
     return this.place.inode.type === 'dir';
@@ -144,14 +149,17 @@ export class RegularFile implements OpenFile {
 
 /** A file whose contents are generated when it is opened (procfs). */
 export class GeneratedFile implements OpenFile {
+  private readonly bytes: Uint8Array;
+  private readonly inode: Inode;
+  private readonly path: string;
   readonly waitQueue = new WaitQueue();
   private offset = 0;
 
-  constructor(
-    private readonly bytes: Uint8Array,
-    private readonly inode: Inode,
-    private readonly path: string,
-  ) {}
+  constructor(bytes: Uint8Array, inode: Inode, path: string) {
+    this.bytes = bytes;
+    this.inode = inode;
+    this.path = path;
+  }
 
   read(max: number): Uint8Array {
     const part = this.bytes.subarray(this.offset, this.offset + max);

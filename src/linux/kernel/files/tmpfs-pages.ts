@@ -8,9 +8,12 @@ import { checkMemory } from '../oom.ts';
 import type { Inode } from './filesystem.ts';
 
 export class TmpfsPages {
+  private readonly kernel: Kernel;
   private charges: Map<Inode, Map<Cgroup, number>> | undefined;
 
-  constructor(private readonly kernel: Kernel) {}
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   /** Counts a change in a file's size. Returns false if the writer was OOM-killed for it. */
   charge(file: Inode, bytes: number): boolean {

@@ -23,6 +23,7 @@ const lifeOf = ({ id, startedAt, endedAt, outcome }: CallRecord): CallLife => ({
 });
 
 export class EdgeMeter {
+  public dial: Dial;
   lastAt = 0;
   /** The open calls, oldest first. */
   readonly open = new Set<CallRecord>();
@@ -32,7 +33,9 @@ export class EdgeMeter {
   private lastAnswerUs: number | undefined;
   private lastOutcome: CallRecord['outcome'];
 
-  constructor(public dial: Dial) {}
+  constructor(dial: Dial) {
+    this.dial = dial;
+  }
 
   countStart(now: number): void {
     this.at(now).started++;

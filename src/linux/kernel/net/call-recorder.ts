@@ -16,6 +16,11 @@ const CONNECT: CallName = { label: undefined, kind: 'setup' };
 const PROBE: CallName = { label: undefined, kind: 'request' };
 
 export class CallRecorder {
+  private readonly log: CallLog;
+  private readonly runtime: Runtime;
+  private readonly dial: Dial;
+  private readonly witness: Witness;
+  private readonly flow: string;
   /** The request for which the latest call was made. */
   private parent: Served | undefined;
   private readonly edge: EdgeMeter;
@@ -26,13 +31,18 @@ export class CallRecorder {
   private readyAt: number | undefined;
 
   constructor(
-    private readonly log: CallLog,
-    private readonly runtime: Runtime,
-    private readonly dial: Dial,
-    private readonly witness: Witness,
-    private readonly flow: string,
+    log: CallLog,
+    runtime: Runtime,
+    dial: Dial,
+    witness: Witness,
+    flow: string,
     parent: Served | undefined,
   ) {
+    this.log = log;
+    this.runtime = runtime;
+    this.dial = dial;
+    this.witness = witness;
+    this.flow = flow;
     this.edge = log.edgeFor(dial);
     this.parent = parent;
     this.startedAt = this.edge.lastAt = runtime.now;

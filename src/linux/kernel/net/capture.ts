@@ -62,16 +62,20 @@ const RESET_BYTES = 40;
 const ERROR_BYTES = 28;
 
 export class CaptureSocket implements OpenFile {
+  private readonly captures: Captures;
+  private readonly inode: number;
+  readonly ns: NetNamespace;
+  readonly request: CaptureRequest;
   readonly waitQueue = new WaitQueue();
   queue: Sighting[] = [];
   dropped = 0;
 
-  constructor(
-    private readonly captures: Captures,
-    private readonly inode: number,
-    readonly ns: NetNamespace,
-    readonly request: CaptureRequest,
-  ) {}
+  constructor(captures: Captures, inode: number, ns: NetNamespace, request: CaptureRequest) {
+    this.captures = captures;
+    this.inode = inode;
+    this.ns = ns;
+    this.request = request;
+  }
 
   read(): never {
     throw new SysError('EINVAL');
@@ -99,13 +103,16 @@ export class CaptureSocket implements OpenFile {
 }
 
 export class Captures {
+  private readonly stack: NetworkStack;
   private readonly sockets = new Set<CaptureSocket>();
   /** The swarm's connection attempts that haven't been answered yet. */
   readonly unanswered = new Set<string>();
   /** The ESP packets in each direction since the capture began. A real host has counted earlier ones too. */
   private readonly espCounts = new Map<string, number>();
 
-  constructor(private readonly stack: NetworkStack) {}
+  constructor(stack: NetworkStack) {
+    this.stack = stack;
+  }
 
   open(ns: NetNamespace, request: CaptureRequest): CaptureSocket {
     const socket = new CaptureSocket(this, this.stack.takeInode(), ns, request);

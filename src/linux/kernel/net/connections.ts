@@ -77,11 +77,13 @@ const LOCAL_RETRIES = 10;
 const PRIVATE_ADDRESS = /^(10|172\.(1[6-9]|2\d|3[01])|192\.168)\./;
 
 export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
+  private readonly on: ConnectionHost;
   readonly tracks = new TrackTable();
   readonly calls = new CommandCalls();
   private nextFlow: number;
 
-  constructor(private readonly on: ConnectionHost) {
+  constructor(on: ConnectionHost) {
+    this.on = on;
     // Start connection IDs at the current time so that they don't repeat after a reboot. Peers may still be
     // tracking the old connections.
     this.nextFlow = on.runtime.now + 1;

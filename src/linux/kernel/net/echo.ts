@@ -40,12 +40,14 @@ interface PendingEcho {
 }
 
 export class Echoes {
+  private readonly on: ConnectionHost;
+  private readonly connections: Connections;
   private readonly underWay = new Map<string, PendingEcho>();
 
-  constructor(
-    private readonly on: ConnectionHost,
-    private readonly connections: Connections,
-  ) {}
+  constructor(on: ConnectionHost, connections: Connections) {
+    this.on = on;
+    this.connections = connections;
+  }
 
   ping(ns: NetNamespace, request: PingRequest, witness: Witness): PendingCall<EchoAnswer> {
     const { address, timeoutUs } = request;

@@ -113,6 +113,10 @@ const pathOf = (data: Uint8Array | undefined) =>
 
 /** One lookup, ping or connection, on the client's side. */
 export class ClientWatcher implements SocketWatcher {
+  private readonly runtime: Runtime;
+  private readonly history: NamespaceHistory;
+  private readonly witness: Witness;
+  readonly flow: string;
   readonly dial: Dial;
   /** The start of the request that awaits a response. */
   private asked: Uint8Array | undefined;
@@ -128,12 +132,16 @@ export class ClientWatcher implements SocketWatcher {
   private readonly cause: number;
 
   constructor(
-    private readonly runtime: Runtime,
-    private readonly history: NamespaceHistory,
-    private readonly witness: Witness,
-    readonly flow: string,
+    runtime: Runtime,
+    history: NamespaceHistory,
+    witness: Witness,
+    flow: string,
     { host, address = '', port = 0 }: Partial<Dial>,
   ) {
+    this.runtime = runtime;
+    this.history = history;
+    this.witness = witness;
+    this.flow = flow;
     this.cause = runtime.cause;
     this.dial = {
       node: runtime.name,
@@ -236,6 +244,9 @@ const nameOfTraffic = oncePer((data: Uint8Array) => nameOfCall(data));
 
 /** One connection on the server's side. */
 export class ServerWatcher implements SocketWatcher {
+  private readonly runtime: Runtime;
+  private readonly log: CallLog;
+  private readonly listener: ListenSocket;
   private request: 'waiting' | 'abandoned' | undefined;
   /** The call that awaits its answer. */
   private call: Served | undefined;
@@ -246,11 +257,14 @@ export class ServerWatcher implements SocketWatcher {
   private isCounted: boolean;
 
   constructor(
-    private readonly runtime: Runtime,
-    private readonly log: CallLog,
-    private readonly listener: ListenSocket,
+    runtime: Runtime,
+    log: CallLog,
+    listener: ListenSocket,
     { packet, client, hasOverflowed = false }: Track,
   ) {
+    this.runtime = runtime;
+    this.log = log;
+    this.listener = listener;
     this.packet = packet;
     this.isCounted = hasOverflowed;
     this.isProbe = client.kind === 'pending' && client.pending.request.origin === 'probe';

@@ -103,14 +103,15 @@ export function mergeRules(
 export const JUMPS_MAX = 16;
 
 export class FilterTable {
+  private readonly ns: NetNamespace;
+  private readonly name: 'filter' | 'nat';
   chains: FilterChain[] = [];
   /** The rules that Docker has written. As on a real host, Docker doesn't detect that a user has deleted one. */
   private written: readonly string[] = [];
 
-  constructor(
-    private readonly ns: NetNamespace,
-    private readonly name: 'filter' | 'nat' = 'filter',
-  ) {
+  constructor(ns: NetNamespace, name: 'filter' | 'nat' = 'filter') {
+    this.ns = ns;
+    this.name = name;
     this.update();
   }
 

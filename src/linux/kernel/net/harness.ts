@@ -72,10 +72,13 @@ export class Wire implements Wakeable {
 }
 
 class Port implements LanPort {
-  constructor(
-    private readonly wire: Wire,
-    private readonly address: string,
-  ) {}
+  private readonly wire: Wire;
+  private readonly address: string;
+
+  constructor(wire: Wire, address: string) {
+    this.wire = wire;
+    this.address = address;
+  }
   send(envelope: Envelope): void {
     this.wire.send(this.address, envelope);
   }

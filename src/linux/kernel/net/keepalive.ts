@@ -12,15 +12,17 @@ import type { StreamSocket } from './stream-socket.ts';
 export type KeepaliveOptions = { readonly [name in 'time' | 'intvl' | 'probes']?: number };
 
 export class Keepalive implements Wakeable {
+  private readonly runtime: Runtime;
+  private readonly socket: StreamSocket;
+  private readonly options: KeepaliveOptions;
   private timer: TimerHandle | undefined;
   private heardAt: number;
   private unanswered = 0;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly socket: StreamSocket,
-    private readonly options: KeepaliveOptions,
-  ) {
+  constructor(runtime: Runtime, socket: StreamSocket, options: KeepaliveOptions) {
+    this.runtime = runtime;
+    this.socket = socket;
+    this.options = options;
     this.heardAt = runtime.now;
     this.wake();
   }

@@ -16,6 +16,13 @@ import type { StreamSocket } from './stream-socket.ts';
 const SOMAXCONN = 4096;
 
 export class ListenSocket extends Listener<StreamSocket> {
+  readonly namespace: NetNamespace;
+  readonly protocol: 'tcp' | 'udp';
+  readonly address: string;
+  readonly port: number;
+  readonly owner: SocketOwner | undefined;
+  /** Set for docker-proxy: the address it forwards connections to. */
+  readonly proxyTo: SocketAddress | undefined;
   /** True if the socket's protocol isn't simulated: it accepts connections, and resets them when data arrives. */
   hangsUp = false;
   /** The IPv6 address on which the server listens in addition to `address`. */
@@ -30,16 +37,21 @@ export class ListenSocket extends Listener<StreamSocket> {
   limit = SOMAXCONN;
 
   constructor(
-    readonly namespace: NetNamespace,
+    namespace: NetNamespace,
     inode: number,
-    readonly protocol: 'tcp' | 'udp',
-    readonly address: string,
-    readonly port: number,
-    readonly owner: SocketOwner | undefined,
-    /** Set for docker-proxy: the address it forwards connections to. */
-    readonly proxyTo: SocketAddress | undefined,
+    protocol: 'tcp' | 'udp',
+    address: string,
+    port: number,
+    owner: SocketOwner | undefined,
+    proxyTo: SocketAddress | undefined,
   ) {
     super(inode);
+    this.namespace = namespace;
+    this.protocol = protocol;
+    this.address = address;
+    this.port = port;
+    this.owner = owner;
+    this.proxyTo = proxyTo;
   }
 
   /** A negative backlog asks for the maximum. */

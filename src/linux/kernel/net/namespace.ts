@@ -68,6 +68,7 @@ const FORWARDING = [
 const IPVS_TIMEOUTS: readonly number[] = Object.freeze([900, 120, 300]);
 
 export class NetNamespace implements NetworkNamespace {
+  readonly id: number;
   readonly settings = new Map<string, string>();
   readonly interfaces = new Map<number, NetInterface>();
   readonly history = new NamespaceHistory();
@@ -108,10 +109,8 @@ export class NetNamespace implements NetworkNamespace {
   /** The container's image, as it was named when the container was created. */
   image: string | undefined;
 
-  constructor(
-    readonly id: number,
-    label: string,
-  ) {
+  constructor(id: number, label: string) {
+    this.id = id;
     this.label = label;
     this.addInterface({
       index: 1,

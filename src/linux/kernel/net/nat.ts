@@ -75,17 +75,19 @@ export type IpvsCounters = Record<
 
 /** One IPVS virtual service, with the kernel's round-robin scheduler (`ip_vs_rr.c`). */
 export class IpvsService {
+  readonly mark: number;
+  /** The name shown in the views that visualize network traffic. */
+  readonly label: string;
   readonly destinations: IpvsDestination[] = [];
   /** The counters by destination address, with the service's totals under ''. */
   readonly counters = new Map<string, IpvsCounters>();
   /** Index of the destination that was last chosen. */
   private last = -1;
 
-  constructor(
-    readonly mark: number,
-    /** The name shown in the views that visualize network traffic. */
-    readonly label: string,
-  ) {}
+  constructor(mark: number, label: string) {
+    this.mark = mark;
+    this.label = label;
+  }
 
   /** Adds a destination, or changes its weight. */
   set(address: string, weight: number): void {

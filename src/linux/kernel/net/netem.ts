@@ -23,15 +23,18 @@ interface Sender {
 }
 
 export class Netem implements Wakeable {
+  private readonly runtime: Runtime;
+  private readonly host: NetemHost;
+  private readonly sender: Sender;
   private rules: readonly WorkloadDelay[] = [];
   /** What each namespace has sent, oldest first. */
   private readonly queues = new Map<NetNamespace, { at: number; outgoing: Outgoing }[]>();
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly host: NetemHost,
-    private readonly sender: Sender,
-  ) {}
+  constructor(runtime: Runtime, host: NetemHost, sender: Sender) {
+    this.runtime = runtime;
+    this.host = host;
+    this.sender = sender;
+  }
 
   get isActive(): boolean {
     return this.rules.length > 0;

@@ -28,6 +28,7 @@ export interface Peer {
 }
 
 export class PacketFilter implements RuleHost {
+  private readonly stack: NetworkStack;
   /** The inbound traffic that the network drops before it reaches the node, such as "4789/udp" or "esp". */
   blocked: readonly string[] = [];
   /** The largest packet that the network carries to or from the node; 0 for no limit. */
@@ -38,7 +39,9 @@ export class PacketFilter implements RuleHost {
   /** Flows whose drop has been reported, so that retransmissions aren't reported too. */
   private readonly reported = new Set<string>();
 
-  constructor(private readonly stack: NetworkStack) {}
+  constructor(stack: NetworkStack) {
+    this.stack = stack;
+  }
 
   get now(): number {
     return this.stack.runtime.now;

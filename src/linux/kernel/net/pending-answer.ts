@@ -6,16 +6,17 @@ import { WaitQueue } from '../wait-queue.ts';
 import type { ClientWatcher } from './failures.ts';
 
 export class PendingAnswer<R> implements PendingCall<R>, Wakeable {
+  private readonly runtime: Runtime;
+  public watcher: ClientWatcher | undefined;
   readonly waitQueue = new WaitQueue();
   readonly startedAt: number;
   private outcome: { readonly answer: R } | { readonly errno: Errno } | undefined;
   private timer: TimerHandle | undefined;
   private cancelled = false;
 
-  constructor(
-    private readonly runtime: Runtime,
-    public watcher?: ClientWatcher,
-  ) {
+  constructor(runtime: Runtime, watcher?: ClientWatcher) {
+    this.runtime = runtime;
+    this.watcher = watcher;
     this.startedAt = runtime.now;
   }
 

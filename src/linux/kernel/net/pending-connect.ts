@@ -30,6 +30,13 @@ export interface ConnectHost {
 }
 
 export class PendingConnect implements PendingCall<StreamSocket>, Wakeable {
+  private readonly on: ConnectHost;
+  readonly namespace: NetNamespace;
+  readonly request: ConnectRequest;
+  readonly owner: SocketOwner;
+  readonly trackKey: string;
+  readonly local: SocketAddress;
+  readonly watcher: ClientWatcher;
   readonly waitQueue = new WaitQueue();
   readonly startedAt: number;
   private outcome: { readonly socket: StreamSocket } | { readonly errno: Errno } | undefined;
@@ -40,14 +47,21 @@ export class PendingConnect implements PendingCall<StreamSocket>, Wakeable {
   private ended = false;
 
   constructor(
-    private readonly on: ConnectHost,
-    readonly namespace: NetNamespace,
-    readonly request: ConnectRequest,
-    readonly owner: SocketOwner,
-    readonly trackKey: string,
-    readonly local: SocketAddress,
-    readonly watcher: ClientWatcher,
+    on: ConnectHost,
+    namespace: NetNamespace,
+    request: ConnectRequest,
+    owner: SocketOwner,
+    trackKey: string,
+    local: SocketAddress,
+    watcher: ClientWatcher,
   ) {
+    this.on = on;
+    this.namespace = namespace;
+    this.request = request;
+    this.owner = owner;
+    this.trackKey = trackKey;
+    this.local = local;
+    this.watcher = watcher;
     this.startedAt = on.runtime.now;
   }
 

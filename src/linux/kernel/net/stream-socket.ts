@@ -44,6 +44,19 @@ interface SentSegment {
 }
 
 export class StreamSocket implements OpenFile, Wakeable {
+  private readonly carrier: SegmentCarrier;
+  readonly namespace: NetNamespace;
+  readonly inode: number;
+  readonly protocol: 'tcp' | 'udp';
+  /** Key of the conntrack entry that routes this socket's segments. */
+  readonly trackKey: string;
+  /** True for the end that initiated the connection. */
+  readonly isClient: boolean;
+  readonly local: SocketAddress;
+  readonly peer: SocketAddress;
+  /** True if the connection's path crosses the LAN. */
+  readonly overLan: boolean;
+  readonly owner: SocketOwner | undefined;
   readonly waitQueue = new WaitQueue();
   watcher: SocketWatcher | undefined;
   /** SO_LINGER with a time of zero. */
@@ -79,20 +92,27 @@ export class StreamSocket implements OpenFile, Wakeable {
   private keepalive: Keepalive | undefined;
 
   constructor(
-    private readonly carrier: SegmentCarrier,
-    readonly namespace: NetNamespace,
-    readonly inode: number,
-    readonly protocol: 'tcp' | 'udp',
-    /** Key of the conntrack entry that routes this socket's segments. */
-    readonly trackKey: string,
-    /** True for the end that initiated the connection. */
-    readonly isClient: boolean,
-    readonly local: SocketAddress,
-    readonly peer: SocketAddress,
-    /** True if the connection's path crosses the LAN. */
-    readonly overLan: boolean,
-    readonly owner: SocketOwner | undefined,
+    carrier: SegmentCarrier,
+    namespace: NetNamespace,
+    inode: number,
+    protocol: 'tcp' | 'udp',
+    trackKey: string,
+    isClient: boolean,
+    local: SocketAddress,
+    peer: SocketAddress,
+    overLan: boolean,
+    owner: SocketOwner | undefined,
   ) {
+    this.carrier = carrier;
+    this.namespace = namespace;
+    this.inode = inode;
+    this.protocol = protocol;
+    this.trackKey = trackKey;
+    this.isClient = isClient;
+    this.local = local;
+    this.peer = peer;
+    this.overLan = overLan;
+    this.owner = owner;
     namespace.sockets.add(this);
   }
 

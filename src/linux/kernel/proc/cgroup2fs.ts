@@ -14,9 +14,12 @@ type Node = TreeNode<Cgroup>;
 const MAX_DEPTH = 64;
 
 export class Cgroup2Source implements TreeSource<Cgroup> {
+  private readonly kernel: Kernel;
   readonly type = 'cgroup2';
 
-  constructor(private readonly kernel: Kernel) {}
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   child(dir: Node, name: string): Node | undefined {
     const group = dir.data.children.get(name);

@@ -62,12 +62,15 @@ function filesOf(controller: string): readonly string[] {
 }
 
 export class CgroupSource implements TreeSource<Group> {
+  private readonly kernel: Kernel;
   readonly type = 'cgroup';
   /** Directory and file nodes by path. */
   private readonly nodes = new Map<string, Node>();
   private sizeAfterSweep = 0;
 
-  constructor(private readonly kernel: Kernel) {}
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   child(dir: Node, name: string): Node | undefined {
     const key = `${dir.path}/${name}`;

@@ -12,14 +12,28 @@ import type { WallClock } from '../wall-clock.ts';
 
 /** One file or directory in the tree. Sources store their own data in `data` instead of subclassing. */
 export class TreeNode<D> implements Inode {
+  readonly fs: GeneratedTree<D>;
+  readonly type: FileType;
+  readonly name: string;
+  readonly parent: TreeNode<D> | undefined;
+  readonly ino: number;
+  readonly data: D;
+
   constructor(
-    readonly fs: GeneratedTree<D>,
-    readonly type: FileType,
-    readonly name: string,
-    readonly parent: TreeNode<D> | undefined,
-    readonly ino: number,
-    readonly data: D,
-  ) {}
+    fs: GeneratedTree<D>,
+    type: FileType,
+    name: string,
+    parent: TreeNode<D> | undefined,
+    ino: number,
+    data: D,
+  ) {
+    this.fs = fs;
+    this.type = type;
+    this.name = name;
+    this.parent = parent;
+    this.ino = ino;
+    this.data = data;
+  }
 
   /** The path relative to the tree's root, such as "sys/kernel/hostname". */
   get path(): string {
@@ -62,16 +76,17 @@ function refuse(): never {
 }
 
 export class GeneratedTree<D> implements FileSystem {
+  readonly source: TreeSource<D>;
+  readonly dev: number;
+  private readonly clock: WallClock;
   readonly type: string;
   readonly root: TreeNode<D>;
   private lastIno = 1;
 
-  constructor(
-    readonly source: TreeSource<D>,
-    readonly dev: number,
-    private readonly clock: WallClock,
-    rootData: D,
-  ) {
+  constructor(source: TreeSource<D>, dev: number, clock: WallClock, rootData: D) {
+    this.source = source;
+    this.dev = dev;
+    this.clock = clock;
     this.type = source.type;
     this.root = new TreeNode(this, 'dir', '', undefined, 1, rootData);
   }

@@ -30,13 +30,15 @@ const PROCESS_DIRECTORIES = ['fd', 'ns'];
 const MACHINE_LINKS: Readonly<Record<string, string>> = wordTable({ mounts: 'self/mounts' });
 
 export class ProcSource implements TreeSource<Owner> {
+  private readonly kernel: Kernel;
+  readonly namespace: PidNamespace;
   readonly type = 'proc';
   private readonly fixed = new Map<string, Node>();
 
-  constructor(
-    private readonly kernel: Kernel,
-    readonly namespace: PidNamespace,
-  ) {}
+  constructor(kernel: Kernel, namespace: PidNamespace) {
+    this.kernel = kernel;
+    this.namespace = namespace;
+  }
 
   child(dir: Node, name: string): Node | undefined {
     const entry = this.entryOf(dir, name);

@@ -38,10 +38,13 @@ const directoriesIn = memoized(DIRECTORIES.length + 1, (path: string): readonly 
 });
 
 export class SysfsSource implements TreeSource<undefined> {
+  private readonly kernel: Kernel;
   readonly type = 'sysfs';
   private readonly nodes = new Map<string, Node>();
 
-  constructor(private readonly kernel: Kernel) {}
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
 
   child(dir: Node, name: string): Node | undefined {
     const found = this.children(dir).find((entry) => entry.name === name);

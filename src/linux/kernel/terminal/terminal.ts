@@ -54,6 +54,7 @@ export class TerminalRegistry {
 }
 
 export class Terminal implements LineDriver {
+  private readonly kernel: Kernel;
   readonly waitQueue = new WaitQueue();
   readonly index: number;
   readonly tag: string;
@@ -73,10 +74,8 @@ export class Terminal implements LineDriver {
   private readonly listener: TerminalListener;
   readonly registry: TerminalRegistry;
 
-  constructor(
-    private readonly kernel: Kernel,
-    options: TerminalOptions,
-  ) {
+  constructor(kernel: Kernel, options: TerminalOptions) {
+    this.kernel = kernel;
     this.listener = options.listener;
     this.cols = options.cols;
     this.rows = options.rows;
@@ -212,9 +211,11 @@ export class Terminal implements LineDriver {
 
 /** The process side of a terminal, as an open file (/dev/pts/N, /dev/tty). */
 export class TerminalFile implements OpenFile {
+  readonly terminal: Terminal;
   readonly waitQueue: WaitQueue;
 
-  constructor(readonly terminal: Terminal) {
+  constructor(terminal: Terminal) {
+    this.terminal = terminal;
     this.waitQueue = terminal.waitQueue;
   }
 

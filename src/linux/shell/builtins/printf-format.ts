@@ -45,6 +45,11 @@ const knowsEscape = (next: string, style: PrintfStyle): boolean => {
 };
 
 class Formatter {
+  private readonly format: string;
+  private readonly args: readonly string[];
+  private readonly style: PrintfStyle;
+  private readonly nowUs: number;
+  private readonly isWide: boolean;
   out = '';
   readonly errors: PrintfError[] = [];
   private at = 0;
@@ -56,12 +61,18 @@ class Formatter {
   status = 0;
 
   constructor(
-    private readonly format: string,
-    private readonly args: readonly string[],
-    private readonly style: PrintfStyle,
-    private readonly nowUs: number,
-    private readonly isWide: boolean,
-  ) {}
+    format: string,
+    args: readonly string[],
+    style: PrintfStyle,
+    nowUs: number,
+    isWide: boolean,
+  ) {
+    this.format = format;
+    this.args = args;
+    this.style = style;
+    this.nowUs = nowUs;
+    this.isWide = isWide;
+  }
 
   private take(): string | undefined {
     this.used = true;

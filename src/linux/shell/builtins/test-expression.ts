@@ -29,13 +29,22 @@ const BINARY = new Set([
 ]);
 
 class Test {
+  private readonly args: readonly string[];
+  private readonly style: PrintfStyle;
+  private readonly sh: Shell | undefined;
+  private readonly patterns: boolean;
   private at = 0;
   constructor(
-    private readonly args: readonly string[],
-    private readonly style: PrintfStyle,
-    private readonly sh: Shell | undefined,
-    private readonly patterns: boolean,
-  ) {}
+    args: readonly string[],
+    style: PrintfStyle,
+    sh: Shell | undefined,
+    patterns: boolean,
+  ) {
+    this.args = args;
+    this.style = style;
+    this.sh = sh;
+    this.patterns = patterns;
+  }
 
   /**
    * True for dash and BusyBox. Their `test` applies POSIX's rules based on the number of arguments only to the

@@ -21,6 +21,16 @@ export type EditorStyle = 'readline' | 'ash';
 const ASK_ABOVE = 100;
 
 export class LineEditor {
+  private readonly style: EditorStyle;
+  private readonly history: readonly string[];
+  private readonly completer: Completer;
+  private readonly onInterrupt:
+    | {
+        readonly trapped: boolean;
+        /** Runs the traps for signals that arrive during editing. */
+        readonly runTraps?: () => Sys<boolean>;
+      }
+    | undefined;
   private line = '';
   private at = 0;
   private readonly screen: Screen;
@@ -43,15 +53,19 @@ export class LineEditor {
   private readonly undo: { line: string; at: number }[] = [];
 
   constructor(
-    private readonly style: EditorStyle,
-    private readonly history: readonly string[],
-    private readonly completer: Completer,
-    private readonly onInterrupt?: {
+    style: EditorStyle,
+    history: readonly string[],
+    completer: Completer,
+    onInterrupt?: {
       readonly trapped: boolean;
       /** Runs the traps for signals that arrive during editing. */
       readonly runTraps?: () => Sys<boolean>;
     },
   ) {
+    this.style = style;
+    this.history = history;
+    this.completer = completer;
+    this.onInterrupt = onInterrupt;
     this.place = history.length;
     this.screen = new Screen(style === 'ash');
   }

@@ -11,16 +11,17 @@ export interface Found {
 }
 
 export class HistorySearch {
+  private readonly style: EditorStyle;
+  private readonly lines: readonly string[];
   private text = '';
   private failed = false;
   private from: number;
   /** The search resumes at this offset in the current history line and moves left (readline only). */
   private limit = Infinity;
 
-  constructor(
-    private readonly style: EditorStyle,
-    private readonly lines: readonly string[],
-  ) {
+  constructor(style: EditorStyle, lines: readonly string[]) {
+    this.style = style;
+    this.lines = lines;
     this.from = lines.length - 1;
   }
 

@@ -70,12 +70,15 @@ export function printable(prompt: string): string {
 }
 
 export class Screen {
+  private readonly isAsh: boolean;
   /** Cursor position, relative to the start of the prompt's last line. */
   cursor: Position = { row: 0, col: 0 };
   private prompt = '';
   cols = 80;
 
-  constructor(private readonly isAsh = false) {}
+  constructor(isAsh = false) {
+    this.isAsh = isAsh;
+  }
 
   private shown(text: string): string {
     return Array.from(text, (ch) => shown(ch, this.isAsh)).join('');

@@ -93,17 +93,19 @@ export function evaluate(sh: Shell, text: string, outer?: Nesting): bigint {
 class TooDeep extends Error {}
 
 class Evaluator {
+  private readonly sh: Shell;
+  private readonly text: string;
+  private readonly nesting: Nesting;
   private at = 0;
   private token: Token;
   private previous: Token | undefined;
   /** Greater than zero inside a branch that is parsed but not evaluated. */
   private skipping = 0;
 
-  constructor(
-    private readonly sh: Shell,
-    private readonly text: string,
-    private readonly nesting: Nesting,
-  ) {
+  constructor(sh: Shell, text: string, nesting: Nesting) {
+    this.sh = sh;
+    this.text = text;
+    this.nesting = nesting;
     this.token = this.scan();
     this.previous = this.token;
   }
@@ -539,8 +541,11 @@ class Evaluator {
 
 /** An unset variable in an expression under `set -u`. */
 export class UnboundInArithmetic extends Error {
-  constructor(readonly variable: string) {
+  readonly variable: string;
+
+  constructor(variable: string) {
     super(variable);
+    this.variable = variable;
   }
 }
 

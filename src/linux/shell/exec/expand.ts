@@ -316,8 +316,11 @@ export function* arithmeticText(sh: Shell, text: string, command: string): Sys<b
  * Thrown for an invalid arithmetic expression. bash aborts the command line; dash and ash abort the script.
  */
 export class ArithmeticAbort extends Error {
-  constructor(readonly status: number) {
+  readonly status: number;
+
+  constructor(status: number) {
     super('arithmetic');
+    this.status = status;
   }
 }
 

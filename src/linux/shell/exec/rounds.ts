@@ -35,10 +35,12 @@ interface Held<T> {
 
 /** State of one run of a shell loop, across all its iterations. */
 export class Rounds {
+  private readonly sh: Shell;
   private rounds = 0;
   private readonly key: string;
 
-  constructor(private readonly sh: Shell) {
+  constructor(sh: Shell) {
+    this.sh = sh;
     this.key = `loop ${sh.loopSerial++}`;
   }
 

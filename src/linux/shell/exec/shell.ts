@@ -36,6 +36,8 @@ export interface Interpreter {
 }
 
 export class Shell extends ShellState {
+  readonly dialect: Dialect;
+  readonly interp: Interpreter;
   readonly vars: Variables;
   /** Current command nesting depth. */
   depth = 0;
@@ -84,12 +86,10 @@ export class Shell extends ShellState {
   branches = 0;
   ownPid = 0;
 
-  constructor(
-    readonly dialect: Dialect,
-    name: string,
-    readonly interp: Interpreter,
-  ) {
+  constructor(dialect: Dialect, name: string, interp: Interpreter) {
     super();
+    this.dialect = dialect;
+    this.interp = interp;
     this.name = name;
     this.vars = new Variables(dialect);
   }

@@ -25,16 +25,22 @@ export type Scope = Map<string, Variable | undefined>;
 
 /** Assignment to a readonly variable. */
 export class ReadonlyFault extends Error {
-  constructor(readonly variable: string) {
+  readonly variable: string;
+
+  constructor(variable: string) {
     super(variable);
+    this.variable = variable;
   }
 }
 
 export class Variables {
+  private readonly dialect: Dialect;
   private map = new Map<string, Variable>();
   scopes: Scope[] = [];
 
-  constructor(private readonly dialect: Dialect) {}
+  constructor(dialect: Dialect) {
+    this.dialect = dialect;
+  }
 
   table(): VariableTable {
     return new Map(this.map);

@@ -20,19 +20,22 @@ export const IN_HERE_DOCUMENT: Unfinished = { kind: 'structure', within: 'here-d
 
 /** Thrown by the parser. `lines` are complete messages without the `$0: line N: ` prefix. */
 export class SyntaxFault extends Error {
+  readonly lineNumber: number;
+  readonly lines: readonly string[];
+  /** Set if the error was caused by EOF. */
+  readonly unfinished: Unfinished | undefined;
+  /**
+   * True for errors inside `[[ ]]`, after which bash exits the script with the previous command's status
+   * instead of 2.
+   */
+  readonly soft: boolean;
   override readonly name = 'SyntaxFault';
-  constructor(
-    readonly lineNumber: number,
-    readonly lines: readonly string[],
-    /** Set if the error was caused by EOF. */
-    readonly unfinished?: Unfinished,
-    /**
-     * True for errors inside `[[ ]]`, after which bash exits the script with the previous command's status
-     * instead of 2.
-     */
-    readonly soft = false,
-  ) {
+  constructor(lineNumber: number, lines: readonly string[], unfinished?: Unfinished, soft = false) {
     super(lines.join('; '));
+    this.lineNumber = lineNumber;
+    this.lines = lines;
+    this.unfinished = unfinished;
+    this.soft = soft;
   }
 }
 

@@ -48,6 +48,12 @@ export type ParseNested = (lexer: Lexer, close: ')' | undefined) => ListNode;
 const DEPTH_MAX = 200;
 
 export class Lexer {
+  readonly dialect: Dialect;
+  /** The alias table, which may change between commands. */
+  public aliases: ReadonlyMap<string, string>;
+  readonly parseNested: ParseNested;
+  /** True if no more input can come, so EOF ends here-documents. */
+  readonly final: boolean;
   pos: number;
   src: string;
   /**
@@ -78,17 +84,19 @@ export class Lexer {
 
   constructor(
     src: string,
-    readonly dialect: Dialect,
+    dialect: Dialect,
     pos: number,
     line: number,
-    /** The alias table, which may change between commands. */
-    public aliases: ReadonlyMap<string, string>,
-    readonly parseNested: ParseNested,
-    /** True if no more input can come, so EOF ends here-documents. */
-    readonly final: boolean,
+    aliases: ReadonlyMap<string, string>,
+    parseNested: ParseNested,
+    final: boolean,
     /** The nesting depth counter, shared with the lexers that read text nested in this lexer's text. */
     nesting?: Nesting,
   ) {
+    this.dialect = dialect;
+    this.aliases = aliases;
+    this.parseNested = parseNested;
+    this.final = final;
     this.src = src;
     this.pos = pos;
     this.lineCache = { pos, line };

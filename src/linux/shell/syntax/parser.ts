@@ -55,7 +55,11 @@ export function parseNested(lexer: Lexer, close: ')' | undefined): ListNode {
 }
 
 export class Parser {
-  constructor(readonly lexer: Lexer) {}
+  readonly lexer: Lexer;
+
+  constructor(lexer: Lexer) {
+    this.lexer = lexer;
+  }
 
   get dialect(): Dialect {
     return this.lexer.dialect;

@@ -39,11 +39,14 @@ function conditionText(expr: CondExpr): string {
 }
 
 class Printer {
+  private readonly layout: Layout;
+  private readonly indent: string;
+
   /** `indent` is the indentation added per level. */
-  constructor(
-    private readonly layout: Layout,
-    private readonly indent = '    ',
-  ) {}
+  constructor(layout: Layout, indent = '    ') {
+    this.layout = layout;
+    this.indent = indent;
+  }
 
   private redirects(list: readonly Redirect[]): string {
     return list.map(this.layout === 'ash' ? ashRedirect : redirectText).join('');

@@ -10,6 +10,10 @@ const PACKED_BLOCK_BYTES = 2 ** 20;
 export const SAVING_BYTES = 2 ** 18;
 
 export class ByteInput {
+  private readonly tool: Context;
+  readonly fd: number;
+  /** The CPU time of copying from this input. */
+  private cost: Cost;
   readonly state = {
     /** Bytes that are ready, but not consumed yet. */
     ready: NO_BYTES,
@@ -21,12 +25,11 @@ export class ByteInput {
     unpacker: undefined as Unpacker | undefined,
   };
 
-  constructor(
-    private readonly tool: Context,
-    readonly fd: number,
-    /** The CPU time of copying from this input. */
-    private cost: Cost = SCANNING,
-  ) {}
+  constructor(tool: Context, fd: number, cost: Cost = SCANNING) {
+    this.tool = tool;
+    this.fd = fd;
+    this.cost = cost;
+  }
 
   /** Decompresses the rest of the input, so that reading can throw a PackingError. */
   unpackWith(unpacker: Unpacker, cost: Cost): void {
@@ -107,13 +110,13 @@ export interface Packing {
 }
 
 export class ByteOutput {
+  private readonly tool: Context;
+  private readonly fd: number;
   readonly state: { parts: Uint8Array[]; length: number; offset: number; packing?: Packing };
 
-  constructor(
-    private readonly tool: Context,
-    private readonly fd: number,
-    packing?: Packing,
-  ) {
+  constructor(tool: Context, fd: number, packing?: Packing) {
+    this.tool = tool;
+    this.fd = fd;
     this.state = { parts: [], length: 0, offset: 0, ...(packing && { packing }) };
   }
 

@@ -65,13 +65,17 @@ const LETTERS: Readonly<Record<string, string>> = wordTable({
 });
 
 export class ExpressionReader {
+  private readonly tool: Context;
+  private readonly args: readonly string[];
+  private readonly plan: Plan;
+  private readonly nowUs: number;
   private at = 0;
-  constructor(
-    private readonly tool: Context,
-    private readonly args: readonly string[],
-    private readonly plan: Plan,
-    private readonly nowUs: number,
-  ) {}
+  constructor(tool: Context, args: readonly string[], plan: Plan, nowUs: number) {
+    this.tool = tool;
+    this.args = args;
+    this.plan = plan;
+    this.nowUs = nowUs;
+  }
 
   *parse(): Sys<Test> {
     if (this.args.length === 0) return yes;

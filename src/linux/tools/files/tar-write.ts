@@ -13,6 +13,10 @@ import { repeat } from '../stream.ts';
 const RECORD_BYTES = 20 * BLOCK_BYTES;
 
 class TarWriter {
+  private readonly job: Job;
+  private readonly names: Names;
+  private readonly output: ByteOutput;
+  private readonly archive: FileStat;
   readonly state = {
     /** The paths that are left, with the next one last. */
     paths: [] as string[],
@@ -20,12 +24,12 @@ class TarWriter {
     isStripped: false,
   };
 
-  constructor(
-    private readonly job: Job,
-    private readonly names: Names,
-    private readonly output: ByteOutput,
-    private readonly archive: FileStat,
-  ) {}
+  constructor(job: Job, names: Names, output: ByteOutput, archive: FileStat) {
+    this.job = job;
+    this.names = names;
+    this.output = output;
+    this.archive = archive;
+  }
 
   /** Adds the next path. Returns false if none is left. */
   *step(): Sys<boolean> {

@@ -43,6 +43,7 @@ function confinedPath(name: string): string {
 }
 
 export class Extractor {
+  private readonly job: Job;
   readonly state = {
     overwrites: 'ask' as 'ask' | 'all' | 'none',
     /** Links are made last, so that no entry is written through one. */
@@ -51,7 +52,8 @@ export class Extractor {
     folders: [] as (readonly [path: string, entry: ZipEntry])[],
   };
 
-  constructor(private readonly job: Job) {
+  constructor(job: Job) {
+    this.job = job;
     const { options, archive } = job;
     if (options.flags.has('o')) this.state.overwrites = 'all';
     if (options.flags.has('n') || (archive.path === '-' && !options.flags.has('o')))

@@ -12,10 +12,13 @@ export interface Totals {
 const right = (value: number | string, width: number) => String(value).padStart(width);
 
 export class Listing {
-  constructor(
-    private readonly busybox: boolean,
-    private readonly isVerbose: boolean,
-  ) {}
+  private readonly busybox: boolean;
+  private readonly isVerbose: boolean;
+
+  constructor(busybox: boolean, isVerbose: boolean) {
+    this.busybox = busybox;
+    this.isVerbose = isVerbose;
+  }
 
   get header(): string {
     return this.isVerbose

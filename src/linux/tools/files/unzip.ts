@@ -67,11 +67,13 @@ function* missingFolder(tool: Context): Sys<never> {
 
 /** The entries that the patterns select. */
 class Selection {
+  readonly words: Words;
   /** `matched` has the patterns that have selected or excluded an entry. */
   readonly state = { count: 0, size: 0, packed: 0, matched: new Set<string>() };
   private readonly patterns = new Map<string, RegExp>();
 
-  constructor(readonly words: Words) {
+  constructor(words: Words) {
+    this.words = words;
     for (const text of [...words.included, ...words.excluded])
       this.patterns.set(text, compilePattern(text, false, words.options.flags.has('C')));
   }

@@ -28,11 +28,14 @@ const ENTRIES_MAX = 0xffff;
 const DOS_DIRECTORY = 0x10;
 
 class EntryPacking implements Packing {
+  private readonly level: number;
   crc = 0;
   size = 0;
   packed = 0;
 
-  constructor(private readonly level: number) {}
+  constructor(level: number) {
+    this.level = level;
+  }
 
   pack(block: Uint8Array, isLast: boolean): Uint8Array {
     const bytes = this.level === 0 ? block : deflateBlock(block, this.level, isLast);
@@ -47,16 +50,20 @@ class EntryPacking implements Packing {
 const levelFlags = (level: number) => (level >= 8 ? 2 : level === 1 || level === 2 ? 4 : 0);
 
 export class ZipWriter {
+  private readonly tool: Context;
+  /** Never 1, because the writer doesn't use the tool's output buffer. */
+  private readonly fd: number;
+  private readonly canSeek: boolean;
+  private readonly hasExtras: boolean;
   /** The entries are frozen, so that saving the state doesn't copy them. */
   readonly state = { offset: 0, entries: [] as ZipEntry[] };
 
-  constructor(
-    private readonly tool: Context,
-    /** Never 1, because the writer doesn't use the tool's output buffer. */
-    private readonly fd: number,
-    private readonly canSeek: boolean,
-    private readonly hasExtras: boolean,
-  ) {}
+  constructor(tool: Context, fd: number, canSeek: boolean, hasExtras: boolean) {
+    this.tool = tool;
+    this.fd = fd;
+    this.canSeek = canSeek;
+    this.hasExtras = hasExtras;
+  }
 
   /** Adds a file, whose data is a descriptor or the bytes themselves. */
   *add(name: string, stat: FileStat, data: number | Uint8Array, asked: number): Sys<ZipEntry> {

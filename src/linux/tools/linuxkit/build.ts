@@ -53,15 +53,22 @@ export function* readOrFail(path: string, context: string): Sys<Uint8Array> {
 }
 
 export class SystemBuild {
+  private readonly config: Config;
+  private readonly options: { readonly withDocker: boolean; readonly home: string };
+  private readonly tell: (line: string) => Sys<void>;
   private readonly archive = new SystemArchive();
   /** The root filesystem directory of each image. Containers of the same image share that directory. */
   private readonly roots = new Map<string, string>();
 
   constructor(
-    private readonly config: Config,
-    private readonly options: { readonly withDocker: boolean; readonly home: string },
-    private readonly tell: (line: string) => Sys<void>,
-  ) {}
+    config: Config,
+    options: { readonly withDocker: boolean; readonly home: string },
+    tell: (line: string) => Sys<void>,
+  ) {
+    this.config = config;
+    this.options = options;
+    this.tell = tell;
+  }
 
   *run(): Sys<readonly TarEntry[]> {
     const { config, archive } = this;

@@ -56,18 +56,20 @@ interface Made {
 }
 
 class Make {
+  readonly tool: Context;
+  readonly flags: ReadonlySet<string>;
+  /** `make`, or `make[1]` in a recursive make. */
+  readonly name: string;
   readonly makefile: Makefile;
   readonly variables: Variables;
   private readonly made = new Map<string, Made>();
   private readonly open = new Set<string>();
   hasFailed = false;
 
-  constructor(
-    readonly tool: Context,
-    readonly flags: ReadonlySet<string>,
-    /** `make`, or `make[1]` in a recursive make. */
-    readonly name: string,
-  ) {
+  constructor(tool: Context, flags: ReadonlySet<string>, name: string) {
+    this.tool = tool;
+    this.flags = flags;
+    this.name = name;
     this.variables = new Variables(tool, () => this.makefile.at);
     this.makefile = new Makefile(this.variables);
   }

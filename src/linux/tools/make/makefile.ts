@@ -29,6 +29,7 @@ interface Condition {
 const FILES_MAX = 1000;
 
 export class Makefile {
+  readonly variables: Variables;
   private files = 0;
   readonly rules: Rule[] = [];
   /** Target-specific variables (`target: NAME = value`). */
@@ -39,7 +40,9 @@ export class Makefile {
   /** The parser's current location. */
   at = '';
 
-  constructor(readonly variables: Variables) {}
+  constructor(variables: Variables) {
+    this.variables = variables;
+  }
 
   /** Reads and parses a makefile. Returns false if the file does not exist. */
   *read(path: string): Sys<boolean> {
@@ -200,8 +203,11 @@ export class Makefile {
 }
 
 export class MissingTarget extends Error {
-  constructor(readonly target: string) {
+  readonly target: string;
+
+  constructor(target: string) {
     super(target);
+    this.target = target;
   }
 }
 

@@ -106,16 +106,18 @@ const SPECIAL = new Set([
 const DEPTH_MAX = 200;
 
 export class Variables {
+  readonly tool: Context;
+  private readonly where: () => string;
   readonly all = new Map<string, Variable>();
   readonly exported = new Set<string>();
   /** Variables of the current rule: `$@`, and its target-specific variables. */
   local: ReadonlyMap<string, string> = new Map();
   private depth = 0;
 
-  constructor(
-    readonly tool: Context,
-    private readonly where: () => string,
-  ) {}
+  constructor(tool: Context, where: () => string) {
+    this.tool = tool;
+    this.where = where;
+  }
 
   set(name: string, value: string, isSimple: boolean, origin: Variable['origin'] = 'file'): void {
     // Command-line variables override the makefile.

@@ -10,11 +10,11 @@ const CONNECT_LIMIT_US = 300_000_000;
 
 /** A failed transfer: curl's exit code and error message. */
 export class CurlFault extends Error {
-  constructor(
-    readonly code: number,
-    text: string,
-  ) {
+  readonly code: number;
+
+  constructor(code: number, text: string) {
     super(text);
+    this.code = code;
   }
 }
 

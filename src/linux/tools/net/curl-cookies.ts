@@ -89,12 +89,14 @@ const toLine = (c: Cookie): string =>
   `${String(c.secure).toUpperCase()}\t${c.until}\t${c.name}\t${c.value}\n`;
 
 export class CookieJar {
+  private readonly options: Options;
   private cookies: readonly Cookie[] = [];
   /** Cookies given on the command line, sent with every request. */
   private readonly said: string;
   private readonly isOpen: boolean;
 
-  constructor(private readonly options: Options) {
+  constructor(options: Options) {
+    this.options = options;
     const given = options.values.get('b') ?? '';
     // Without an equals sign, the argument is a filename.
     this.said = given.includes('=') ? given : '';

@@ -5,17 +5,17 @@ import { ToolExit, type Context } from '../tool.ts';
 import { timeNow, type Ending, type Got, type Saving, type Session } from './wget-http.ts';
 
 export class Output implements Saving {
+  private readonly session: Session;
+  private name: string;
   readonly state: { size: number };
   private fd = 1;
   /** Where the response's body starts in the output. */
   private start = 0;
   private isBegun = false;
 
-  private constructor(
-    private readonly session: Session,
-    private name: string,
-    size: number,
-  ) {
+  private constructor(session: Session, name: string, size: number) {
+    this.session = session;
+    this.name = name;
     this.state = { size };
   }
 

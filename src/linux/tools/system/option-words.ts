@@ -12,17 +12,26 @@ interface Wanted {
 
 /** The option parser, which also reports invalid options. */
 class Parser {
+  private readonly wanted: Wanted;
+  private readonly words: readonly string[];
+  private readonly isMusl: boolean;
+  private readonly quote: (text: string) => string;
   readonly options: string[] = [];
   readonly rest: string[] = [];
   readonly faults: string[] = [];
   private at = 0;
 
   constructor(
-    private readonly wanted: Wanted,
-    private readonly words: readonly string[],
-    private readonly isMusl: boolean,
-    private readonly quote: (text: string) => string,
-  ) {}
+    wanted: Wanted,
+    words: readonly string[],
+    isMusl: boolean,
+    quote: (text: string) => string,
+  ) {
+    this.wanted = wanted;
+    this.words = words;
+    this.isMusl = isMusl;
+    this.quote = quote;
+  }
 
   run(): void {
     const { short } = this.wanted;

@@ -68,13 +68,16 @@ const sizeOf = (words: readonly string[]) => words.reduce((sum, word) => sum + w
 
 /** The command line that is being filled, and the commands that run. */
 class Commands {
+  private readonly tool: Context;
+  private readonly settings: Settings;
+  private readonly stdin: number;
   readonly state = { words: [] as string[], bytes: 0, lines: 0, running: 0, started: 0, status: 0 };
 
-  constructor(
-    private readonly tool: Context,
-    private readonly settings: Settings,
-    private readonly stdin: number,
-  ) {}
+  constructor(tool: Context, settings: Settings, stdin: number) {
+    this.tool = tool;
+    this.settings = settings;
+    this.stdin = stdin;
+  }
 
   *add(word: string): Sys<void> {
     const { state, tool } = this;

@@ -4,6 +4,7 @@ import { errnoText, sys, SysError, type Sys, type Termios } from '../../kernel/i
 import { readKey, type Key } from '../../shell/index.ts';
 
 export class Buffer {
+  public path: string | undefined;
   lines: string[] = [''];
   row = 0;
   col = 0;
@@ -14,7 +15,9 @@ export class Buffer {
   /** Earlier states, for undo. */
   readonly past: { lines: string[]; row: number; col: number }[] = [];
 
-  constructor(public path: string | undefined) {}
+  constructor(path: string | undefined) {
+    this.path = path;
+  }
 
   get line(): string {
     return this.lines[this.row] ?? '';

@@ -25,13 +25,15 @@ const LEVELS: readonly (readonly string[])[] = [
 const DEPTH_MAX = 200;
 
 class Evaluator {
+  private readonly words: readonly string[];
+  private readonly busybox: boolean;
   private readonly nesting = new Nesting(DEPTH_MAX, () => new MemoryExhausted(0));
   private at = 0;
 
-  constructor(
-    private readonly words: readonly string[],
-    private readonly busybox: boolean,
-  ) {}
+  constructor(words: readonly string[], busybox: boolean) {
+    this.words = words;
+    this.busybox = busybox;
+  }
 
   /** Matches at the start of the text. Returns the part captured by `\(` and `\)`, or the match length. */
   private matchStart(text: string, pattern: string): Value {

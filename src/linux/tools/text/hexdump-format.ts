@@ -106,14 +106,13 @@ const sizeOf = (units: readonly Unit[]) =>
   units.reduce((sum, unit) => sum + unit.bytes * unit.repeats, 0);
 
 export class HexdumpFormat {
+  private readonly isBusybox: boolean;
   private readonly lines: readonly (readonly Unit[])[];
   /** Block size: the bytes that all formats process before moving on. */
   readonly blockBytes: number;
 
-  constructor(
-    sources: readonly string[],
-    private readonly isBusybox: boolean,
-  ) {
+  constructor(sources: readonly string[], isBusybox: boolean) {
+    this.isBusybox = isBusybox;
     const lines = sources.map((source) => unitsOf(source, isBusybox));
     this.blockBytes = Math.max(0, ...lines.map(sizeOf));
     // If a format consumes less than a whole block, its last unit repeats to the end of the block.

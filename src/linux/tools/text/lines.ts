@@ -54,6 +54,11 @@ function splitLines(tool: Context, whole: Uint8Array, end: string): string[] {
 }
 
 export class LineReader {
+  private readonly tool: Context;
+  private readonly fd: number;
+  /** True if the tool's output must be flushed before more input is read, as on a terminal. */
+  private readonly isSeen: boolean;
+  private readonly end: string;
   readonly state = {
     /** Frozen, so that saving the state doesn't copy them. */
     lines: [] as readonly string[],
@@ -63,13 +68,12 @@ export class LineReader {
     totalBytes: 0,
   };
 
-  constructor(
-    private readonly tool: Context,
-    private readonly fd: number,
-    /** True if the tool's output must be flushed before more input is read, as on a terminal. */
-    private readonly isSeen: boolean,
-    private readonly end = '\n',
-  ) {}
+  constructor(tool: Context, fd: number, isSeen: boolean, end = '\n') {
+    this.tool = tool;
+    this.fd = fd;
+    this.isSeen = isSeen;
+    this.end = end;
+  }
 
   *next(): Sys<Line | undefined> {
     if (yield* this.isOver()) return undefined;

@@ -11,18 +11,21 @@ const LINE_BYTES = 32;
 const PAUSE_US = 100_000;
 
 export class PagedText {
+  private readonly tool: Context;
+  private readonly fds: number[];
+  /** Unknown for a pipe. */
+  readonly size: number | undefined;
   readonly lines: string[] = [];
   /** Whether the last line ends with a newline. */
   isTerminated = false;
   private readonly rest: Rest = { parts: [], length: 0 };
   private bytes = 0;
 
-  private constructor(
-    private readonly tool: Context,
-    private readonly fds: number[],
-    /** Unknown for a pipe. */
-    readonly size: number | undefined,
-  ) {}
+  private constructor(tool: Context, fds: number[], size: number | undefined) {
+    this.tool = tool;
+    this.fds = fds;
+    this.size = size;
+  }
 
   /** Prints an error for each file that can't be read. */
   static *open(tool: Context, paths: readonly string[]): Sys<PagedText> {

@@ -20,6 +20,10 @@ interface Screen {
 }
 
 class View {
+  readonly text: PagedText;
+  readonly name: string;
+  /** True for BusyBox less, which can scroll one row further past the end of the text than GNU less. */
+  readonly busybox: boolean;
   top = 0;
   search = '';
   message: string | undefined;
@@ -27,12 +31,11 @@ class View {
   moved = false;
   /** True once a part of the first screen has been shown. */
   isBegun = false;
-  constructor(
-    readonly text: PagedText,
-    readonly name: string,
-    /** True for BusyBox less, which can scroll one row further past the end of the text than GNU less. */
-    readonly busybox: boolean,
-  ) {}
+  constructor(text: PagedText, name: string, busybox: boolean) {
+    this.text = text;
+    this.name = name;
+    this.busybox = busybox;
+  }
 
   /** BusyBox counts what follows the last newline as a line. */
   get length(): number {

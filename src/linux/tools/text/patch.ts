@@ -79,10 +79,13 @@ function context(lines: readonly string[]): number {
 }
 
 class Patcher {
-  constructor(
-    private readonly tool: Context,
-    private readonly options: Options,
-  ) {}
+  private readonly tool: Context;
+  private readonly options: Options;
+
+  constructor(tool: Context, options: Options) {
+    this.tool = tool;
+    this.options = options;
+  }
 
   /** The path stripped according to `-p`; undefined if it has too few components. */
   private strip(name: string): string | undefined {

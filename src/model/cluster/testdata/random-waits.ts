@@ -104,6 +104,7 @@ const EFFECTS: Partial<Record<TimerFacts['kind'], readonly [number, Effect]>> = 
 };
 
 export class Audit {
+  public watcher: Watcher;
   readonly problems: string[] = [];
   /** The kinds of the countdowns that ran to their end. */
   readonly ended = new Set<string>();
@@ -111,7 +112,9 @@ export class Audit {
   shown = 0;
   private streaks: NonNullable<RequestReport['streaks']> = [];
 
-  constructor(public watcher: Watcher) {}
+  constructor(watcher: Watcher) {
+    this.watcher = watcher;
+  }
 
   /** Runs the cluster, and stops just before each deadline, to see that nothing has reset or canceled it. */
   runFor(us: number): void {

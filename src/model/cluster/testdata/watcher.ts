@@ -5,11 +5,13 @@ import { SECOND_US } from '../../../lib/base/index.ts';
 import { modelOf, type ClusterModel } from '../../index.ts';
 
 export class Watcher {
+  readonly cluster: InlineCluster;
   report!: ClusterReport;
   model!: ClusterModel;
   private hops: readonly XrayEvent[] = [];
 
-  constructor(readonly cluster: InlineCluster) {
+  constructor(cluster: InlineCluster) {
+    this.cluster = cluster;
     this.look();
   }
 

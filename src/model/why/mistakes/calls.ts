@@ -43,11 +43,15 @@ export async function projectOfCall(q: Inquiry, call: DockerCall): Promise<Proje
 
 /** The files of one node, for a loader that can't wait for them. */
 export class NodeFiles {
-  constructor(
-    private readonly q: Inquiry,
-    private readonly node: string,
-    readonly known = new Map<string, Uint8Array | undefined>(),
-  ) {}
+  private readonly q: Inquiry;
+  private readonly node: string;
+  readonly known;
+
+  constructor(q: Inquiry, node: string, known = new Map<string, Uint8Array | undefined>()) {
+    this.q = q;
+    this.node = node;
+    this.known = known;
+  }
 
   /** The work starts again until it has had every file that it asks for. */
   private async run<T>(work: (read: Read) => T): Promise<T> {

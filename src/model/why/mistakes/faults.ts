@@ -28,14 +28,16 @@ export interface Survey {
 }
 
 class Walk {
+  private readonly rows: Rows;
+  private readonly isOverride: boolean;
   readonly faults: Fault[] = [];
   /** An anchor is checked once for each shape that it is used as. */
   private readonly seen = new Map<YamlNode, Set<Shape>>();
 
-  constructor(
-    private readonly rows: Rows,
-    private readonly isOverride: boolean,
-  ) {}
+  constructor(rows: Rows, isOverride: boolean) {
+    this.rows = rows;
+    this.isOverride = isOverride;
+  }
 
   private rowAt({ line }: YamlNode): Row {
     return this.rows[line - 1] ?? this.rows.at(-1) ?? newRow(0, '', line);

@@ -142,15 +142,18 @@ function windowAt(rows: Rows, at: number): (version: Rows) => Rows {
 }
 
 class Search {
+  private readonly project: Project;
+  private readonly read: Read;
+  public verdict: Verdict;
   private work = 0;
   private readonly files = new Map<string, Rows>();
   readonly changed = new Map<string, Rows>();
 
-  constructor(
-    private readonly project: Project,
-    private readonly read: Read,
-    public verdict: Verdict,
-  ) {}
+  constructor(project: Project, read: Read, verdict: Verdict) {
+    this.project = project;
+    this.read = read;
+    this.verdict = verdict;
+  }
 
   private rowsIn(path: string): Rows {
     const rows = this.files.get(path) ?? rowsOf(yamlText(bytesOf(this.read, path)));

@@ -65,12 +65,15 @@ const TICK_MS = 500;
 const START_MS = 500;
 
 export class Outage {
+  private readonly failure: Failure;
   nowMs = FROM_MS;
   readonly events: LoopEvent[] = [];
   readonly beats: { atMs: number; isHeard: boolean }[] = [];
   private later: { readonly atMs: number; readonly act: () => void }[] = [];
 
-  constructor(private readonly failure: Failure) {}
+  constructor(failure: Failure) {
+    this.failure = failure;
+  }
 
   /**
    * Whether a timer with this period fires now. Timers are offset so that the simulated failure falls halfway

@@ -81,9 +81,12 @@ const FIXED_CHOICES = {
 };
 
 class Outbox {
+  private readonly from: string;
   readonly sent: Datagram[] = [];
 
-  constructor(private readonly from: string) {}
+  constructor(from: string) {
+    this.from = from;
+  }
 
   send(to: string, label: string, _bytes: number, message: GossipMessage): void {
     const { from } = this;

@@ -20,18 +20,29 @@ import type {
 const GAME_US = 6 * SECOND_US;
 
 export class GossipState implements State {
+  private readonly puzzle: GossipPuzzle;
+  private readonly members: PuzzleMember[];
+  private waiting: Datagram[];
+  private dropsLeft: number;
+  private remainingUs: number;
   events: PuzzleEvent[] = [];
   ending: Ending | undefined;
   /** The members that this state doesn't share with the previous one. */
   private readonly cloned = new Set<string>();
 
   private constructor(
-    private readonly puzzle: GossipPuzzle,
-    private readonly members: PuzzleMember[],
-    private waiting: Datagram[],
-    private dropsLeft: number,
-    private remainingUs: number,
-  ) {}
+    puzzle: GossipPuzzle,
+    members: PuzzleMember[],
+    waiting: Datagram[],
+    dropsLeft: number,
+    remainingUs: number,
+  ) {
+    this.puzzle = puzzle;
+    this.members = members;
+    this.waiting = waiting;
+    this.dropsLeft = dropsLeft;
+    this.remainingUs = remainingUs;
+  }
 
   /** The state before the puzzle's given moves, which have no limits. */
   static fresh(puzzle: GossipPuzzle, defenses: readonly Defense[]): GossipState {

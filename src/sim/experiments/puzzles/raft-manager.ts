@@ -75,14 +75,18 @@ function run(before: Raft, off: RaftRule | undefined, input: Input): [Raft, Puzz
 }
 
 export class Manager {
+  private readonly pool: Pool;
+  readonly serial: number;
+  readonly raft: Raft;
+  readonly entries: readonly PuzzleEntry[];
   private readonly reactions = new Map<Input, Reaction>();
 
-  constructor(
-    private readonly pool: Pool,
-    readonly serial: number,
-    readonly raft: Raft,
-    readonly entries: readonly PuzzleEntry[],
-  ) {}
+  constructor(pool: Pool, serial: number, raft: Raft, entries: readonly PuzzleEntry[]) {
+    this.pool = pool;
+    this.serial = serial;
+    this.raft = raft;
+    this.entries = entries;
+  }
 
   has({ index, term }: PuzzleEntry): boolean {
     return this.entries[index - 1]?.term === term;

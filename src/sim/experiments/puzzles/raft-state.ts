@@ -40,18 +40,31 @@ function post(waiting: readonly Packet[], packet: Packet): Packet[] {
 }
 
 export class RaftState implements State {
+  private readonly puzzle: RaftPuzzle;
+  private readonly managers;
+  private waiting: readonly Packet[];
+  private commits: readonly Commit[];
+  /** Indexed by term. */
+  private leaders: readonly (string | undefined)[];
+  private replicas: number;
   events: PuzzleEvent[] = [];
   ending: Ending | undefined;
 
   constructor(
-    private readonly puzzle: RaftPuzzle,
-    private readonly managers = freshManagers(puzzle.off),
-    private waiting: readonly Packet[] = [],
-    private commits: readonly Commit[] = [],
-    /** Indexed by term. */
-    private leaders: readonly (string | undefined)[] = [],
-    private replicas = 5,
-  ) {}
+    puzzle: RaftPuzzle,
+    managers = freshManagers(puzzle.off),
+    waiting: readonly Packet[] = [],
+    commits: readonly Commit[] = [],
+    leaders: readonly (string | undefined)[] = [],
+    replicas = 5,
+  ) {
+    this.puzzle = puzzle;
+    this.managers = managers;
+    this.waiting = waiting;
+    this.commits = commits;
+    this.leaders = leaders;
+    this.replicas = replicas;
+  }
 
   moves(): Move[] {
     const moves = this.waiting.flatMap(({ delivery, shown }) => [

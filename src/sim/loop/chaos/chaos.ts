@@ -71,12 +71,20 @@ const HELP_FLAGS = ['--help', '-h'];
 
 /** Thrown when a command reads state that its caller has yet to observe. */
 class Unobserved extends Error {
-  constructor(readonly look: Look) {
+  readonly look: Look;
+
+  constructor(look: Look) {
     super(look.part);
+    this.look = look;
   }
 }
 
 export class Chaos {
+  private readonly deliveries: Deliveries;
+  /** The clients that send `chaos traffic` requests. */
+  private readonly clients: TrafficSource | undefined;
+  /** The cluster's initial size, which determines its zones. */
+  private readonly size: number | undefined;
   readonly state: FaultState;
   readonly player = new DemoPlayer();
   readonly notices = new Notices();
@@ -84,13 +92,14 @@ export class Chaos {
 
   constructor(
     network: Network,
-    private readonly deliveries: Deliveries,
+    deliveries: Deliveries,
     nodes: readonly ChaosNode[],
-    /** The clients that send `chaos traffic` requests. */
-    private readonly clients?: TrafficSource,
-    /** The cluster's initial size, which determines its zones. */
-    private readonly size?: number,
+    clients?: TrafficSource,
+    size?: number,
   ) {
+    this.deliveries = deliveries;
+    this.clients = clients;
+    this.size = size;
     this.state = new FaultState(network, deliveries, nodes);
   }
 

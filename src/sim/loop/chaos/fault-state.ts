@@ -38,14 +38,17 @@ const SHARED = [
 const isSame = (a: unknown, b: unknown) => a === b || JSON.stringify(a) === JSON.stringify(b);
 
 export class FaultState {
+  readonly network: Network;
+  private readonly deliveries: Deliveries;
+  readonly nodes: readonly ChaosNode[];
   readonly conditions = new Map<string, Condition>();
   private links = { version: -1, faults: [] as readonly ActiveFault[] };
 
-  constructor(
-    readonly network: Network,
-    private readonly deliveries: Deliveries,
-    readonly nodes: readonly ChaosNode[],
-  ) {}
+  constructor(network: Network, deliveries: Deliveries, nodes: readonly ChaosNode[]) {
+    this.network = network;
+    this.deliveries = deliveries;
+    this.nodes = nodes;
+  }
 
   names(): string[] {
     return this.nodes.map((node) => node.config.name);

@@ -6,13 +6,12 @@ import { listNodes, MAX_LISTED, nodesNamed, suggestion, type Links } from './tar
 
 /** A chaos command that cannot be run; the message is shown to the user. */
 export class ChaosError extends Error {
+  /** The exit code: 2 for an invalid command, 1 for a valid one that can't be carried out right now. */
+  readonly exitCode: 1 | 2;
   override readonly name = 'ChaosError';
-  constructor(
-    message: string,
-    /** The exit code: 2 for an invalid command, 1 for a valid one that can't be carried out right now. */
-    readonly exitCode: 1 | 2 = 2,
-  ) {
+  constructor(message: string, exitCode: 1 | 2 = 2) {
     super(message);
+    this.exitCode = exitCode;
   }
 }
 
@@ -105,15 +104,18 @@ export const isValue = (word: string | undefined): boolean =>
 
 /** The arguments after a command's verb, consumed in order. */
 export class Words {
+  private readonly words: readonly string[];
+  private readonly cluster: NodeNames;
+  private readonly usage: string;
   /** The nodes named so far, except those of a rack, a zone or another large group. */
   readonly named = new Set<string>();
   private next = 0;
 
-  constructor(
-    private readonly words: readonly string[],
-    private readonly cluster: NodeNames,
-    private readonly usage: string,
-  ) {}
+  constructor(words: readonly string[], cluster: NodeNames, usage: string) {
+    this.words = words;
+    this.cluster = cluster;
+    this.usage = usage;
+  }
 
   /** The next argument, without consuming it. */
   peek(): string | undefined {

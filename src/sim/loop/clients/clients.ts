@@ -100,6 +100,8 @@ type ClientEvent =
     };
 
 export class Clients implements Wire, TrafficSource {
+  private readonly cluster: { readonly now: number; readonly nodes: readonly NodeEntry[] };
+  private readonly lan: Lan;
   readonly maxRate = MAX_RATE;
   /** The most recent traffic settings (port, rate, path). The rate is 0 once traffic has been stopped. */
   plan: TrafficPlan | undefined;
@@ -125,10 +127,9 @@ export class Clients implements Wire, TrafficSource {
   private lastFlow = 0;
   private lastSeq = 0;
 
-  constructor(
-    private readonly cluster: { readonly now: number; readonly nodes: readonly NodeEntry[] },
-    private readonly lan: Lan,
-  ) {
+  constructor(cluster: { readonly now: number; readonly nodes: readonly NodeEntry[] }, lan: Lan) {
+    this.cluster = cluster;
+    this.lan = lan;
     this.whereabouts = new Whereabouts(cluster, lan);
   }
 

@@ -65,6 +65,12 @@ export interface Ticket {
 }
 
 export class Request {
+  private readonly wire: Wire;
+  /** The index of the node that the request is sent to. */
+  readonly node: number;
+  readonly packet: NetPacket;
+  readonly trail: Trail;
+  public ticket: Ticket;
   /** True once the connection is closed and the request can be forgotten. */
   isClosed = false;
   /** True while a kept-alive connection waits for its next request. */
@@ -87,14 +93,12 @@ export class Request {
   private expected = 0;
   private retransmitUs = DATA_AGAIN_US;
 
-  constructor(
-    private readonly wire: Wire,
-    /** The index of the node that the request is sent to. */
-    readonly node: number,
-    readonly packet: NetPacket,
-    readonly trail: Trail,
-    public ticket: Ticket,
-  ) {
+  constructor(wire: Wire, node: number, packet: NetPacket, trail: Trail, ticket: Ticket) {
+    this.wire = wire;
+    this.node = node;
+    this.packet = packet;
+    this.trail = trail;
+    this.ticket = ticket;
     wire.connect(node, packet);
     this.wakeIn(SYN_AGAIN_US);
   }

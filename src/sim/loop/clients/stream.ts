@@ -35,6 +35,8 @@ function exchangeOf(target: TrafficTarget): Exchange {
 }
 
 export class Stream {
+  readonly target: TrafficTarget;
+  public tally;
   readonly exchange: Exchange;
   /** The rate is 0 once the stream has been stopped. */
   plan: TrafficPlan;
@@ -45,11 +47,9 @@ export class Stream {
   private slot: number;
   private readonly random: RandomStream;
 
-  constructor(
-    readonly target: TrafficTarget,
-    now: number,
-    public tally = new Tally(),
-  ) {
+  constructor(target: TrafficTarget, now: number, tally = new Tally()) {
+    this.target = target;
+    this.tally = tally;
     this.exchange = exchangeOf(target);
     const settings = clientSettings({ ...target, timeoutUs: this.exchange.timeoutUs });
     this.plan = { ...settings, port: target.port, rate: rateOf(target), path: '/', nodes: [] };

@@ -28,6 +28,7 @@ function rounded(us: number): number {
 
 /** Counts by image, by failure reason and by time to answer. */
 class Counts {
+  readonly second: number;
   readonly answered = new Map<string, number>();
   private readonly failed = new Map<string, number>();
   private readonly times = new Map<number, number>();
@@ -37,7 +38,9 @@ class Counts {
   private firstFailure: RequestFailure | undefined;
   private shown: RequestSecond | undefined;
 
-  constructor(readonly second = 0) {}
+  constructor(second = 0) {
+    this.second = second;
+  }
 
   addAttempt(timeoutUs: number, isRetry: boolean): void {
     this.shown = undefined;

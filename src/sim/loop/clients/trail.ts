@@ -25,6 +25,9 @@ const unpinned = memoized(64, (image: string) => withoutDigest(image));
 const MAX_HOPS = 40;
 
 export class Trail {
+  readonly entry: string;
+  private readonly port: number;
+  private readonly service: string | undefined;
   readonly hops: { readonly at: number; readonly node: string; readonly hop: HopRecord }[] = [];
   /** The image of the container that accepted the connection. */
   image = HOST_NETWORK;
@@ -45,11 +48,11 @@ export class Trail {
   /** The explanation of a dropped packet. */
   private drop: string | undefined;
 
-  constructor(
-    readonly entry: string,
-    private readonly port: number,
-    private readonly service?: string,
-  ) {}
+  constructor(entry: string, port: number, service?: string) {
+    this.entry = entry;
+    this.port = port;
+    this.service = service;
+  }
 
   /**
    * Records one routing step (hop) of the request on `node`. For a VXLAN hop, `via` is the node that the

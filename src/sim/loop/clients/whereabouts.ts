@@ -16,14 +16,16 @@ const SAMPLE_RATE = 20;
 const GOLDEN = 0x9e3779b9;
 
 export class Whereabouts {
+  private readonly cluster: { readonly now: number; readonly nodes: readonly NodeEntry[] };
+  private readonly lan: Lan;
   /** The failed attempts of the last `TRAVEL_US`, and a sample of the answered ones. */
   private readonly ended: SentRequest[] = [];
   private attempts = 0;
 
-  constructor(
-    private readonly cluster: { readonly now: number; readonly nodes: readonly NodeEntry[] },
-    private readonly lan: Lan,
-  ) {}
+  constructor(cluster: { readonly now: number; readonly nodes: readonly NodeEntry[] }, lan: Lan) {
+    this.cluster = cluster;
+    this.lan = lan;
+  }
 
   /** Decides when an attempt is sent whether it is in the sample, so that its dot can leave at once. */
   sent(request: Request, rate: number): void {

@@ -12,6 +12,7 @@ interface ToyTimer {
 }
 
 export class ToyMachine implements Machine {
+  readonly config: MachineConfig;
   power: 'on' | 'off' = 'off';
   greetings = 0;
   answers = 0;
@@ -24,7 +25,8 @@ export class ToyMachine implements Machine {
   private nextWrite = 1;
   private readonly screen = new Map<string, string>();
 
-  constructor(readonly config: MachineConfig) {
+  constructor(config: MachineConfig) {
+    this.config = config;
     this.random = new RandomStream(config.seed, `${config.name}/toy`);
   }
 

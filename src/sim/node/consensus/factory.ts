@@ -18,6 +18,9 @@ import { RaftConsensus } from './raft-consensus.ts'; // deferred
 import { newRaftId } from './raft-id.ts';
 
 export class RaftConsensusFactory implements ConsensusFactory {
+  private readonly runtime: Runtime;
+  private readonly ports: ConsensusPorts;
+  private readonly disk: RaftDisk;
   /** The most recently created Raft log, so that injected faults can reach it. */
   private current: RaftConsensus | undefined;
   /**
@@ -26,11 +29,11 @@ export class RaftConsensusFactory implements ConsensusFactory {
    */
   private electionTicks: number | undefined;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly ports: ConsensusPorts,
-    private readonly disk: RaftDisk,
-  ) {}
+  constructor(runtime: Runtime, ports: ConsensusPorts, disk: RaftDisk) {
+    this.runtime = runtime;
+    this.ports = ports;
+    this.disk = disk;
+  }
 
   /**
    * Whether the disk holds a Raft log entry or snapshot. A manager that went down before receiving its first

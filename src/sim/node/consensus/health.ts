@@ -24,14 +24,17 @@ export interface HealthOwner {
 }
 
 export class HealthChecks implements Wakeable {
+  private readonly runtime: Runtime;
+  private readonly ports: ConsensusPorts;
+  private readonly owner: HealthOwner;
   private readonly open = new Map<number, Check>();
   private nextId = 1;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly ports: ConsensusPorts,
-    private readonly owner: HealthOwner,
-  ) {}
+  constructor(runtime: Runtime, ports: ConsensusPorts, owner: HealthOwner) {
+    this.runtime = runtime;
+    this.ports = ports;
+    this.owner = owner;
+  }
 
   check(address: string, purpose: HealthPurpose): void {
     const id = this.nextId++;

@@ -73,6 +73,10 @@ export function raftConfig(raftId: string, runtime: Runtime): RaftConfig {
 }
 
 export class RaftConsensus implements Consensus, Wakeable {
+  private readonly runtime: Runtime;
+  private readonly ports: ConsensusPorts;
+  private readonly disk: RaftDisk;
+  private readonly owner: ConsensusOwner;
   readonly raftId: string;
   private readonly node: RaftNode;
   private readonly peers = new Peers();
@@ -104,12 +108,16 @@ export class RaftConsensus implements Consensus, Wakeable {
   private startCause = 0;
 
   constructor(
-    private readonly runtime: Runtime,
-    private readonly ports: ConsensusPorts,
-    private readonly disk: RaftDisk,
-    private readonly owner: ConsensusOwner,
+    runtime: Runtime,
+    ports: ConsensusPorts,
+    disk: RaftDisk,
+    owner: ConsensusOwner,
     members: readonly ConsensusMember[],
   ) {
+    this.runtime = runtime;
+    this.ports = ports;
+    this.disk = disk;
+    this.owner = owner;
     const stored = disk.stored!;
     this.raftId = stored.raftId;
     this.life = `${stored.raftId}-${runtime.random('consensus').uint32()}`;

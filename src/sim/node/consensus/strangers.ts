@@ -9,17 +9,20 @@ import { lanAddressOf, type Peers } from './peers.ts';
 import { messageBytes, messageLabel } from './labels.ts';
 
 export class Strangers {
+  private readonly ports: ConsensusPorts;
+  private readonly peers: Peers;
+  private readonly self: string;
   /**
    * Raft messages for members whose address is not known yet. Only the newest message per member is kept,
    * since older ones are useless.
    */
   private readonly waiting = new Map<string, RaftMessage>();
 
-  constructor(
-    private readonly ports: ConsensusPorts,
-    private readonly peers: Peers,
-    private readonly self: string,
-  ) {}
+  constructor(ports: ConsensusPorts, peers: Peers, self: string) {
+    this.ports = ports;
+    this.peers = peers;
+    this.self = self;
+  }
 
   send(message: RaftMessage): void {
     const others = this.peers.all().filter(({ member }) => member.raftId !== this.self);

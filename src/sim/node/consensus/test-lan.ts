@@ -26,11 +26,13 @@ const DELAY_US = 300;
 const PERSIST_US = 2_000;
 
 class TestEngine implements Executor, Wakeable {
+  private readonly runtime: Runtime;
+  private readonly machine: TestMachine;
   readonly running = new Map<string, Task>();
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly machine: TestMachine,
-  ) {}
+  constructor(runtime: Runtime, machine: TestMachine) {
+    this.runtime = runtime;
+    this.machine = machine;
+  }
   private later(delayUs: number, event: ExecutorEvent): void {
     this.runtime.setTimer(delayUs, this, 'event', event);
   }
@@ -86,6 +88,9 @@ export class TestAnswer {
 }
 
 export class TestMachine implements SwarmHost, SwarmTransport, ConsensusPorts {
+  readonly lan: TestLan;
+  readonly name: string;
+  readonly address: string;
   runtime!: Runtime;
   swarm!: SwarmNode;
   on = false;
@@ -93,11 +98,11 @@ export class TestMachine implements SwarmHost, SwarmTransport, ConsensusPorts {
   readonly raftDisk = new RaftDisk();
   private life = 0;
 
-  constructor(
-    readonly lan: TestLan,
-    readonly name: string,
-    readonly address: string,
-  ) {}
+  constructor(lan: TestLan, name: string, address: string) {
+    this.lan = lan;
+    this.name = name;
+    this.address = address;
+  }
 
   boot(): void {
     this.life++;
@@ -177,16 +182,15 @@ type Job =
   | { kind: 'persisted'; machine: TestMachine; life: number; token: number };
 
 export class TestLan {
+  readonly seed: number;
   now = 0;
   readonly machines: TestMachine[] = [];
   messages = 0;
   private readonly queue = new TimeQueue<Job>();
   private readonly cuts = new Set<string>();
 
-  constructor(
-    readonly seed: number,
-    count: number,
-  ) {
+  constructor(seed: number, count: number) {
+    this.seed = seed;
     for (let i = 1; i <= count; i++) {
       const machine = new TestMachine(this, `node${i}`, `192.168.0.${10 + i}`);
       this.machines.push(machine);

@@ -61,6 +61,11 @@ export function buildLimits(engine: Engine, question: BuildLimitsQuestion): read
 }
 
 class StageReader {
+  private readonly stage: StageAhead;
+  private readonly files: Texts;
+  private readonly source: readonly string[];
+  private readonly service: BuildLimitsQuestion['service'];
+  private readonly allowsPlaceholders: boolean;
   readonly found: BuildLimit[] = [];
   /** The programs that this build stage gets from installed packages and from other images, by file name. */
   private readonly programs: Map<string, string>;
@@ -71,13 +76,18 @@ class StageReader {
   private isStarting = false;
 
   constructor(
-    private readonly stage: StageAhead,
+    stage: StageAhead,
     base: StageReader | undefined,
-    private readonly files: Texts,
-    private readonly source: readonly string[],
-    private readonly service: BuildLimitsQuestion['service'],
-    private readonly allowsPlaceholders: boolean,
+    files: Texts,
+    source: readonly string[],
+    service: BuildLimitsQuestion['service'],
+    allowsPlaceholders: boolean,
   ) {
+    this.stage = stage;
+    this.files = files;
+    this.source = source;
+    this.service = service;
+    this.allowsPlaceholders = allowsPlaceholders;
     this.programs = new Map(base?.programs);
     this.image = base ? base.image : stage.image;
     this.entrypoint = base?.entrypoint;

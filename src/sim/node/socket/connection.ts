@@ -62,6 +62,8 @@ function withoutSniffed(head: ApiHead): ApiHead {
 type Phase = 'request' | 'answer' | 'raw' | 'closing';
 
 export class Connection implements Waiter, Wakeable, ApiSink {
+  private readonly host: ConnectionHost;
+  private readonly wire: Wire;
   private phase: Phase = 'request';
   /** The TLS handshake in progress; undefined once it has completed. */
   private handshake: TlsServer | undefined;
@@ -81,11 +83,9 @@ export class Connection implements Waiter, Wakeable, ApiSink {
   private keepAlive = true;
   private readonly outgoing: Uint8Array[] = [];
 
-  constructor(
-    private readonly host: ConnectionHost,
-    private readonly wire: Wire,
-    tls: ServerTls | undefined,
-  ) {
+  constructor(host: ConnectionHost, wire: Wire, tls: ServerTls | undefined) {
+    this.host = host;
+    this.wire = wire;
     this.handshake = tls && new TlsServer(tls);
     this.wakeUp();
   }

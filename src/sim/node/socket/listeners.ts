@@ -33,6 +33,9 @@ export interface ApiHandler {
 }
 
 export class ApiListeners implements ConnectionHost, Waiter, Wakeable {
+  private readonly kernel: Kernel;
+  private readonly stack: NetworkStack;
+  private readonly handler: ApiHandler;
   readonly runtime: Runtime;
   readonly clock: WallClock;
   private readonly sockets: (ListenSocket | UnixListener)[] = [];
@@ -41,11 +44,10 @@ export class ApiListeners implements ConnectionHost, Waiter, Wakeable {
   private scheduled = false;
   private tls: ServerTls | undefined;
 
-  constructor(
-    private readonly kernel: Kernel,
-    private readonly stack: NetworkStack,
-    private readonly handler: ApiHandler,
-  ) {
+  constructor(kernel: Kernel, stack: NetworkStack, handler: ApiHandler) {
+    this.kernel = kernel;
+    this.stack = stack;
+    this.handler = handler;
     this.runtime = kernel.runtime;
     this.clock = kernel.wallClock;
   }

@@ -20,10 +20,13 @@ const LABELS = {
 } as const;
 
 export class Metrics implements ApiHandler {
-  constructor(
-    readonly engineVersion: string,
-    private readonly engine: Engine,
-  ) {}
+  readonly engineVersion: string;
+  private readonly engine: Engine;
+
+  constructor(engineVersion: string, engine: Engine) {
+    this.engineVersion = engineVersion;
+    this.engine = engine;
+  }
 
   handle(call: ApiCall): void {
     const isThere = call.target.replace(/\?.*/, '') === '/metrics';

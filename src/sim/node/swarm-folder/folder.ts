@@ -32,6 +32,9 @@ const PUBLIC: readonly SwarmFile[] = ['certificate', 'root', 'tasks'];
 export type Contents = Map<string, Uint8Array>;
 
 export class SwarmFolder {
+  private readonly swarm: SwarmDisk;
+  private readonly raft: RaftDisk;
+  public path: string;
   /** The files as the daemon last read or wrote them. */
   private known: Contents = new Map();
   /** The files and directories that the daemon has open. They stay open if they are moved or deleted. */
@@ -41,11 +44,11 @@ export class SwarmFolder {
   /** The log's seal, if it isn't that of the node's present certificates. */
   private seal: Seal | undefined;
 
-  constructor(
-    private readonly swarm: SwarmDisk,
-    private readonly raft: RaftDisk,
-    public path: string,
-  ) {}
+  constructor(swarm: SwarmDisk, raft: RaftDisk, path: string) {
+    this.swarm = swarm;
+    this.raft = raft;
+    this.path = path;
+  }
 
   /** Writes the identity's changed files, and creates or removes the others. */
   keep(kernel: Kernel): void {

@@ -34,11 +34,14 @@ const FOLDER = '/root/e';
 const COMMAND_SECONDS = 120;
 
 export class DockerfileWorld {
-  private constructor(
-    private readonly cluster: InlineCluster,
-    /** Whether BuildKit is the default builder. */
-    private readonly buildKit = false,
-  ) {}
+  private readonly cluster: InlineCluster;
+  /** Whether BuildKit is the default builder. */
+  private readonly buildKit: boolean;
+
+  private constructor(cluster: InlineCluster, buildKit = false) {
+    this.cluster = cluster;
+    this.buildKit = buildKit;
+  }
 
   static create(): DockerfileWorld {
     const cluster = new InlineCluster({

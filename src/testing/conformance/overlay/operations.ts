@@ -14,11 +14,13 @@ import { octal, shownBytes } from './notation.ts';
 import { bytesOf, type TraceOp, type TraceResult } from './trace.ts';
 
 export class Operations {
+  private readonly fs: UnionFs;
+  private readonly walker: Walker;
   private readonly handles = new Map<number | string, number>();
-  constructor(
-    private readonly fs: UnionFs,
-    private readonly walker: Walker,
-  ) {}
+  constructor(fs: UnionFs, walker: Walker) {
+    this.fs = fs;
+    this.walker = walker;
+  }
 
   *run(op: TraceOp): Sys<TraceResult> {
     const more = yield* sys.attempt(this.attempt(op));

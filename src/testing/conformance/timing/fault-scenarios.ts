@@ -92,14 +92,15 @@ const heartbeats: Scenario = {
 
 /** Samples the managers' Raft state every 50 ms. */
 class RaftWatch {
+  private readonly world: World;
+  private readonly old: string;
   private readonly term: number;
   private highest: number;
   private candidate: number | undefined;
 
-  constructor(
-    private readonly world: World,
-    private readonly old: string,
-  ) {
+  constructor(world: World, old: string) {
+    this.world = world;
+    this.old = old;
     this.term = this.highest = world.screen(old).raft?.term ?? 0;
   }
 

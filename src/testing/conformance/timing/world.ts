@@ -44,15 +44,18 @@ export type Conditions = Readonly<Record<string, () => boolean>>;
 export type Figures = Record<string, number>;
 
 export class World {
+  readonly cluster: InlineCluster;
+  readonly managers: readonly string[];
+  readonly nodes: readonly string[];
   private markedAt = 0;
   private seenAt = -1;
   private readonly seen = new Map<string, NodeScreen>();
 
-  constructor(
-    readonly cluster: InlineCluster,
-    readonly managers: readonly string[],
-    readonly nodes: readonly string[],
-  ) {}
+  constructor(cluster: InlineCluster, managers: readonly string[], nodes: readonly string[]) {
+    this.cluster = cluster;
+    this.managers = managers;
+    this.nodes = nodes;
+  }
 
   /** Creates a swarm with the given numbers of managers and workers, with the images pulled. */
   static form(seed: number, managers: number, workers: number): World {

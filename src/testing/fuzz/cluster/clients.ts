@@ -41,19 +41,32 @@ const read = (before: Cell): Effect => ({ kind: 'read', before, after: undefined
 const swap = (before: Cell, after: Cell): Effect => ({ kind: 'swap', before, after });
 
 export class Client {
+  private readonly name: string;
+  private readonly cluster: InlineCluster;
+  private readonly random: RandomStream;
+  private readonly managers: readonly string[];
+  private readonly cells: readonly string[];
+  private readonly history: Operation[];
   private pending: Pending | undefined;
   private readonly seen = new Map<string, Seen>();
   private idleUntil = 0;
   private count = 0;
 
   constructor(
-    private readonly name: string,
-    private readonly cluster: InlineCluster,
-    private readonly random: RandomStream,
-    private readonly managers: readonly string[],
-    private readonly cells: readonly string[],
-    private readonly history: Operation[],
-  ) {}
+    name: string,
+    cluster: InlineCluster,
+    random: RandomStream,
+    managers: readonly string[],
+    cells: readonly string[],
+    history: Operation[],
+  ) {
+    this.name = name;
+    this.cluster = cluster;
+    this.random = random;
+    this.managers = managers;
+    this.cells = cells;
+    this.history = history;
+  }
 
   /**
    * Finishes the client's pending operation if it has received a response or timed out, and then starts the

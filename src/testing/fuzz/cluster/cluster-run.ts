@@ -101,6 +101,7 @@ function shortenLog(cluster: InlineCluster): void {
 }
 
 export class ClusterRun {
+  readonly seed: number;
   readonly story: string[] = [];
   private readonly random: RandomStream;
   private readonly cluster: InlineCluster;
@@ -112,10 +113,8 @@ export class ClusterRun {
   private faults = 0;
   private nextSample = 0;
 
-  constructor(
-    formed: FormedSwarm,
-    readonly seed: number,
-  ) {
+  constructor(formed: FormedSwarm, seed: number) {
+    this.seed = seed;
     this.random = new RandomStream(seed, 'cluster-fuzz');
     this.cluster = formed.cluster.clone();
     const { cluster, random } = this;

@@ -103,16 +103,19 @@ const MAKERS: readonly Maker[] = [
 const RUNNING_MAX = 4;
 
 export class Commands {
+  private readonly cluster: InlineCluster;
+  private readonly random: RandomStream;
+  private readonly managers: readonly string[];
   private running: Given[] = [];
   private readonly promises: Made[] = [];
   private readonly removals = new Map<string, number[]>();
   readonly lines: string[] = [];
 
-  constructor(
-    private readonly cluster: InlineCluster,
-    private readonly random: RandomStream,
-    private readonly managers: readonly string[],
-  ) {}
+  constructor(cluster: InlineCluster, random: RandomStream, managers: readonly string[]) {
+    this.cluster = cluster;
+    this.random = random;
+    this.managers = managers;
+  }
 
   /** Collects the output of the running commands, then starts a new random one unless too many are running. */
   turn(): void {

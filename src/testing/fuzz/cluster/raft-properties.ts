@@ -10,6 +10,7 @@ import { entryText, managerOf, type ManagerInside } from './inside.ts';
 import { Violation } from './violation.ts';
 
 export class RaftProperties {
+  private readonly cluster: InlineCluster;
   private readonly safety = new RaftSafety<Entry>(entryText, (property, detail) => {
     throw new Violation(property, detail);
   });
@@ -23,7 +24,9 @@ export class RaftProperties {
   /** A node with a damaged disk, which Raft's guarantees don't cover. */
   exempt: string | undefined;
 
-  constructor(private readonly cluster: InlineCluster) {}
+  constructor(cluster: InlineCluster) {
+    this.cluster = cluster;
+  }
 
   /** Checks the managers' current state; throws `Violation` if a safety property is broken. */
   look(): void {

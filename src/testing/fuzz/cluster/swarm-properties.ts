@@ -27,10 +27,13 @@ interface Footprint {
 }
 
 export class SwarmProperties {
+  private readonly cluster: InlineCluster;
   private readonly workers = new Map<string, WorkerInside | undefined>();
   private readonly forgotten = new Set<string>();
 
-  constructor(private readonly cluster: InlineCluster) {}
+  constructor(cluster: InlineCluster) {
+    this.cluster = cluster;
+  }
 
   /**
    * Notes the tasks whose removal was cut short by their daemon's end. Real Docker forgets those too, and keeps

@@ -126,9 +126,11 @@ function causeOf({ message, stack }: Pick<ContainedFault, 'message' | 'stack'>):
 }
 
 export class Machines {
+  private readonly formed: InlineCluster;
   private cluster: InlineCluster;
 
-  constructor(private readonly formed: InlineCluster) {
+  constructor(formed: InlineCluster) {
+    this.formed = formed;
     this.cluster = formed.clone();
   }
 

@@ -48,15 +48,17 @@ export async function formSwarm(side: Side): Promise<void> {
 }
 
 export class Play {
+  private readonly side: Side;
+  private readonly lines: readonly string[];
   private traffic = 'traffic 80 20';
   /** A manager that survives the fault. */
   private manager = 'node1';
   private roles: Record<string, string | undefined> = {};
 
-  constructor(
-    private readonly side: Side,
-    private readonly lines: readonly string[],
-  ) {}
+  constructor(side: Side, lines: readonly string[]) {
+    this.side = side;
+    this.lines = lines;
+  }
 
   async measure(): Promise<Measurement> {
     const { side, lines } = this;

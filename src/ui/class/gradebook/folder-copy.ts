@@ -19,6 +19,9 @@ interface TextStorage {
 }
 
 export class FolderCopy {
+  private readonly book: gradebook.Gradebook;
+  private readonly storage: TextStorage;
+  private readonly send: (message: ToFolder) => Promise<FromFolder>;
   private version = '';
   /** The folder's records, by hash. */
   private readonly known = new Map<string, BookRecord>();
@@ -26,10 +29,14 @@ export class FolderCopy {
   private isTaking = false;
 
   constructor(
-    private readonly book: gradebook.Gradebook,
-    private readonly storage: TextStorage,
-    private readonly send: (message: ToFolder) => Promise<FromFolder>,
-  ) {}
+    book: gradebook.Gradebook,
+    storage: TextStorage,
+    send: (message: ToFolder) => Promise<FromFolder>,
+  ) {
+    this.book = book;
+    this.storage = storage;
+    this.send = send;
+  }
 
   /** Call this for each of the tab's own changes, also while the server is away. */
   note(change: Change): void {

@@ -22,6 +22,7 @@ interface Listeners {
 }
 
 export class StoredBook {
+  private readonly listeners: Listeners;
   readonly book = new Gradebook();
   /** The changes that aren't stored yet, by key. After a failed write, the next one tries them again. */
   private readonly unsaved = new Map<string, Change>();
@@ -29,7 +30,9 @@ export class StoredBook {
   private queue: Promise<unknown> = Promise.resolve();
   private isSaveDue = false;
 
-  constructor(private readonly listeners: Listeners) {}
+  constructor(listeners: Listeners) {
+    this.listeners = listeners;
+  }
 
   /** If this rejects, the gradebook still works in memory. */
   async open(): Promise<void> {

@@ -53,6 +53,8 @@ const SCORE = 'cmi.core.score.raw';
 const SUSPEND_DATA = 'cmi.suspend_data';
 
 export class LmsSession {
+  private readonly api: ScormApi;
+  private readonly isReachable: () => Promise<boolean>;
   readonly studentId: string;
   /** In the order "First Last". An LMS gives "Last, First". */
   readonly studentName: string;
@@ -85,11 +87,9 @@ export class LmsSession {
     return succeeded(api.LMSInitialize('')) ? new LmsSession(api, terms, isReachable) : undefined;
   }
 
-  private constructor(
-    private readonly api: ScormApi,
-    terms: LmsTerms,
-    private readonly isReachable: () => Promise<boolean>,
-  ) {
+  private constructor(api: ScormApi, terms: LmsTerms, isReachable: () => Promise<boolean>) {
+    this.api = api;
+    this.isReachable = isReachable;
     const get = (name: string) => String((api.LMSGetValue(name) as string | null) ?? '');
     this.id = terms.id;
     this.isExam = terms.exam !== undefined;

@@ -37,15 +37,14 @@ export const useCopies = create<Readonly<Record<string, CopyState>>>(() => ({}))
 export const forgetCopies = (): void => useCopies.setState({}, true);
 
 export class ClassCopy {
+  private readonly token: string;
   own: OwnAssignment;
   private sent = '';
   private pausedUntil = 0;
   private sending = Promise.resolve();
 
-  constructor(
-    assignment: Assignment,
-    private readonly token: string,
-  ) {
+  constructor(assignment: Assignment, token: string) {
+    this.token = token;
     this.own = ownAssignment(assignment);
   }
 

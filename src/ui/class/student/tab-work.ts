@@ -29,6 +29,7 @@ export function recordOf(all: readonly RunWork[], stored: WorkRecord | undefined
 }
 
 export class TabWork {
+  readonly terms: Terms;
   readonly id = newId();
   /** The work in this tab's run. Change it, and then call `save`. */
   steps: WorkByStep;
@@ -36,10 +37,8 @@ export class TabWork {
   private saved: RunWork;
 
   /** `run` is the ID of the saved run that the tab has opened, if it has one yet. */
-  constructor(
-    readonly terms: Terms,
-    run?: string,
-  ) {
+  constructor(terms: Terms, run?: string) {
+    this.terms = terms;
     const stored = keptWork(terms);
     const known = [...runsIn<RunWork>(stored), ...(stored?.spare ?? [])];
     this.saved = known.find((each) => each.run === run) ?? stored ?? { steps: {} };

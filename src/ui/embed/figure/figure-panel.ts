@@ -8,6 +8,8 @@ export type State = 'starting' | 'running' | 'done' | 'failed';
 const DAEMON_PREFIX = /^(\S+: )?Error response from daemon: (rpc error: code = \w+ desc = )?/;
 
 export class FigurePanel {
+  readonly place: HTMLElement;
+  private readonly texts: () => FigureTexts;
   readonly figure: Figure;
   readonly picture: HTMLElement;
   private readonly controls: readonly HTMLElement[];
@@ -16,10 +18,9 @@ export class FigurePanel {
   /** The state of the latest command, and which one that is. */
   private latest: { readonly index: number; readonly state: State } | undefined;
 
-  constructor(
-    readonly place: HTMLElement,
-    private readonly texts: () => FigureTexts,
-  ) {
+  constructor(place: HTMLElement, texts: () => FigureTexts) {
+    this.place = place;
+    this.texts = texts;
     this.figure = JSON.parse(place.dataset['figure']!) as Figure;
     this.picture = this.find('.figure-picture');
     this.controls = [...place.querySelectorAll<HTMLElement>('.figure-control')];

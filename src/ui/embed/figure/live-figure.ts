@@ -37,14 +37,13 @@ interface Session {
 const awake = new Set<LiveFigure>();
 
 class LiveFigure {
+  private readonly around: Surroundings;
   private isNear = false;
   private session: Session | undefined;
   private readonly panel: FigurePanel;
 
-  constructor(
-    place: HTMLElement,
-    private readonly around: Surroundings,
-  ) {
+  constructor(place: HTMLElement, around: Surroundings) {
+    this.around = around;
     const panel = (this.panel = new FigurePanel(place, around.texts));
     panel.showPositions(initialPositions(panel.figure));
     panel.listen((index, position) => this.use(index, position));

@@ -35,6 +35,10 @@ const CATCHING_UP: Cue = { isHurried: () => true, isDropped: () => false };
 const speedOf = (cluster: DrydockCluster) => Number(cluster.getAttribute('speed') ?? 1);
 
 export class SlideScript {
+  readonly clusters: readonly ClusterElement[];
+  readonly steps: readonly Step[];
+  private readonly changed: () => void;
+  private readonly report: (mistake: Mistake) => void;
   readonly playhead: Playhead;
   /** The steps whose commands the clusters have had. */
   private readonly played: Played[] = [];
@@ -45,11 +49,15 @@ export class SlideScript {
   private isUnloaded = false;
 
   constructor(
-    readonly clusters: readonly ClusterElement[],
-    readonly steps: readonly Step[],
-    private readonly changed: () => void,
-    private readonly report: (mistake: Mistake) => void,
+    clusters: readonly ClusterElement[],
+    steps: readonly Step[],
+    changed: () => void,
+    report: (mistake: Mistake) => void,
   ) {
+    this.clusters = clusters;
+    this.steps = steps;
+    this.changed = changed;
+    this.report = report;
     this.playhead = new Playhead(
       {
         play: (position, cue) => this.play(position - 1, cue),

@@ -10,11 +10,13 @@ type Problem = Pick<LabProblem, 'line' | 'text' | 'isError'>;
 const SHOWN_MAX = 50;
 
 export class ProblemList {
+  private problems: readonly Problem[];
   readonly place = document.createElement('details');
   private readonly summary = document.createElement('summary');
   private readonly list = document.createElement('ul');
 
-  constructor(private problems: readonly Problem[]) {
+  constructor(problems: readonly Problem[]) {
+    this.problems = problems;
     const { place, summary, list } = this;
     place.className = 'talk-problems';
     place.open = problems.some(({ isError }) => isError);

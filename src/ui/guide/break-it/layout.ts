@@ -137,6 +137,8 @@ interface Span {
 
 /** The positions along the time axis. Each label reserves its room, so that nothing else is drawn there. */
 class TimeAxis {
+  private readonly diagram: Diagram;
+  private readonly isVertical: boolean;
   readonly spans = new Map<Arrow | Fault | Save, Span>();
   readonly pauses: { along: number; text: string }[] = [];
   private readonly taken = new Map<number, number>();
@@ -144,10 +146,9 @@ class TimeAxis {
   private lastPause = 0;
   private pauseEnd = 0;
 
-  constructor(
-    private readonly diagram: Diagram,
-    private readonly isVertical: boolean,
-  ) {
+  constructor(diagram: Diagram, isVertical: boolean) {
+    this.diagram = diagram;
+    this.isVertical = isVertical;
     let lastAt: number | undefined;
     for (const moment of momentsOf(diagram)) {
       if (moment.kind !== 'heal') {

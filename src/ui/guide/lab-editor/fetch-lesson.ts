@@ -34,12 +34,13 @@ const UNLISTED = `${OTHER_PAGES}, which no navigation names. To get them, drop i
 
 /** A lesson's files under their own names, which verdicts cite. */
 export class FetchedLesson extends LessonFiles {
-  constructor(
-    files: LabFiles,
-    readonly home: LessonHome | undefined,
-    readonly served: Served,
-  ) {
+  readonly home: LessonHome | undefined;
+  readonly served: Served;
+
+  constructor(files: LabFiles, home: LessonHome | undefined, served: Served) {
     super(files);
+    this.home = home;
+    this.served = served;
   }
 }
 
@@ -93,13 +94,14 @@ async function published(listed: LabFiles, read: (path: string) => Promise<strin
 }
 
 class Site {
+  private readonly folder: URL;
+  private readonly page: Page | undefined;
   private readonly texts = new Map<string, Promise<string | undefined>>();
   private lacks: string | undefined;
 
-  constructor(
-    private readonly folder: URL,
-    private readonly page: Page | undefined,
-  ) {
+  constructor(folder: URL, page: Page | undefined) {
+    this.folder = folder;
+    this.page = page;
     if (page) this.texts.set(urlOf(page.name, folder).href, Promise.resolve(page.text));
   }
 

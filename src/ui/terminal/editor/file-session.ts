@@ -31,12 +31,14 @@ export const hasConflict = (state: FileState): boolean =>
   isUnsaved(state) && !!state.disk && !state.disk.isNew && state.disk.text !== state.base;
 
 export class FileSession {
+  private readonly file: OpenFile;
   readonly state;
   private readonly update;
   /** Reads and writes take turns, so that an older read can't undo a save. */
   private turn: Promise<void> = Promise.resolve();
 
-  constructor(private readonly file: OpenFile) {
+  constructor(file: OpenFile) {
+    this.file = file;
     const { drafts, bases } = useEditor.getState();
     const store = createStore<FileState>(() => ({
       text: drafts[draftKey(file)],

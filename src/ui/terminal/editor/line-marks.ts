@@ -4,8 +4,11 @@ import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemir
 import type { LineMark } from '../../../model/build-preview/index.ts';
 
 class Warning extends WidgetType {
-  constructor(private readonly text: string) {
+  private readonly text: string;
+
+  constructor(text: string) {
     super();
+    this.text = text;
   }
 
   toDOM(): HTMLElement {

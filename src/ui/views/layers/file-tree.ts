@@ -22,6 +22,8 @@ export interface Version {
 const NO_CHILDREN: ReadonlyMap<string, FileNode> = new Map();
 
 export class FileNode {
+  readonly name: string;
+  readonly parent: FileNode | undefined;
   /** Files share one empty map, because there can be many thousands. */
   children: ReadonlyMap<string, FileNode> = NO_CHILDREN;
   /** Lowest layer first. */
@@ -31,10 +33,10 @@ export class FileNode {
   /** Layers that contain this path or one below it, lowest first. */
   readonly touched: number[] = [];
 
-  constructor(
-    readonly name: string,
-    readonly parent: FileNode | undefined,
-  ) {}
+  constructor(name: string, parent: FileNode | undefined) {
+    this.name = name;
+    this.parent = parent;
+  }
 
   addChild(child: FileNode): FileNode {
     if (this.children === NO_CHILDREN) this.children = new Map();

@@ -9,6 +9,7 @@ import { COLORS, RADIUS, type Sprite } from './sprites.ts';
 export type Frame = Omit<Setting, 'colors' | 'zoom'>;
 
 export class SpriteLayer {
+  private readonly parent: HTMLElement;
   private readonly canvas = document.createElement('canvas');
   private worker: Worker | undefined;
   private band: PainterNews['band'] | undefined;
@@ -16,7 +17,9 @@ export class SpriteLayer {
   private style: Pick<Setting, 'colors' | 'zoom'> | undefined;
   private last: { readonly frame: Frame; readonly moment: Moment } | undefined;
 
-  constructor(private readonly parent: HTMLElement) {}
+  constructor(parent: HTMLElement) {
+    this.parent = parent;
+  }
 
   /** Starts the sprites that are new, and ends those that aren't listed. */
   show(sprites: readonly Sprite[], frame: Frame, moment: Moment): void {

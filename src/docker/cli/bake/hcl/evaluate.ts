@@ -32,6 +32,7 @@ const literal = (body: Body, name: string): Expression | undefined =>
   body.attributes.get(name)?.value;
 
 export class Evaluation {
+  private readonly around: Surroundings;
   private readonly variables = new Map<string, Block>();
   private readonly functions = new Map<string, Block>();
   private readonly targets = new Map<string, Block[]>();
@@ -42,10 +43,8 @@ export class Evaluation {
     notSimulated(`expressions nested more than ${DEPTH_MAX} levels deep`),
   );
 
-  constructor(
-    files: readonly Body[],
-    private readonly around: Surroundings,
-  ) {
+  constructor(files: readonly Body[], around: Surroundings) {
+    this.around = around;
     for (const { attributes, blocks } of files) {
       for (const { name, value } of attributes.values()) this.attributes.set(name, value);
       for (const block of blocks) {

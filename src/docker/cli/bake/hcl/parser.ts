@@ -45,6 +45,12 @@ export function parseTemplate(source: SourceText, whole: Span): Expression {
 }
 
 class HclParser {
+  private readonly source: SourceText;
+  /**
+   * Set when parsing a template from a JSON string, whose offsets don't match the file's. This span is then
+   * reported as the location of every expression and error in the template.
+   */
+  private readonly whole: Span | undefined;
   private at = 0;
   /** True inside brackets, where a newline counts as whitespace. */
   private isFree = false;
@@ -52,14 +58,10 @@ class HclParser {
     notSimulated(`HCL nested more than ${DEPTH_MAX} levels deep`),
   );
 
-  constructor(
-    private readonly source: SourceText,
-    /**
-     * Set when parsing a template from a JSON string, whose offsets don't match the file's. This span is then
-     * reported as the location of every expression and error in the template.
-     */
-    private readonly whole?: Span,
-  ) {}
+  constructor(source: SourceText, whole?: Span) {
+    this.source = source;
+    this.whole = whole;
+  }
 
   file(): Body {
     return this.body(false);

@@ -31,18 +31,20 @@ const UPGRADE = { upgrade: 'tcp', connection: 'Upgrade' };
 const FORWARDED: readonly Signal[] = ['HUP', 'INT', 'QUIT', 'TERM', 'USR1', 'USR2'];
 
 export class Session {
+  private readonly fd: number;
+  /** The API path for resize and signal requests: `/containers/ID` or `/exec/ID`. */
+  private readonly path: string;
+  private readonly options: SessionOptions;
   private frames: FrameReader;
   private keys: DetachKeys;
   private inputOpen: boolean;
   /** Number of SIGINTs and SIGTERMs received so far. */
   private stops = 0;
 
-  constructor(
-    private readonly fd: number,
-    /** The API path for resize and signal requests: `/containers/ID` or `/exec/ID`. */
-    private readonly path: string,
-    private readonly options: SessionOptions,
-  ) {
+  constructor(fd: number, path: string, options: SessionOptions) {
+    this.fd = fd;
+    this.path = path;
+    this.options = options;
     this.frames = new FrameReader(fd);
     this.keys = new DetachKeys(options.detachKeys);
     this.inputOpen = options.stdin;

@@ -16,8 +16,10 @@ const SHAPES: Shapes = {
 };
 
 class ContextObject extends TypedStruct {
+  private readonly meta: ContextMeta;
+
   constructor(
-    private readonly meta: ContextMeta,
+    meta: ContextMeta,
     files: Readonly<Record<string, readonly string[]>>,
     storage: Readonly<Record<string, string>>,
   ) {
@@ -26,6 +28,7 @@ class ContextObject extends TypedStruct {
       TLSMaterial: files,
       Storage: storage,
     });
+    this.meta = meta;
   }
 
   override get(name: string): unknown {

@@ -127,16 +127,18 @@ export function* printImageTree(
 }
 
 class TreeView {
+  private readonly entries: readonly Entry[];
+  protected readonly width: number;
+  private readonly hasColor: boolean;
   private readonly columns: readonly Column[];
   /** Width of the name column. */
   protected readonly first: number;
   private readonly used: string;
 
-  constructor(
-    private readonly entries: readonly Entry[],
-    protected readonly width: number,
-    private readonly hasColor: boolean,
-  ) {
+  constructor(entries: readonly Entry[], width: number, hasColor: boolean) {
+    this.entries = entries;
+    this.width = width;
+    this.hasColor = hasColor;
     this.used = hasColor ? '\u001b[38;5;0m\u001b[48;5;14m U \u001b[0m' : 'U';
     const columns: Column[] = [];
     let room = width;

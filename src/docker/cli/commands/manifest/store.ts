@@ -54,7 +54,11 @@ const missing = (name: string) => new CliError(`No such manifest: ${name}`);
 const fileOf = (name: string) => name.replaceAll(':', '-').replaceAll('/', '_');
 
 export class ManifestStore {
-  constructor(private readonly env: Environment) {}
+  private readonly env: Environment;
+
+  constructor(env: Environment) {
+    this.env = env;
+  }
 
   private path(list: string): string {
     return `${configFolder(this.env)}/manifests/${fileOf(list)}`;

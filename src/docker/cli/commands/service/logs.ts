@@ -113,14 +113,17 @@ const SERVICE = 'com.docker.swarm.service.id';
 const TASK = 'com.docker.swarm.task.id';
 
 class LineWriter {
+  private readonly flags: FlagSet;
+  private readonly resolver: NameResolver;
+  private readonly width: number;
   private readonly tasks = new Map<string, string>();
   private readonly nodes = new Map<string, string>();
 
-  constructor(
-    private readonly flags: FlagSet,
-    private readonly resolver: NameResolver,
-    private readonly width: number,
-  ) {}
+  constructor(flags: FlagSet, resolver: NameResolver, width: number) {
+    this.flags = flags;
+    this.resolver = resolver;
+    this.width = width;
+  }
 
   *line(text: string): Sys<string> {
     const parts = text.split(' ');

@@ -116,11 +116,14 @@ function choose<K>(
 }
 
 class ReplicatedUpdater implements Updater {
+  private readonly screen: Screen;
   private readonly lines = new Map<number, number>();
   private initialized = false;
   private done = false;
 
-  constructor(private readonly screen: Screen) {}
+  constructor(screen: Screen) {
+    this.screen = screen;
+  }
 
   *update(
     service: Service,
@@ -163,10 +166,13 @@ class ReplicatedUpdater implements Updater {
 }
 
 class GlobalUpdater implements Updater {
+  private readonly screen: Screen;
   private initialized = false;
   private done = false;
 
-  constructor(private readonly screen: Screen) {}
+  constructor(screen: Screen) {
+    this.screen = screen;
+  }
 
   *update(
     _service: Service,
@@ -215,14 +221,13 @@ const isActive = (task: Task) =>
   numberOf(task.Status.State) > numberOf('accepted') && numberOf(task.Status.State) <= RUNNING;
 
 class ReplicatedJobUpdater implements Updater {
+  private readonly screen: Screen;
   private readonly total: number;
   private readonly concurrent: number;
   private initialized = false;
 
-  constructor(
-    service: Service,
-    private readonly screen: Screen,
-  ) {
+  constructor(service: Service, screen: Screen) {
+    this.screen = screen;
     const mode = service.Spec.Mode.ReplicatedJob!;
     this.total = mode.TotalCompletions ?? 1;
     this.concurrent = mode.MaxConcurrent ?? this.total;
@@ -274,9 +279,12 @@ class ReplicatedJobUpdater implements Updater {
 }
 
 class GlobalJobUpdater implements Updater {
+  private readonly screen: Screen;
   private total = 0;
 
-  constructor(private readonly screen: Screen) {}
+  constructor(screen: Screen) {
+    this.screen = screen;
+  }
 
   *update(service: Service, tasks: readonly Task[], active: ReadonlySet<string>): Sys<boolean> {
     const own = tasks.filter((task) => ofThisRun(service, task));

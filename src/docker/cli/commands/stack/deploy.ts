@@ -148,13 +148,25 @@ interface Stored {
 }
 
 class Deployment {
+  private readonly namespace: Namespace;
+  private readonly compose: Compose;
+  private readonly envFiles: EnvFiles;
+  private readonly env: Env;
+  private readonly flags: FlagSet;
+
   constructor(
-    private readonly namespace: Namespace,
-    private readonly compose: Compose,
-    private readonly envFiles: EnvFiles,
-    private readonly env: Env,
-    private readonly flags: FlagSet,
-  ) {}
+    namespace: Namespace,
+    compose: Compose,
+    envFiles: EnvFiles,
+    env: Env,
+    flags: FlagSet,
+  ) {
+    this.namespace = namespace;
+    this.compose = compose;
+    this.envFiles = envFiles;
+    this.env = env;
+    this.flags = flags;
+  }
 
   /** Returns the IDs of the stack's services. */
   *run(): Sys<readonly string[]> {

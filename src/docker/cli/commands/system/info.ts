@@ -53,13 +53,14 @@ function clientInfo(isDebug: boolean, context: string) {
 
 /** The data for a `docker info --format` template: the daemon's `/info` response plus the client's info. */
 class InfoObject implements GoObject {
+  private readonly info: Info;
+  private readonly client: ClientInfo;
   readonly isGoObject = true;
   readonly goType = inRelease(INFO_TYPE);
   private readonly loose: LooseStruct;
-  constructor(
-    private readonly info: Info,
-    private readonly client: ClientInfo,
-  ) {
+  constructor(info: Info, client: ClientInfo) {
+    this.info = info;
+    this.client = client;
     this.loose = new LooseStruct(this.goType, info as unknown as Record<string, unknown>);
   }
   get(name: string): unknown {

@@ -163,16 +163,20 @@ function* begin(
 
 /** Shows logs in a thread, concurrently with other work. */
 class Pump {
+  private readonly session: Session;
+  private readonly project: Project;
+  private readonly options: AttachOptions;
+  private readonly board: Board;
   private isIdle = false;
   private isEnding = false;
   onStop: (() => void) | undefined;
 
-  constructor(
-    private readonly session: Session,
-    private readonly project: Project,
-    private readonly options: AttachOptions,
-    private readonly board: Board,
-  ) {}
+  constructor(session: Session, project: Project, options: AttachOptions, board: Board) {
+    this.session = session;
+    this.project = project;
+    this.options = options;
+    this.board = board;
+  }
 
   *run(): Sys<void> {
     const { board } = this;

@@ -15,8 +15,11 @@ function ended(digest: string, name: string, atUs: number): BuildVertex {
 
 /** Passes progress line by line to a logger, which interleaves it with other output. */
 class LoggedProgress extends BuildProgress {
-  constructor(private readonly log: (line: string) => Sys<void>) {
+  private readonly log: (line: string) => Sys<void>;
+
+  constructor(log: (line: string) => Sys<void>) {
     super(false);
+    this.log = log;
   }
 
   protected override *write(text: string): Sys<void> {
@@ -25,15 +28,19 @@ class LoggedProgress extends BuildProgress {
 }
 
 export class BakeDisplay {
+  /** With more than one target, each step is labeled with its target. */
+  private readonly isNamed: boolean;
+  private readonly isQuiet: boolean;
   private readonly progress: BuildProgress;
 
   constructor(
     terminal: boolean,
-    /** With more than one target, each step is labeled with its target. */
-    private readonly isNamed: boolean,
-    private readonly isQuiet: boolean,
+    isNamed: boolean,
+    isQuiet: boolean,
     log?: (line: string) => Sys<void>,
   ) {
+    this.isNamed = isNamed;
+    this.isQuiet = isQuiet;
     this.progress = log ? new LoggedProgress(log) : new BuildProgress(terminal, 1);
   }
 

@@ -98,17 +98,25 @@ interface Seen {
 }
 
 class Convergence {
+  private readonly session: Session;
+  private readonly project: Project;
+  private readonly options: ConvergeOptions;
+  private readonly seen: Seen;
   private readonly observed = new Map<string, readonly Container[]>();
   /** Environment variables set by provider services, keyed by the service that receives them. */
   private readonly provided = new Map<string, Readonly<Record<string, string>>>();
 
   constructor(
-    private readonly session: Session,
-    private readonly project: Project,
-    private readonly options: ConvergeOptions,
-    private readonly seen: Seen,
+    session: Session,
+    project: Project,
+    options: ConvergeOptions,
+    seen: Seen,
     containers: readonly Container[],
   ) {
+    this.session = session;
+    this.project = project;
+    this.options = options;
+    this.seen = seen;
     for (const container of containers.filter((c) => !isOneOff(c))) {
       const service = serviceOf(container);
       this.observed.set(service, [...(this.observed.get(service) ?? []), container]);

@@ -55,6 +55,16 @@ interface Inspected {
 }
 
 export class Follower {
+  readonly printer: LogPrinter;
+  private readonly project: string;
+  /**
+   * The services to follow; empty means all. The project's other services may have been started by another
+   * command.
+   */
+  private readonly services: readonly string[];
+  private readonly separator: string;
+  /** The query parameters for reading the logs of containers that start later. */
+  private readonly query: LogQuery;
   private streams: LogStream[] = [];
   private events: { readonly fd: number; readonly lines: LineSplitter } | undefined;
   /** The containers still running. The follower is done when they have all exited. */
@@ -63,17 +73,18 @@ export class Follower {
   private attached: string[] = [];
 
   constructor(
-    readonly printer: LogPrinter,
-    private readonly project: string,
-    /**
-     * The services to follow; empty means all. The project's other services may have been started by another
-     * command.
-     */
-    private readonly services: readonly string[],
-    private readonly separator: string,
-    /** The query parameters for reading the logs of containers that start later. */
-    private readonly query: LogQuery,
-  ) {}
+    printer: LogPrinter,
+    project: string,
+    services: readonly string[],
+    separator: string,
+    query: LogQuery,
+  ) {
+    this.printer = printer;
+    this.project = project;
+    this.services = services;
+    this.separator = separator;
+    this.query = query;
+  }
 
   /** True when no more output or events can arrive. */
   get isOver(): boolean {

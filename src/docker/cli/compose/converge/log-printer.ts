@@ -22,16 +22,20 @@ const colored = (code: string, text: string) =>
   code === '' ? text : `\x1b[${code}m${text}\x1b[0m`;
 
 export class LogPrinter {
+  private readonly hasColors: boolean;
+  private readonly hasPrefix: boolean;
+  private readonly hasTimes: boolean;
+  /** The keyboard shortcut menu, which is shown below the logs and moves down as new lines are printed. */
+  private readonly menu: Menu | undefined;
   private readonly presenters = new Map<string, Presenter>();
   private nextColor = 0;
 
-  constructor(
-    private readonly hasColors: boolean,
-    private readonly hasPrefix: boolean,
-    private readonly hasTimes: boolean,
-    /** The keyboard shortcut menu, which is shown below the logs and moves down as new lines are printed. */
-    private readonly menu?: Menu,
-  ) {}
+  constructor(hasColors: boolean, hasPrefix: boolean, hasTimes: boolean, menu?: Menu) {
+    this.hasColors = hasColors;
+    this.hasPrefix = hasPrefix;
+    this.hasTimes = hasTimes;
+    this.menu = menu;
+  }
 
   *log(source: string, line: string, fd = 1): Sys<void> {
     const { prefix } = this.of(source);

@@ -14,12 +14,15 @@ const shortcut = (key: string, action: string) =>
   `\x1b[1;38;2;0;0;0;48;2;255;255;255m${key}\x1b[0m\x1b[2m ${action}\x1b[0m`;
 
 export class Menu {
+  readonly canDetach: boolean;
   isWatching = false;
   private isShown = true;
   private error = '';
   private errorUs = 0;
 
-  constructor(readonly canDetach: boolean) {}
+  constructor(canDetach: boolean) {
+    this.canDetach = canDetach;
+  }
 
   *clear(): Sys<void> {
     const { rows } = yield* size();

@@ -14,14 +14,16 @@ export interface Step {
 }
 
 export class Plan {
+  private readonly session: Session;
+  private readonly timeout: number | undefined;
   private readonly steps: Step[] = [];
   /** The step that stops each container, by its ID. */
   readonly stops = new Map<string, Step>();
 
-  constructor(
-    private readonly session: Session,
-    private readonly timeout: number | undefined,
-  ) {}
+  constructor(session: Session, timeout: number | undefined) {
+    this.session = session;
+    this.timeout = timeout;
+  }
 
   add(work: Sys<unknown>, after: Step['after'], subject?: string): Step {
     const step = { work, after, subject };

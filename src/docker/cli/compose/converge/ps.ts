@@ -77,10 +77,13 @@ const mountsOf = ({ container, trunc }: PsRow) =>
  * sorted.
  */
 class Publisher implements GoObject {
+  private readonly members: Readonly<Record<string, unknown>>;
   readonly goType = 'api.PortPublisher';
   readonly isGoObject = true;
 
-  constructor(private readonly members: Readonly<Record<string, unknown>>) {}
+  constructor(members: Readonly<Record<string, unknown>>) {
+    this.members = members;
+  }
 
   get(name: string): unknown {
     return Object.hasOwn(this.members, name) ? this.members[name] : NO_FIELD;

@@ -69,6 +69,10 @@ export function* reconcile(
 }
 
 class Reconciler {
+  private readonly session: Session;
+  private readonly project: Project;
+  private readonly options: ConvergeOptions;
+  private readonly images: ImageIds;
   private readonly plan: Plan;
   /** Each service's containers, without those that the plan removes. New ones are added when they exist. */
   private readonly containers = new Map<string, readonly Container[]>();
@@ -79,12 +83,11 @@ class Reconciler {
   private readonly recreated = new Set<string>();
   private readonly provided = new Map<string, Mapping>();
 
-  constructor(
-    private readonly session: Session,
-    private readonly project: Project,
-    private readonly options: ConvergeOptions,
-    private readonly images: ImageIds,
-  ) {
+  constructor(session: Session, project: Project, options: ConvergeOptions, images: ImageIds) {
+    this.session = session;
+    this.project = project;
+    this.options = options;
+    this.images = images;
     this.plan = new Plan(session, options.timeout);
   }
 

@@ -55,6 +55,9 @@ const TITLES = {
 };
 
 export class Session {
+  readonly invocation: Invocation;
+  /** Whether log prefixes are colored. */
+  readonly hasColors: boolean;
   readonly compose = inRelease(COMPOSE);
   readonly flags: FlagSet;
   readonly args: readonly string[];
@@ -77,12 +80,13 @@ export class Session {
   next: (() => Sys<number | void>) | undefined;
 
   constructor(
-    readonly invocation: Invocation,
+    invocation: Invocation,
     more: Readonly<Record<string, string>>,
     progress: Omit<ProgressOptions, 'isDryRun'>,
-    /** Whether log prefixes are colored. */
-    readonly hasColors: boolean,
+    hasColors: boolean,
   ) {
+    this.invocation = invocation;
+    this.hasColors = hasColors;
     const { flags, args, groups } = invocation;
     const env = { ...invocation.env, ...more };
     this.flags = flags;

@@ -44,17 +44,19 @@ export interface Change {
 type Times = ReadonlyMap<string, number>;
 
 export class Watcher {
+  private readonly rules: readonly WatchRule[];
+  /** Remove images left dangling by a rebuild. */
+  readonly prune: boolean;
   isOn = false;
   private times: Times = new Map();
   private changed: string[] = [];
   private lookedUs = 0;
   private ignored: Readonly<Record<string, readonly string[]>> = {};
 
-  private constructor(
-    private readonly rules: readonly WatchRule[],
-    /** Remove images left dangling by a rebuild. */
-    readonly prune: boolean,
-  ) {}
+  private constructor(rules: readonly WatchRule[], prune: boolean) {
+    this.rules = rules;
+    this.prune = prune;
+  }
 
   /** Creates a watcher for the project, or returns undefined if no service has watch rules. */
   static of(project: Project, prune = true): Watcher | undefined {

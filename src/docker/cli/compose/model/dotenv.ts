@@ -9,13 +9,16 @@ const LEADING = new RegExp(`^${SPACE}+`);
 const trimBlanks = (text: string) => text.replace(LEADING, '');
 
 class DotEnv {
+  private rest: string;
+  private readonly found: Map<string, string>;
+  private readonly variables: Variables;
   private line = 1;
 
-  constructor(
-    private rest: string,
-    private readonly found: Map<string, string>,
-    private readonly variables: Variables,
-  ) {}
+  constructor(rest: string, found: Map<string, string>, variables: Variables) {
+    this.rest = rest;
+    this.found = found;
+    this.variables = variables;
+  }
 
   run(): void {
     while (this.toStatement()) {

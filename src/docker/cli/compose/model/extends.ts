@@ -17,12 +17,16 @@ interface Reference {
 }
 
 export class Extension {
-  constructor(
-    /** Path of the file being read. */
-    private readonly path: string,
-    private readonly options: LoadOptions,
-    private readonly load: LoadExtended,
-  ) {}
+  /** Path of the file being read. */
+  private readonly path: string;
+  private readonly options: LoadOptions;
+  private readonly load: LoadExtended;
+
+  constructor(path: string, options: LoadOptions, load: LoadExtended) {
+    this.path = path;
+    this.options = options;
+    this.load = load;
+  }
 
   *apply(dict: TreeDict, resets: Resets): Sys<void> {
     const { services } = dict;

@@ -36,14 +36,19 @@ function includesOf(source: Tree | undefined): Include[] {
 }
 
 export class Inclusion {
-  constructor(
-    /** Base directory for relative paths in the file being read. */
-    private readonly folder: string,
-    /** The chain of including files, outermost first. */
-    private readonly trail: readonly string[],
-    private readonly options: LoadOptions,
-    private readonly load: LoadIncluded,
-  ) {}
+  /** Base directory for relative paths in the file being read. */
+  private readonly folder: string;
+  /** The chain of including files, outermost first. */
+  private readonly trail: readonly string[];
+  private readonly options: LoadOptions;
+  private readonly load: LoadIncluded;
+
+  constructor(folder: string, trail: readonly string[], options: LoadOptions, load: LoadIncluded) {
+    this.folder = folder;
+    this.trail = trail;
+    this.options = options;
+    this.load = load;
+  }
 
   /** With `overrides`, the file's own definitions are merged over included ones instead of conflicting. */
   *apply(dict: TreeDict, overrides?: Resets): Sys<void> {

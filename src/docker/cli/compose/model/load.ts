@@ -72,14 +72,19 @@ function* partsOf(path: string, source: SourceText): Iterable<Part> {
 }
 
 class FileLoader {
-  constructor(
-    private readonly path: string,
-    /** Base directory for relative paths in the file. */
-    private readonly folder: string,
-    private readonly options: LoadOptions,
-    /** The chain of files that led to this one through `include`. */
-    private readonly trail: readonly string[],
-  ) {}
+  private readonly path: string;
+  /** Base directory for relative paths in the file. */
+  private readonly folder: string;
+  private readonly options: LoadOptions;
+  /** The chain of files that led to this one through `include`. */
+  private readonly trail: readonly string[];
+
+  constructor(path: string, folder: string, options: LoadOptions, trail: readonly string[]) {
+    this.path = path;
+    this.folder = folder;
+    this.options = options;
+    this.trail = trail;
+  }
 
   /** Merges the file over `before`, the tree loaded from the earlier files. */
   *load(source: SourceText, before: TreeDict): Sys<LoadedFile> {

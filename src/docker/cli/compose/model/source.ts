@@ -12,11 +12,13 @@ import { COMPOSE_LOADER } from '../../../../api/versions/index.ts';
 import { inRelease } from '../../release.ts';
 
 export class SourceText {
+  readonly text: string;
   private readonly version = inRelease(COMPOSE_LOADER).yaml;
   private parsed: YamlNode[] = [];
   private rest: YamlDocuments;
 
-  constructor(readonly text: string) {
+  constructor(text: string) {
+    this.text = text;
     this.rest = new YamlDocuments(text, this.version);
   }
 

@@ -17,8 +17,11 @@ export interface Variables {
 
 /** The error for a `${` that is not followed by a valid variable name. */
 export class InvalidTemplate extends ValueError {
-  constructor(readonly template: string) {
+  readonly template: string;
+
+  constructor(template: string) {
     super(`Invalid template: ${goQuote(template)}`);
+    this.template = template;
   }
 }
 
@@ -60,9 +63,12 @@ function operatorOf(text: string): string {
 }
 
 class Substitution {
+  private readonly variables: Variables;
   private readonly depth = nesting();
 
-  constructor(private readonly variables: Variables) {}
+  constructor(variables: Variables) {
+    this.variables = variables;
+  }
 
   /**
    * Substitutes the variables in a string. If one of them fails, the error is thrown only after the others

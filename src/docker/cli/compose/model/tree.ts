@@ -19,11 +19,15 @@ interface Step<T> {
  * the value. Rules are registered with `placesOf`, under patterns such as `services.*.ports`.
  */
 export class TreePath<T = unknown> {
-  constructor(
-    private readonly step: Step<T> | undefined,
-    private readonly above?: TreePath<T>,
-    private readonly key = '',
-  ) {}
+  private readonly step: Step<T> | undefined;
+  private readonly above: TreePath<T> | undefined;
+  private readonly key: string;
+
+  constructor(step: Step<T> | undefined, above?: TreePath<T>, key = '') {
+    this.step = step;
+    this.above = above;
+    this.key = key;
+  }
 
   get item(): T | undefined {
     return this.step?.item;

@@ -107,6 +107,8 @@ function* load(
 type Found = Pick<ProjectXray, 'services' | 'resources'>;
 
 class Preview {
+  private readonly project: Project;
+  private readonly origins: Origins;
   private readonly byService = new Map<string, Container[]>();
   private readonly networks: Record<string, string> = {};
   private readonly volumes: Record<string, string> = {};
@@ -117,11 +119,13 @@ class Preview {
   private readonly places: SettingLines;
 
   constructor(
-    private readonly project: Project,
+    project: Project,
     containers: readonly Container[],
-    private readonly origins: Origins,
+    origins: Origins,
     envFiles: readonly string[],
   ) {
+    this.project = project;
+    this.origins = origins;
     for (const container of containers.filter((c) => !isOneOff(c))) {
       const service = serviceOf(container);
       this.byService.set(service, [...(this.byService.get(service) ?? []), container]);

@@ -92,11 +92,14 @@ function linesOf(bytes: Uint8Array): readonly string[] {
  * assumes that no YAML anchor contains itself.
  */
 export class SettingLines {
+  private readonly envFiles: readonly string[];
   private readonly files: ProjectFile[] = [];
   private readonly texts = new Map<string, readonly string[]>();
 
   /** `envFiles` provide variables for the Compose files. If there are none, the `.env` next to them is used. */
-  constructor(private readonly envFiles: readonly string[]) {}
+  constructor(envFiles: readonly string[]) {
+    this.envFiles = envFiles;
+  }
 
   /** Reads the Compose files and the files that they include. */
   *read(paths: readonly string[]): Sys<void> {

@@ -14,16 +14,24 @@ import type { RunningBuild } from './running-build.ts';
 import { environmentOf, metaArgsOf } from './stages.ts';
 
 export class Advice {
+  private readonly job: RunningBuild;
+  private readonly filename: string;
+  private readonly text: string;
+  private readonly buildArgs: ReadonlyMap<string, string>;
   /** The linter for this Dockerfile; undefined if the frontend has none. */
   readonly linter: Linter | undefined;
   private stages: Stages | undefined;
 
   constructor(
-    private readonly job: RunningBuild,
-    private readonly filename: string,
-    private readonly text: string,
-    private readonly buildArgs: ReadonlyMap<string, string>,
+    job: RunningBuild,
+    filename: string,
+    text: string,
+    buildArgs: ReadonlyMap<string, string>,
   ) {
+    this.job = job;
+    this.filename = filename;
+    this.text = text;
+    this.buildArgs = buildArgs;
     if (!job.core.inRelease(DOCKERFILE_FRONTEND).advises) return;
     this.linter = new Linter(buildArgs.get('BUILDKIT_DOCKERFILE_CHECK') ?? checkDirective(text));
   }

@@ -27,16 +27,19 @@ interface LookUp {
 }
 
 export class BaseLookup implements ImageWaiter, Wakeable {
+  private readonly job: RunningBuild;
+  private readonly advice: Advice;
+  private readonly waiter: BaseWaiter;
   private stages: readonly StagePlan[] = [];
   private readonly images = new Map<string, FoundImage>();
   private pending = 0;
   private isOver = false;
 
-  constructor(
-    private readonly job: RunningBuild,
-    private readonly advice: Advice,
-    private readonly waiter: BaseWaiter,
-  ) {}
+  constructor(job: RunningBuild, advice: Advice, waiter: BaseWaiter) {
+    this.job = job;
+    this.advice = advice;
+    this.waiter = waiter;
+  }
 
   /**
    * Starts looking up the base images. If `withSources` is set, also looks up images that only a `COPY

@@ -31,6 +31,7 @@ interface Waiting {
 }
 
 export class BuildKit implements BuildBeginner {
+  private readonly core: EngineCore;
   readonly sessions = new Sessions();
   readonly solver: Solver;
   readonly history = new BuildHistory();
@@ -43,7 +44,8 @@ export class BuildKit implements BuildBeginner {
    */
   private readonly solves = new Map<string, Solve>();
 
-  constructor(private readonly core: EngineCore) {
+  constructor(core: EngineCore) {
+    this.core = core;
     this.solver = new Solver(core, this.sessions);
   }
 

@@ -13,12 +13,14 @@ export interface ImportWaiter {
 }
 
 export class CacheImport implements Wakeable {
+  private readonly job: RunningBuild;
+  private readonly waiter: ImportWaiter;
   private index = 0;
 
-  constructor(
-    private readonly job: RunningBuild,
-    private readonly waiter: ImportWaiter,
-  ) {}
+  constructor(job: RunningBuild, waiter: ImportWaiter) {
+    this.job = job;
+    this.waiter = waiter;
+  }
 
   begin(): void {
     const name = this.job.options.cacheFrom[this.index];

@@ -31,16 +31,19 @@ const PIECE = 32 * 1024;
 const BYTES_PER_US = 150;
 
 abstract class ClientExport implements SessionCaller, Wakeable {
+  protected readonly job: RunningBuild;
+  protected readonly result: StepResult;
+  private readonly shown: string;
   protected pseudo: Pseudo | undefined;
   protected bytes = 0;
   protected stream = 0;
   private beganAt = 0;
 
-  constructor(
-    protected readonly job: RunningBuild,
-    protected readonly result: StepResult,
-    private readonly shown: string,
-  ) {}
+  constructor(job: RunningBuild, result: StepResult, shown: string) {
+    this.job = job;
+    this.result = result;
+    this.shown = shown;
+  }
 
   begin(pseudo: Pseudo): void {
     const { job } = this;

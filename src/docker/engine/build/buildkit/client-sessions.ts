@@ -25,17 +25,28 @@ export interface SessionWaiter {
 }
 
 export class BuildSession implements ApiReceiver {
+  private readonly sessions: Sessions;
+  readonly id: string;
+  readonly sharedKey: string;
+  private readonly methods: ReadonlySet<string>;
+  private readonly http: ApiCall;
   private readonly grpc = new GrpcConnection('client');
   private readonly callers = new Map<number, SessionCaller>();
   closed = false;
 
   constructor(
-    private readonly sessions: Sessions,
-    readonly id: string,
-    readonly sharedKey: string,
-    private readonly methods: ReadonlySet<string>,
-    private readonly http: ApiCall,
-  ) {}
+    sessions: Sessions,
+    id: string,
+    sharedKey: string,
+    methods: ReadonlySet<string>,
+    http: ApiCall,
+  ) {
+    this.sessions = sessions;
+    this.id = id;
+    this.sharedKey = sharedKey;
+    this.methods = methods;
+    this.http = http;
+  }
 
   begin(): void {
     this.flush();

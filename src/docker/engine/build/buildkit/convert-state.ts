@@ -60,10 +60,13 @@ export function commandWords({ image }: StagePlan, command: CommandLine): string
 }
 
 export class Words {
-  constructor(
-    readonly env: readonly string[],
-    readonly escape: string,
-  ) {}
+  readonly env: readonly string[];
+  readonly escape: string;
+
+  constructor(env: readonly string[], escape: string) {
+    this.env = env;
+    this.escape = escape;
+  }
   one(text: string): string {
     return expandWord(text, this.env, this.escape);
   }

@@ -21,17 +21,27 @@ export interface PushWaiter {
 }
 
 export class DirectPush implements SessionCaller, ApiSink {
+  private readonly job: RunningBuild;
+  private readonly step: Pseudo;
+  private readonly reference: ImageReference;
+  private readonly digest: string;
+  private readonly waiter: PushWaiter;
   private readonly login = { username: '', password: '' };
   private readonly startedAt: number;
   private error: string | undefined;
 
   constructor(
-    private readonly job: RunningBuild,
-    private readonly step: Pseudo,
-    private readonly reference: ImageReference,
-    private readonly digest: string,
-    private readonly waiter: PushWaiter,
+    job: RunningBuild,
+    step: Pseudo,
+    reference: ImageReference,
+    digest: string,
+    waiter: PushWaiter,
   ) {
+    this.job = job;
+    this.step = step;
+    this.reference = reference;
+    this.digest = digest;
+    this.waiter = waiter;
     this.startedAt = job.core.unixUs;
   }
 

@@ -48,6 +48,9 @@ function hostsFile(extra: readonly string[]): string {
 }
 
 export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner, Wakeable {
+  readonly solver: StepHost;
+  readonly vertex: Vertex;
+  readonly op: ExecOperation;
   readonly id: string;
   private fs: UnionFs | undefined;
   private pid: number | undefined;
@@ -57,11 +60,10 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
   private readonly run: RunNotes;
   private secrets: readonly FetchedSecret[] = [];
 
-  constructor(
-    readonly solver: StepHost,
-    readonly vertex: Vertex,
-    readonly op: ExecOperation,
-  ) {
+  constructor(solver: StepHost, vertex: Vertex, op: ExecOperation) {
+    this.solver = solver;
+    this.vertex = vertex;
+    this.op = op;
     this.id = newId(solver.core.ids);
     this.run = new RunNotes(solver.core, this.id, op.args);
     const { rootCgroup, cgroupVersion } = solver.core.kernel;

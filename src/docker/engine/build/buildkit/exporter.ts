@@ -45,15 +45,17 @@ interface Built {
 }
 
 export class Exporter implements Wakeable, LayersTaker, PushWaiter {
+  private readonly job: RunningBuild;
+  private readonly built: readonly Built[];
   private readonly images: Image[] = [];
   private pseudo: Pseudo | undefined;
   private imageId = '';
   private tags: ImageReference[] = [];
 
-  constructor(
-    private readonly job: RunningBuild,
-    private readonly built: readonly Built[],
-  ) {}
+  constructor(job: RunningBuild, built: readonly Built[]) {
+    this.job = job;
+    this.built = built;
+  }
 
   /** The platform whose image is written next. */
   private get current(): Built {

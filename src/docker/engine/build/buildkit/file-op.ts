@@ -29,13 +29,16 @@ const STEP_US = 24 * MILLISECOND_US;
 const BYTES_PER_US = 180;
 
 export class FileWork implements StepWork, Wakeable {
+  private readonly solver: StepHost;
+  private readonly vertex: Vertex;
+  private readonly op: Extract<Operation, { kind: 'file' }>;
   private readonly notes: string[] = [];
 
-  constructor(
-    private readonly solver: StepHost,
-    private readonly vertex: Vertex,
-    private readonly op: Extract<Operation, { kind: 'file' }>,
-  ) {}
+  constructor(solver: StepHost, vertex: Vertex, op: Extract<Operation, { kind: 'file' }>) {
+    this.solver = solver;
+    this.vertex = vertex;
+    this.op = op;
+  }
 
   begin(): void {
     const { solver, vertex } = this;

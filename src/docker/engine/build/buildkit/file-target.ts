@@ -13,14 +13,19 @@ export interface FileOwner {
 }
 
 export class Target {
-  constructor(
-    readonly fs: UnionFs,
-    /** The path of the target filesystem's root, as shown in error messages. */
-    readonly rootName: string,
-    readonly owner: FileOwner,
-    /** Exclude patterns, matched against paths relative to the copied directory. */
-    readonly excludes?: IgnoreRules,
-  ) {}
+  readonly fs: UnionFs;
+  /** The path of the target filesystem's root, as shown in error messages. */
+  readonly rootName: string;
+  readonly owner: FileOwner;
+  /** Exclude patterns, matched against paths relative to the copied directory. */
+  readonly excludes: IgnoreRules | undefined;
+
+  constructor(fs: UnionFs, rootName: string, owner: FileOwner, excludes?: IgnoreRules) {
+    this.fs = fs;
+    this.rootName = rootName;
+    this.owner = owner;
+    this.excludes = excludes;
+  }
 
   /** Creates missing directories, owned by the target's owner, like fsutil's `MkdirAll`. */
   makeFolder(path: string, mode = 0o755): Inode {

@@ -49,6 +49,7 @@ import type { Vertex } from './vertex.ts';
 import { normalised } from '../dockerfile/platform.ts';
 
 export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
+  private readonly job: RunningBuild;
   private dockerfileVertex: Vertex | undefined;
   private ignoreVertex: Vertex | undefined;
   private remoteVertex: Vertex | undefined;
@@ -71,7 +72,8 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private advice: Advice | undefined;
   private parsedStages: Stages | undefined;
 
-  constructor(private readonly job: RunningBuild) {
+  constructor(job: RunningBuild) {
+    this.job = job;
     const { dockerfile } = job.options;
     this.ways = job.core.inRelease(DOCKERFILE_FRONTEND);
     this.filename = dockerfile === '' ? 'Dockerfile' : dockerfile;

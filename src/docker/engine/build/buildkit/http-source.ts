@@ -19,13 +19,16 @@ const READ_US = 6 * MILLISECOND_US;
 type Remote = Extract<Operation, { kind: 'http' | 'git' | 'upload' }>;
 
 export class HttpWork implements StepWork, Wakeable, DownloadEnd {
+  private readonly solver: StepHost;
+  private readonly vertex: Vertex;
+  private readonly op: Remote;
   private download: Download | undefined;
 
-  constructor(
-    private readonly solver: StepHost,
-    private readonly vertex: Vertex,
-    private readonly op: Remote,
-  ) {}
+  constructor(solver: StepHost, vertex: Vertex, op: Remote) {
+    this.solver = solver;
+    this.vertex = vertex;
+    this.op = op;
+  }
 
   begin(): void {
     const { solver, vertex, op } = this;

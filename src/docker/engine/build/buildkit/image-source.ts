@@ -71,15 +71,18 @@ interface LayerPull {
 }
 
 export class ImageWork implements StepWork, Wakeable {
+  private readonly solver: StepHost;
+  private readonly vertex: Vertex;
+  private readonly op: Extract<Operation, { kind: 'image' }>;
   private pulls: LayerPull[] = [];
   private extracting: LayerPull[] = [];
   private found: FoundImage | undefined;
 
-  constructor(
-    private readonly solver: StepHost,
-    private readonly vertex: Vertex,
-    private readonly op: Extract<Operation, { kind: 'image' }>,
-  ) {}
+  constructor(solver: StepHost, vertex: Vertex, op: Extract<Operation, { kind: 'image' }>) {
+    this.solver = solver;
+    this.vertex = vertex;
+    this.op = op;
+  }
 
   /** Looks up the base image and computes its step's cache key, without downloading any layers. */
   resolve(): void {

@@ -28,6 +28,11 @@ import { EMPTY_RESULT, type Vertex } from './vertex.ts';
 import { BuildXray } from './xray.ts';
 
 export class BuildJob implements RunningBuild, ApiReceiver {
+  readonly core: EngineCore;
+  readonly solver: Solver;
+  readonly options: BuildOptions;
+  readonly more: BuildKitOptions;
+  private readonly call: ApiCall;
   readonly session: BuildSession | undefined;
   /** The request body, if the context was uploaded with the request. */
   uploaded: Uint8Array | undefined;
@@ -51,12 +56,17 @@ export class BuildJob implements RunningBuild, ApiReceiver {
   configDigest: string | undefined;
 
   constructor(
-    readonly core: EngineCore,
-    readonly solver: Solver,
-    readonly options: BuildOptions,
-    readonly more: BuildKitOptions,
-    private readonly call: ApiCall,
+    core: EngineCore,
+    solver: Solver,
+    options: BuildOptions,
+    more: BuildKitOptions,
+    call: ApiCall,
   ) {
+    this.core = core;
+    this.solver = solver;
+    this.options = options;
+    this.more = more;
+    this.call = call;
     this.session = solver.sessions.find(more.session);
     this.xray = new BuildXray(this);
   }

@@ -14,14 +14,18 @@ export interface BuildBeginner {
 }
 
 export class LateBuild implements Wakeable, SessionWaiter {
+  private readonly beginner: BuildBeginner;
+  private readonly call: ApiCall;
+  private readonly options: BuildOptions;
+  private readonly id: string;
   private begun = false;
 
-  constructor(
-    private readonly beginner: BuildBeginner,
-    private readonly call: ApiCall,
-    private readonly options: BuildOptions,
-    private readonly id: string,
-  ) {}
+  constructor(beginner: BuildBeginner, call: ApiCall, options: BuildOptions, id: string) {
+    this.beginner = beginner;
+    this.call = call;
+    this.options = options;
+    this.id = id;
+  }
 
   await(session: string, sessions: Sessions, runtime: Runtime): void {
     sessions.await(session, this);

@@ -22,6 +22,9 @@ const BYTES_PER_US = 200;
 type Local = Extract<Operation, { kind: 'local' }>;
 
 export class LocalWork implements StepWork, SessionCaller, Wakeable {
+  private readonly solver: StepHost;
+  private readonly vertex: Vertex;
+  private readonly op: Local;
   private session: BuildSession | undefined;
   private stream = 0;
   private bytes = 0;
@@ -29,11 +32,10 @@ export class LocalWork implements StepWork, SessionCaller, Wakeable {
   private beganAt = 0;
   private failure = '';
 
-  constructor(
-    private readonly solver: StepHost,
-    private readonly vertex: Vertex,
-    private readonly op: Local,
-  ) {
+  constructor(solver: StepHost, vertex: Vertex, op: Local) {
+    this.solver = solver;
+    this.vertex = vertex;
+    this.op = op;
     this.receiving = new Receiving(undefined);
   }
 

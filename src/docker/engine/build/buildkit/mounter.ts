@@ -31,15 +31,24 @@ export interface MountedStep {
 }
 
 export class Mounter {
+  private readonly exec: MountedStep;
+  private readonly fs: UnionFs;
+  private readonly pids: PidNamespace;
+  private readonly secrets: readonly FetchedSecret[];
   hosts = '';
   resolvConf = '';
 
   constructor(
-    private readonly exec: MountedStep,
-    private readonly fs: UnionFs,
-    private readonly pids: PidNamespace,
-    private readonly secrets: readonly FetchedSecret[],
-  ) {}
+    exec: MountedStep,
+    fs: UnionFs,
+    pids: PidNamespace,
+    secrets: readonly FetchedSecret[],
+  ) {
+    this.exec = exec;
+    this.fs = fs;
+    this.pids = pids;
+    this.secrets = secrets;
+  }
 
   mountAll(): { namespace: MountNamespace; terminals: TerminalRegistry } {
     const { kernel } = this.exec.solver.core;

@@ -27,12 +27,14 @@ export interface SecretTaker {
 }
 
 export class SecretFetch implements SessionCaller {
+  private readonly exec: SecretTaker;
   private readonly mounts: readonly ExecMount[];
   private readonly got: FetchedSecret[] = [];
   private at = 0;
   private data: Uint8Array = NO_BYTES;
 
-  constructor(private readonly exec: SecretTaker) {
+  constructor(exec: SecretTaker) {
+    this.exec = exec;
     const { mounts } = exec.op;
     this.mounts = mounts.filter(({ kind }) => kind === 'secret' || kind === 'ssh');
   }

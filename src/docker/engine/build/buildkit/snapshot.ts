@@ -13,14 +13,17 @@ import {
 } from '../../../content/index.ts';
 
 export class Snapshot {
+  readonly tree: LayerNode;
+  readonly size;
+  public layer: Layer | undefined;
   /** The "not simulated" notes of the step and of all steps that it depends on. */
   notes: readonly string[] = [];
 
-  constructor(
-    readonly tree: LayerNode,
-    readonly size = treeBytes(tree),
-    public layer?: Layer,
-  ) {}
+  constructor(tree: LayerNode, size = treeBytes(tree), layer?: Layer) {
+    this.tree = tree;
+    this.size = size;
+    this.layer = layer;
+  }
 }
 
 export function snapshotOf(layer: Layer): Snapshot {
@@ -28,11 +31,15 @@ export function snapshotOf(layer: Layer): Snapshot {
 }
 
 class Sealing implements LayersTaker {
-  constructor(
-    private readonly snapshots: readonly Snapshot[],
-    private readonly open: readonly Snapshot[],
-    private readonly taker: LayersTaker,
-  ) {}
+  private readonly snapshots: readonly Snapshot[];
+  private readonly open: readonly Snapshot[];
+  private readonly taker: LayersTaker;
+
+  constructor(snapshots: readonly Snapshot[], open: readonly Snapshot[], taker: LayersTaker) {
+    this.snapshots = snapshots;
+    this.open = open;
+    this.taker = taker;
+  }
 
   layersSealed(layers: readonly Layer[]): void {
     for (const [i, snapshot] of this.open.entries()) snapshot.layer = layers[i]!;

@@ -34,14 +34,16 @@ import {
 import { skipStep } from '../../placeholders/build-steps.ts';
 
 export class Solver implements StepHost {
+  readonly core: EngineCore;
+  readonly sessions: Sessions;
   private readonly active = new Map<string, Vertex>();
   private advancing = false;
   private again = false;
 
-  constructor(
-    readonly core: EngineCore,
-    readonly sessions: Sessions,
-  ) {}
+  constructor(core: EngineCore, sessions: Sessions) {
+    this.core = core;
+    this.sessions = sessions;
+  }
 
   get cache(): BuildCache {
     return this.core.disk.buildCache;

@@ -25,6 +25,17 @@ export type BuildArg = readonly [name: string, value: string | undefined];
  * mount reads from is represented as a stage too.
  */
 export class StagePlan {
+  readonly stage: Stage;
+  /** The image or stage name after FROM, with variables expanded. */
+  readonly baseName: string;
+  /**
+   * The stage's position in the Dockerfile; undefined for an external image, which is not a stage of the
+   * file.
+   */
+  readonly index: number | undefined;
+  readonly ignoreCache: boolean;
+  /** The `--platform` value; '' for none. */
+  readonly platform: string;
   base: StagePlan | undefined;
   /**
    * The stage's name in step titles; '' if the Dockerfile has only one stage, or if this is an external image
@@ -60,18 +71,17 @@ export class StagePlan {
   context: NamedContext | undefined;
 
   constructor(
-    readonly stage: Stage,
-    /** The image or stage name after FROM, with variables expanded. */
-    readonly baseName: string,
-    /**
-     * The stage's position in the Dockerfile; undefined for an external image, which is not a stage of the
-     * file.
-     */
-    readonly index: number | undefined,
-    readonly ignoreCache: boolean,
-    /** The `--platform` value; '' for none. */
-    readonly platform: string,
+    stage: Stage,
+    baseName: string,
+    index: number | undefined,
+    ignoreCache: boolean,
+    platform: string,
   ) {
+    this.stage = stage;
+    this.baseName = baseName;
+    this.index = index;
+    this.ignoreCache = ignoreCache;
+    this.platform = platform;
     this.shownName = index === undefined ? '' : stage.name || `stage-${index}`;
   }
 

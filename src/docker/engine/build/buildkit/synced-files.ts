@@ -27,10 +27,12 @@ export interface SyncedFile {
 }
 
 export class SyncedFiles {
-  constructor(
-    /** Files by path, in walk order. */
-    readonly files: ReadonlyMap<string, SyncedFile>,
-  ) {}
+  /** Files by path, in walk order. */
+  readonly files: ReadonlyMap<string, SyncedFile>;
+
+  constructor(files: ReadonlyMap<string, SyncedFile>) {
+    this.files = files;
+  }
 
   get bytes(): number {
     let sum = 0;
@@ -109,12 +111,15 @@ function* freeze(dir: OpenDir): Descent<LayerNode> {
 
 /** Receives the sender's file list, requests the files it needs, and receives them. */
 export class Receiving {
+  private readonly before: SyncedFiles | undefined;
   private readonly stats: SyncStat[] = [];
   private readonly data = new Map<number, Uint8Array[]>();
   private readonly open = new Set<number>();
   listed = false;
 
-  constructor(private readonly before: SyncedFiles | undefined) {}
+  constructor(before: SyncedFiles | undefined) {
+    this.before = before;
+  }
 
   /**
    * Records a file that the client has listed. Returns the ID by which to request its content, or undefined

@@ -55,15 +55,18 @@ export function fetchFrontend(job: RunningBuild, text: string, frontend: Fronten
 }
 
 class SyntaxFetch implements Wakeable {
+  private readonly job: RunningBuild;
+  private readonly text: string;
+  private readonly frontend: FrontendWaiter;
   private name = '';
   private pseudo: Pseudo | undefined;
   private found: FoundImage | BuildFailure | undefined;
 
-  constructor(
-    private readonly job: RunningBuild,
-    private readonly text: string,
-    private readonly frontend: FrontendWaiter,
-  ) {}
+  constructor(job: RunningBuild, text: string, frontend: FrontendWaiter) {
+    this.job = job;
+    this.text = text;
+    this.frontend = frontend;
+  }
 
   begin(): void {
     const reference = parseReference(this.text, this.job.core);

@@ -70,6 +70,8 @@ export type VertexPhase =
   | 'failed';
 
 export class Vertex {
+  readonly node: LlbNode;
+  readonly inputs: readonly (Vertex | undefined)[];
   phase: VertexPhase = 'new';
   /** The key from which later steps' keys are derived; '' until it is known. */
   key = '';
@@ -97,10 +99,10 @@ export class Vertex {
   error = '';
   readonly jobs = new Set<BuildWatcher>();
 
-  constructor(
-    readonly node: LlbNode,
-    readonly inputs: readonly (Vertex | undefined)[],
-  ) {}
+  constructor(node: LlbNode, inputs: readonly (Vertex | undefined)[]) {
+    this.node = node;
+    this.inputs = inputs;
+  }
 
   get isOver(): boolean {
     return this.phase === 'done' || this.phase === 'failed';

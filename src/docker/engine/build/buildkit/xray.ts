@@ -8,11 +8,14 @@ import type { Vertex } from './vertex.ts';
 import { nodesOf } from './llb.ts';
 
 export class BuildXray {
+  private readonly job: RunningBuild;
   private story: CacheStory | undefined;
   /** The steps of the first platform, which the report shows if there are several platforms. */
   private shown: ReadonlySet<string> | undefined;
 
-  constructor(private readonly job: RunningBuild) {}
+  constructor(job: RunningBuild) {
+    this.job = job;
+  }
 
   begin(definitions: readonly Definition[]): void {
     const { plan, target } = definitions[0]!;

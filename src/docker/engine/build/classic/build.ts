@@ -74,6 +74,13 @@ export class Build
     LayersTaker,
     ApiReceiver
 {
+  readonly core: EngineCore;
+  readonly lifecycle: Lifecycle;
+  readonly options: BuildOptions;
+  readonly output: BuildOutput;
+  readonly context: UnionFs;
+  readonly owners: ReadonlyMap<string, string>;
+  private readonly dockerfile: ParsedDockerfile;
   readonly cache: CacheProbe;
   readonly finished = new FinishedStages();
   state: StageState;
@@ -94,14 +101,21 @@ export class Build
   private readonly bases = new Set<string>();
 
   constructor(
-    readonly core: EngineCore,
-    readonly lifecycle: Lifecycle,
-    readonly options: BuildOptions,
-    readonly output: BuildOutput,
-    readonly context: UnionFs,
-    readonly owners: ReadonlyMap<string, string>,
-    private readonly dockerfile: ParsedDockerfile,
+    core: EngineCore,
+    lifecycle: Lifecycle,
+    options: BuildOptions,
+    output: BuildOutput,
+    context: UnionFs,
+    owners: ReadonlyMap<string, string>,
+    dockerfile: ParsedDockerfile,
   ) {
+    this.core = core;
+    this.lifecycle = lifecycle;
+    this.options = options;
+    this.output = output;
+    this.context = context;
+    this.owners = owners;
+    this.dockerfile = dockerfile;
     this.cache = new CacheProbe(options.noCache, options.cacheFrom);
     this.args = new BuildArgs(options.buildArgs);
     this.parsed = parseStages(dockerfile.lines);

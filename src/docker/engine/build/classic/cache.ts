@@ -8,14 +8,16 @@ import type { ImageStore } from '../../images/store.ts';
 import { childImage } from './child-image.ts';
 
 export class CacheProbe {
+  private readonly disabled: boolean;
+  /** The `--cache-from` images. If there are any, the builder searches them instead of the local cache. */
+  private readonly sources: readonly string[];
   /** Set after a cache miss; all later steps miss too. */
   private busted = false;
 
-  constructor(
-    private readonly disabled: boolean,
-    /** The `--cache-from` images. If there are any, the builder searches them instead of the local cache. */
-    private readonly sources: readonly string[],
-  ) {}
+  constructor(disabled: boolean, sources: readonly string[]) {
+    this.disabled = disabled;
+    this.sources = sources;
+  }
 
   /** Re-enables cache lookups after a miss. Called at each FROM instruction. */
   reset(): void {

@@ -10,16 +10,14 @@ import type { StageState } from '../dockerfile/state.ts';
 const LAYERS = ['run', 'copy', 'add', 'workdir'];
 
 export class ClassicStory {
+  private readonly core: EngineCore;
   private readonly story: CacheStory;
   private step = '';
   private parent = '';
   private variables: ReadonlyMap<string, string> = new Map();
 
-  constructor(
-    private readonly core: EngineCore,
-    options: BuildOptions,
-    stages: readonly Stage[],
-  ) {
+  constructor(core: EngineCore, options: BuildOptions, stages: readonly Stage[]) {
+    this.core = core;
     this.story = new CacheStory(core.runtime, core.disk.buildMemory, {
       builder: 'classic',
       tags: options.tags,

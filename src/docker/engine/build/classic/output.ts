@@ -10,15 +10,17 @@ import { withSuggestion } from '../dockerfile/suggest.ts';
 import type { BuildFailure } from '../dockerfile/failure.ts';
 
 export class BuildOutput {
+  private readonly call: ApiCall;
+  private readonly quiet: boolean;
   private begun = false;
   /** Output that is held back because the build is quiet (`q=1` in the request). */
   private held: unknown[] = [];
   private notes: readonly string[] = [];
 
-  constructor(
-    private readonly call: ApiCall,
-    private readonly quiet: boolean,
-  ) {}
+  constructor(call: ApiCall, quiet: boolean) {
+    this.call = call;
+    this.quiet = quiet;
+  }
 
   stdout(text: string): void {
     this.line({ stream: text });

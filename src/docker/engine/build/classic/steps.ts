@@ -114,10 +114,13 @@ const NO_OWNERS: ReadonlyMap<string, string> = new Map();
 
 /** Forwards a RUN's output to the client. */
 class RunReader implements StreamReader {
-  constructor(
-    private readonly target: BuildOutput,
-    private readonly notes: RunNotes,
-  ) {}
+  private readonly target: BuildOutput;
+  private readonly notes: RunNotes;
+
+  constructor(target: BuildOutput, notes: RunNotes) {
+    this.target = target;
+    this.notes = notes;
+  }
   output(stream: 'stdout' | 'stderr', data: Uint8Array): void {
     this.notes.read(data);
     this.target.runOutput(stream, data);
@@ -126,6 +129,7 @@ class RunReader implements StreamReader {
 }
 
 export class StepRunner {
+  private readonly build: StepBuild;
   /** Intermediate containers that have not been removed yet. */
   private readonly containers: Container[] = [];
   /** The container config to record in the image of the current RUN. */
@@ -151,7 +155,9 @@ export class StepRunner {
     return looked;
   }
 
-  constructor(private readonly build: StepBuild) {}
+  constructor(build: StepBuild) {
+    this.build = build;
+  }
 
   perform(instruction: Instruction): StepResult {
     switch (instruction.kind) {

@@ -35,6 +35,8 @@ interface Asked {
 }
 
 export class ControlConnection implements ApiReceiver {
+  private readonly buildKit: BuildKit;
+  private readonly http: ApiCall;
   private readonly grpc = new GrpcConnection('server');
   private readonly asked = new Map<number, Asked>();
   /** BuildKit `Solve` calls that are still in progress on this connection, by gRPC stream ID. */
@@ -42,10 +44,10 @@ export class ControlConnection implements ApiReceiver {
   private readonly refs = new Set<string>();
   private closed = false;
 
-  constructor(
-    private readonly buildKit: BuildKit,
-    private readonly http: ApiCall,
-  ) {}
+  constructor(buildKit: BuildKit, http: ApiCall) {
+    this.buildKit = buildKit;
+    this.http = http;
+  }
 
   begin(): void {
     this.flush();
@@ -163,10 +165,13 @@ export class ControlConnection implements ApiReceiver {
 }
 
 class StreamAnswer implements OpenAnswer {
-  constructor(
-    private readonly connection: ControlConnection,
-    private readonly stream: number,
-  ) {}
+  private readonly connection: ControlConnection;
+  private readonly stream: number;
+
+  constructor(connection: ControlConnection, stream: number) {
+    this.connection = connection;
+    this.stream = stream;
+  }
 
   message(data: Uint8Array): void {
     this.connection.say(this.stream, data);

@@ -58,6 +58,8 @@ export interface OpenAnswer {
 type GatewayPart = Pick<SolveMessage, 'frontend' | 'attributes' | 'hasDefinition'>;
 
 export class Solve implements ApiSink, UploadTaker {
+  private readonly builder: Builder;
+  private readonly ref: string;
   private request: SolveMessage | undefined;
   private part: GatewayPart | undefined;
   /** True once the client has finished its gateway calls by sending `Return`. */
@@ -75,10 +77,10 @@ export class Solve implements ApiSink, UploadTaker {
 
   private record: BuildRecord | undefined;
 
-  constructor(
-    private readonly builder: Builder,
-    private readonly ref: string,
-  ) {}
+  constructor(builder: Builder, ref: string) {
+    this.builder = builder;
+    this.ref = ref;
+  }
 
   /**
    * Handles BuildKit's `Control.Solve` call. If the request names no frontend, the client drives the build

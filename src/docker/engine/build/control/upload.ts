@@ -18,14 +18,18 @@ export function isUpload(context: string | undefined): context is string {
 }
 
 export class Upload implements SessionCaller, SessionWaiter {
+  private readonly sessions: Sessions;
+  private readonly session: string;
+  private readonly address: string;
+  private readonly taker: UploadTaker;
   private readonly parts: Uint8Array[] = [];
 
-  constructor(
-    private readonly sessions: Sessions,
-    private readonly session: string,
-    private readonly address: string,
-    private readonly taker: UploadTaker,
-  ) {}
+  constructor(sessions: Sessions, session: string, address: string, taker: UploadTaker) {
+    this.sessions = sessions;
+    this.session = session;
+    this.address = address;
+    this.taker = taker;
+  }
 
   begin(): void {
     if (this.sessions.find(this.session)) this.sessionOpened();

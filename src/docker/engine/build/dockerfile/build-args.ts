@@ -16,12 +16,15 @@ const PREDEFINED = [
 ];
 
 export class BuildArgs {
+  private readonly given: ReadonlyMap<string, string | null>;
   private readonly referenced = new Set<string>();
   private allowed = new Map<string, string | undefined>();
   private readonly meta = new Map<string, string | undefined>();
 
   /** A null value means `--build-arg NAME` with no value in the client's environment. */
-  constructor(private readonly given: ReadonlyMap<string, string | null>) {}
+  constructor(given: ReadonlyMap<string, string | null>) {
+    this.given = given;
+  }
 
   /** The build arguments for a new stage: the ARGs before the first FROM, but none declared in other stages. */
   forStage(): BuildArgs {

@@ -56,6 +56,9 @@ export interface BuildSummary {
 export type KnownFacts = Omit<StepFacts, 'text'>;
 
 export class CacheStory {
+  private readonly runtime: Runtime;
+  private readonly memory: BuildMemory;
+  private readonly summary: BuildSummary;
   private readonly build: string;
   private readonly name: string;
   private readonly plans = new Map<string, BuildStepPlan>();
@@ -64,11 +67,10 @@ export class CacheStory {
   private readonly stories = new Map<string, StepStory>();
   private readonly beganAt: number;
 
-  constructor(
-    private readonly runtime: Runtime,
-    private readonly memory: BuildMemory,
-    private readonly summary: BuildSummary,
-  ) {
+  constructor(runtime: Runtime, memory: BuildMemory, summary: BuildSummary) {
+    this.runtime = runtime;
+    this.memory = memory;
+    this.summary = summary;
     const { builder, tags, dockerfile, stages } = summary;
     this.build = String(++memory.count);
     this.name = `${builder} ${dockerfile} ${tags[0] ?? ''}`;

@@ -15,10 +15,13 @@ export type ConfigInstruction = Exclude<Instruction, { kind: 'add' | 'copy' | 'r
 
 /** Expands variables in an instruction's words. */
 export class Expander {
-  constructor(
-    readonly env: readonly string[],
-    readonly escape: string,
-  ) {}
+  readonly env: readonly string[];
+  readonly escape: string;
+
+  constructor(env: readonly string[], escape: string) {
+    this.env = env;
+    this.escape = escape;
+  }
   word(text: string): string {
     return expandWord(text, this.env, this.escape);
   }

@@ -109,19 +109,20 @@ class Words {
 }
 
 class WordLexer {
+  private readonly env: readonly string[];
+  private readonly escape: string;
+  /** Whether to keep quotes and unset variables, like BuildKit's `RawQuotes` and `SkipUnsetEnv`. */
+  private readonly raw: boolean;
   private readonly chars: readonly string[];
   private at = 0;
   readonly known = new Set<string>();
   readonly unknown = new Set<string>();
   private readonly nesting = new Nesting(WORDS_NESTED, () => new BuildFailure(TOO_NESTED));
 
-  constructor(
-    word: string,
-    private readonly env: readonly string[],
-    private readonly escape: string,
-    /** Whether to keep quotes and unset variables, like BuildKit's `RawQuotes` and `SkipUnsetEnv`. */
-    private readonly raw = false,
-  ) {
+  constructor(word: string, env: readonly string[], escape: string, raw = false) {
+    this.env = env;
+    this.escape = escape;
+    this.raw = raw;
     this.chars = [...word];
   }
 

@@ -5,18 +5,26 @@
 import type { EvidenceFact, FatalReason } from '../../../../api/index.ts';
 
 export class BuildFailure extends Error {
+  /** The exit code of the failed RUN instruction, which the API reports in `errorDetail`. */
+  readonly code: number | undefined;
+  /** The HTTP status to use if the response has not started yet. */
+  readonly status: number;
+  /** The Dockerfile lines that the error refers to. */
+  readonly lines: LineRange | undefined;
+  readonly reason: FatalReason | undefined;
   override readonly name = 'BuildFailure';
   constructor(
     message: string,
-    /** The exit code of the failed RUN instruction, which the API reports in `errorDetail`. */
-    readonly code?: number,
-    /** The HTTP status to use if the response has not started yet. */
-    readonly status = 500,
-    /** The Dockerfile lines that the error refers to. */
-    readonly lines?: LineRange,
-    readonly reason?: FatalReason,
+    code?: number,
+    status = 500,
+    lines?: LineRange,
+    reason?: FatalReason,
   ) {
     super(message);
+    this.code = code;
+    this.status = status;
+    this.lines = lines;
+    this.reason = reason;
   }
 
   because(reason: FatalReason | undefined): BuildFailure {

@@ -9,6 +9,8 @@ const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/b
 const DEFAULT_SHELL: readonly string[] = Object.freeze(['/bin/sh', '-c']);
 
 export class StageState {
+  readonly name: string;
+  readonly buildArgs: BuildArgs;
   config: ContainerConfig = emptyConfig();
   maintainer = '';
   /** True if this stage has a CMD. */
@@ -18,10 +20,10 @@ export class StageState {
   /** The base image's ONBUILD triggers that have not run yet. */
   triggers: string[] = [];
 
-  constructor(
-    readonly name: string,
-    readonly buildArgs: BuildArgs,
-  ) {}
+  constructor(name: string, buildArgs: BuildArgs) {
+    this.name = name;
+    this.buildArgs = buildArgs;
+  }
 
   /** Starts a stage from its base image, like moby's `beginStage`. */
   begin(image: Image | undefined): void {

@@ -25,13 +25,16 @@ const PUBLIC = /(?:_|^)(?:public|file|version)(?:_|$)/i;
 
 /** The checks for one stage. Tracks the instructions that may appear only once. */
 export class StepChecks {
+  private readonly linter: Linter;
+  private readonly escape: string;
+  private readonly ignored: IgnoreRules | undefined;
   private readonly last = new Map<string, LineRange | undefined>();
 
-  constructor(
-    private readonly linter: Linter,
-    private readonly escape: string,
-    private readonly ignored: IgnoreRules | undefined,
-  ) {}
+  constructor(linter: Linter, escape: string, ignored: IgnoreRules | undefined) {
+    this.linter = linter;
+    this.escape = escape;
+    this.ignored = ignored;
+  }
 
   check(instruction: Instruction, stage: StageNow): void {
     const { linter } = this;

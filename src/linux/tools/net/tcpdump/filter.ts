@@ -70,12 +70,14 @@ export function* parseFilter(tool: Context, text: string): Sys<Filter> {
 }
 
 class FilterParser {
+  private readonly tool: Context;
+  private readonly tokens: string[];
   private previous: Qualifiers | undefined;
 
-  constructor(
-    private readonly tool: Context,
-    private readonly tokens: string[],
-  ) {}
+  constructor(tool: Context, tokens: string[]) {
+    this.tool = tool;
+    this.tokens = tokens;
+  }
 
   /** `and` and `or` have the same precedence, and associate to the left. */
   *expression(): Sys<Filter> {

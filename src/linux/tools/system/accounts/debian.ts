@@ -43,10 +43,13 @@ const FIRST = { person: 1000, system: 100 };
 const LAST = { person: 59_999, system: 999 };
 
 class Talk {
-  constructor(
-    private readonly tool: Context,
-    private readonly isQuiet: boolean,
-  ) {}
+  private readonly tool: Context;
+  private readonly isQuiet: boolean;
+
+  constructor(tool: Context, isQuiet: boolean) {
+    this.tool = tool;
+    this.isQuiet = isQuiet;
+  }
 
   *tell(text: string): Sys<void> {
     if (!this.isQuiet) yield* this.tool.print(`${text}\n`);

@@ -29,11 +29,14 @@ export interface Group {
 const DAY_US = 86_400e6;
 
 export class Accounts {
-  constructor(
-    private readonly tables: Map<TableName, readonly Row[]>,
-    /** Days since 1970, used as the date of a password change. */
-    private readonly today: number,
-  ) {}
+  private readonly tables: Map<TableName, readonly Row[]>;
+  /** Days since 1970, used as the date of a password change. */
+  private readonly today: number;
+
+  constructor(tables: Map<TableName, readonly Row[]>, today: number) {
+    this.tables = tables;
+    this.today = today;
+  }
 
   get users(): readonly User[] {
     return this.rows('passwd').map(

@@ -50,6 +50,9 @@ function joined(left: string, right: string): string {
 
 /** An awk program's state and its expression evaluator. The statement interpreter extends this class. */
 export abstract class AwkEvaluator {
+  readonly tool: Context;
+  readonly program: AwkProgram;
+  private readonly startNs: number;
   readonly globals = new Map<string, Cell>();
   private locals: Map<string, Cell> | undefined;
   private depth = 0;
@@ -61,11 +64,10 @@ export abstract class AwkEvaluator {
   seed = 0;
   state = 1;
 
-  constructor(
-    readonly tool: Context,
-    readonly program: AwkProgram,
-    private readonly startNs: number,
-  ) {
+  constructor(tool: Context, program: AwkProgram, startNs: number) {
+    this.tool = tool;
+    this.program = program;
+    this.startNs = startNs;
     this.record = new AwkRecord((name) => this.text(this.global(name).value), this.wide);
     this.streams = new Streams(tool);
     const initial: [string, Value][] = [

@@ -10,6 +10,7 @@ const ASSIGNMENTS = new Set(['=', '+=', '-=', '*=', '/=', '%=', '^=']);
 const DEPTH_MAX = 250;
 
 export class ExpressionReader {
+  private readonly wide: boolean;
   protected readonly nesting = new Nesting(DEPTH_MAX, () => this.fault());
   protected readonly lexer: AwkLexer;
   protected token: AwkToken;
@@ -22,10 +23,8 @@ export class ExpressionReader {
   protected readonly regexes: { source: string; line: number }[] = [];
   protected readonly called = new Set<string>();
 
-  constructor(
-    text: string,
-    private readonly wide: boolean,
-  ) {
+  constructor(text: string, wide: boolean) {
+    this.wide = wide;
     this.lexer = new AwkLexer(text, wide);
     this.token = this.lexer.next();
   }

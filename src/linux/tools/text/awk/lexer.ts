@@ -79,15 +79,17 @@ function numberAt(rest: string, wide: boolean): { text: string; value: number } 
 }
 
 export class AwkLexer {
+  private readonly text: string;
+  private readonly wide: boolean;
   private at = 0;
   /** Start of the current token. */
   private from = 0;
   line = 1;
 
-  constructor(
-    private readonly text: string,
-    private readonly wide: boolean,
-  ) {}
+  constructor(text: string, wide: boolean) {
+    this.text = text;
+    this.wide = wide;
+  }
 
   next(): AwkToken {
     const { text } = this;

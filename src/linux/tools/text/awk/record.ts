@@ -69,16 +69,18 @@ export function splitByRegex(text: string, regex: RegExp): string[] {
 }
 
 export class AwkRecord {
+  private readonly setting: (name: 'FS' | 'OFS' | 'RS' | 'CONVFMT') => string;
+  private readonly wide: boolean;
   private text = '';
   private whole: Value = '';
   private fields: Value[] | undefined = [];
   /** True if a field was set and the record must be rebuilt. */
   private stale = false;
 
-  constructor(
-    private readonly setting: (name: 'FS' | 'OFS' | 'RS' | 'CONVFMT') => string,
-    private readonly wide: boolean,
-  ) {}
+  constructor(setting: (name: 'FS' | 'OFS' | 'RS' | 'CONVFMT') => string, wide: boolean) {
+    this.setting = setting;
+    this.wide = wide;
+  }
 
   set(text: string): void {
     this.text = text;

@@ -6,13 +6,15 @@ import { awkRegex } from './record.ts';
 
 /** Splits the remaining input of a descriptor into records. */
 export class RecordReader {
+  readonly fd: number;
+  readonly pid: number;
   private rest = '';
   private ended = false;
 
-  constructor(
-    readonly fd: number,
-    readonly pid = 0,
-  ) {}
+  constructor(fd: number, pid = 0) {
+    this.fd = fd;
+    this.pid = pid;
+  }
 
   *next(separator: string, wide: boolean): Sys<string | undefined> {
     for (;;) {
@@ -72,9 +74,12 @@ interface Output {
 }
 
 export class Streams {
+  private readonly tool: Context;
   readonly open = { outputs: new Map<string, Output>(), inputs: new Map<string, RecordReader>() };
 
-  constructor(private readonly tool: Context) {}
+  constructor(tool: Context) {
+    this.tool = tool;
+  }
 
   /** Returns the descriptor for an output redirection, which is opened on first use and then stays open. */
   *output(kind: '>' | '>>' | '|', name: string): Sys<number> {

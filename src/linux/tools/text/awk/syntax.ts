@@ -102,22 +102,25 @@ export interface AwkProgram {
 
 /** A syntax error. `token` is empty at the end of the program. */
 export class AwkFault extends Error {
-  constructor(
-    readonly line: number,
-    readonly token: string,
-    readonly missing = '',
-  ) {
+  readonly line: number;
+  readonly token: string;
+  readonly missing: string;
+
+  constructor(line: number, token: string, missing = '') {
     super('syntax error');
+    this.line = line;
+    this.token = token;
+    this.missing = missing;
   }
 }
 
 /** Ends a run with an error message. */
 export class AwkStop extends Error {
-  constructor(
-    message: string,
-    readonly status = 2,
-  ) {
+  readonly status: number;
+
+  constructor(message: string, status = 2) {
     super(message);
+    this.status = status;
   }
 }
 

@@ -6,10 +6,13 @@ import { formatFloat, checkedLength } from '../../../shell/index.ts';
 
 /** Text from the input that looks like a number (POSIX: a numeric string). */
 export class LooksNumeric {
-  constructor(
-    readonly text: string,
-    readonly value: number,
-  ) {}
+  readonly text: string;
+  readonly value: number;
+
+  constructor(text: string, value: number) {
+    this.text = text;
+    this.value = value;
+  }
 }
 
 /** An awk value. `undefined` is the value of a variable that has never been set. */
@@ -93,11 +96,11 @@ const SPECIFICATION = /%([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+)?)?[hlLqjzt]*([\s\S])?/g
  * message.
  */
 export class FormatFault extends Error {
-  constructor(
-    message: string,
-    readonly written: string,
-  ) {
+  readonly written: string;
+
+  constructor(message: string, written: string) {
     super(message);
+    this.written = written;
   }
 }
 

@@ -41,6 +41,9 @@ const CALLS_MAX = 3000;
 const truth = (value: boolean) => ofInteger(value ? 1 : 0);
 
 class Calculator {
+  private readonly tool: Context;
+  private readonly hasLibrary: boolean;
+  private readonly width: number;
   private readonly variables = new Map<string, Decimal>();
   private readonly arrays = new Map<string, Map<string, Decimal>>();
   private readonly functions = new Map<string, Definition>();
@@ -51,11 +54,10 @@ class Calculator {
   private result = ZERO;
   private calls = 0;
 
-  constructor(
-    private readonly tool: Context,
-    private readonly hasLibrary: boolean,
-    private readonly width: number,
-  ) {
+  constructor(tool: Context, hasLibrary: boolean, width: number) {
+    this.tool = tool;
+    this.hasLibrary = hasLibrary;
+    this.width = width;
     this.scale = hasLibrary ? 20 : 0;
   }
 

@@ -39,6 +39,8 @@ const ARITHMETIC: Readonly<Record<string, (a: Decimal, b: Decimal, scale: number
   });
 
 class StackCalculator {
+  private readonly tool: Context;
+  private readonly width: number;
   private stack: Value[] = [];
   private readonly registers = new Map<string, Value[]>();
   private readonly effort = new Effort(() => 64 * this.stack.length);
@@ -48,10 +50,10 @@ class StackCalculator {
   /** Number of macro levels that `q` still has to exit. */
   private leaving = 0;
 
-  constructor(
-    private readonly tool: Context,
-    private readonly width: number,
-  ) {}
+  constructor(tool: Context, width: number) {
+    this.tool = tool;
+    this.width = width;
+  }
 
   private pop(): Value {
     const value = this.stack.pop();

@@ -75,13 +75,15 @@ const LEVELS: readonly (readonly string[])[] = [
 const DEPTH_MAX = 200;
 
 export class Parser {
+  private readonly source: string;
   private readonly tokens: string[] = [];
   /** The source offset of each token. */
   private readonly starts: number[] = [];
   private at = 0;
   private readonly nesting = new Nesting(DEPTH_MAX, () => new MemoryExhausted(0));
 
-  constructor(private readonly source: string) {
+  constructor(source: string) {
+    this.source = source;
     TOKEN.lastIndex = 0;
     if (/"[^"]*$/.test(source.replace(/"[^"]*"/g, '')) || /\/\*(?![^]*\*\/)/.test(source))
       throw new Unfinished();

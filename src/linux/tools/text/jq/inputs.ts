@@ -10,6 +10,13 @@ import { JqError, JsonReader, type Json } from './json.ts';
 const FILTERING = { ...BY_LINES, line: 5 };
 
 export class Inputs {
+  private readonly tool: Context;
+  private readonly flags: ReadonlySet<string>;
+  private readonly paths: readonly string[];
+  /** True if the output must be flushed before more input is read, as on a terminal. */
+  private readonly isSeen: boolean;
+  /** The memory that the filter holds. */
+  private readonly heldBytes: () => number;
   readonly state = {
     /** The number of paths that have been opened. */
     opened: 0,
@@ -27,14 +34,18 @@ export class Inputs {
   };
 
   constructor(
-    private readonly tool: Context,
-    private readonly flags: ReadonlySet<string>,
-    private readonly paths: readonly string[],
-    /** True if the output must be flushed before more input is read, as on a terminal. */
-    private readonly isSeen: boolean,
-    /** The memory that the filter holds. */
-    private readonly heldBytes: () => number,
-  ) {}
+    tool: Context,
+    flags: ReadonlySet<string>,
+    paths: readonly string[],
+    isSeen: boolean,
+    heldBytes: () => number,
+  ) {
+    this.tool = tool;
+    this.flags = flags;
+    this.paths = paths;
+    this.isSeen = isSeen;
+    this.heldBytes = heldBytes;
+  }
 
   /** The position of the latest input, for an error message. */
   get where(): string {

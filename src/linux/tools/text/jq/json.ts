@@ -6,8 +6,11 @@ export type Json = null | boolean | number | string | readonly Json[] | JsonObje
 export type JsonObject = ReadonlyMap<string, Json>;
 
 export class JqError extends Error {
-  constructor(readonly value: Json) {
+  readonly value: Json;
+
+  constructor(value: Json) {
     super(typeof value === 'string' ? value : `${toText(value)} (not a string)`);
+    this.value = value;
   }
 }
 
@@ -25,17 +28,19 @@ const DEPTH_MAX = 256;
 
 /** Parses a stream of JSON values. */
 export class JsonReader {
+  private readonly text: string;
+  /** The number of lines before this part of the input. */
+  private readonly linesBefore: number;
   at = 0;
   private readonly nesting = new Nesting(DEPTH_MAX - 1, () => this.tooDeep());
 
   /** True after an error that more text may cure. */
   isCutOff = false;
 
-  constructor(
-    private readonly text: string,
-    /** The number of lines before this part of the input. */
-    private readonly linesBefore = 0,
-  ) {}
+  constructor(text: string, linesBefore = 0) {
+    this.text = text;
+    this.linesBefore = linesBefore;
+  }
 
   private tooDeep(): JqError {
     this.at++;

@@ -16,6 +16,10 @@ const STEP_US = 5;
 const RESULT_BYTES = 64;
 
 export class Runner {
+  private readonly tool: Context;
+  private readonly settings: { readonly flags: ReadonlySet<string>; readonly indent: number };
+  private readonly filter: Filter;
+  private readonly scope: Scope;
   /** The exit status of an error, the one that `-e` gives, and the bytes read by the last `turn`. */
   private readonly state = { status: 0, lastStatus: 4, savedBytes: 0 };
   private readonly style: Style;
@@ -23,13 +27,17 @@ export class Runner {
   private readonly effort: Effort;
 
   constructor(
-    private readonly tool: Context,
-    private readonly settings: { readonly flags: ReadonlySet<string>; readonly indent: number },
-    private readonly filter: Filter,
-    private readonly scope: Scope,
+    tool: Context,
+    settings: { readonly flags: ReadonlySet<string>; readonly indent: number },
+    filter: Filter,
+    scope: Scope,
     paths: readonly string[],
     isTerminal: boolean,
   ) {
+    this.tool = tool;
+    this.settings = settings;
+    this.filter = filter;
+    this.scope = scope;
     const { flags, indent } = settings;
     const heldBytes = () => scope.pace.gathered * RESULT_BYTES;
     this.effort = new Effort(heldBytes, STEP_US);

@@ -31,14 +31,26 @@ export const PATIENCE = 500;
 
 /** Name bindings. Inner scopes shadow outer ones. */
 export class Scope {
+  readonly outer: Scope | undefined;
+  readonly variables: ReadonlyMap<string, Json>;
+  readonly functions: ReadonlyMap<string, Closure>;
+  /** Function call depth. */
+  readonly depth: number;
+  readonly pace: Pace;
+
   constructor(
-    readonly outer: Scope | undefined,
-    readonly variables: ReadonlyMap<string, Json>,
-    readonly functions: ReadonlyMap<string, Closure>,
-    /** Function call depth. */
-    readonly depth: number = outer?.depth ?? 0,
-    readonly pace: Pace = outer?.pace ?? { steps: 0, gathered: 0 },
-  ) {}
+    outer: Scope | undefined,
+    variables: ReadonlyMap<string, Json>,
+    functions: ReadonlyMap<string, Closure>,
+    depth: number = outer?.depth ?? 0,
+    pace: Pace = outer?.pace ?? { steps: 0, gathered: 0 },
+  ) {
+    this.outer = outer;
+    this.variables = variables;
+    this.functions = functions;
+    this.depth = depth;
+    this.pace = pace;
+  }
 
   variable(name: string): Json {
     const value = this.variables.get(name);

@@ -19,11 +19,13 @@ export interface InputLoop {
 
 /** A request for jq's next input. On its way out, it collects the state of the filters that read the results. */
 export class InputRequest extends Wait {
+  readonly loop: InputLoop | undefined;
   readonly states: object[] = [];
   answer: Json | JqError | undefined;
 
-  constructor(readonly loop: InputLoop | undefined) {
+  constructor(loop: InputLoop | undefined) {
     super();
+    this.loop = loop;
   }
 
   override keeping(state: object): this {
@@ -40,11 +42,13 @@ export const PAUSED = new Wait();
  * call, it doesn't deepen the JavaScript stack.
  */
 class Pull<T> extends Wait {
+  readonly stream: Stream<T>;
   found: IteratorResult<T | Wait, void> | undefined;
   failure: { readonly error: unknown } | undefined;
 
-  constructor(readonly stream: Stream<T>) {
+  constructor(stream: Stream<T>) {
     super();
+    this.stream = stream;
   }
 }
 
@@ -106,9 +110,12 @@ export function* firstOf<T>(stream: Stream<T>): Waiting<T | undefined> {
 
 /** Drives the outermost stream of a jq program, and runs nested `Pull` requests on an explicit stack. */
 export class Outlet<T> {
+  private readonly stream: Stream<T>;
   private readonly pulls: Pull<unknown>[] = [];
 
-  constructor(private readonly stream: Stream<T>) {}
+  constructor(stream: Stream<T>) {
+    this.stream = stream;
+  }
 
   /** Returns the next result, a `Wait` if evaluation paused, or undefined at the end. */
   next(): { readonly value: T } | Wait | undefined {

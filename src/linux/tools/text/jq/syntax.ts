@@ -115,12 +115,14 @@ const TREE_MAX = 250;
 const exhausted = () => new JqSyntaxError('memory exhausted');
 
 class Lexer {
+  private readonly text: string;
+  private readonly nesting: Nesting;
   private at = 0;
 
-  constructor(
-    private readonly text: string,
-    private readonly nesting: Nesting,
-  ) {}
+  constructor(text: string, nesting: Nesting) {
+    this.text = text;
+    this.nesting = nesting;
+  }
 
   private read(pattern: RegExp): string | undefined {
     pattern.lastIndex = this.at;
@@ -180,12 +182,14 @@ const unfinished = () =>
   new JqSyntaxError('syntax error, unexpected QQSTRING_START, expecting $end');
 
 class Reader {
+  private readonly tokens: readonly Token[];
+  private readonly nesting: Nesting;
   private at = 0;
 
-  constructor(
-    private readonly tokens: readonly Token[],
-    private readonly nesting: Nesting,
-  ) {}
+  constructor(tokens: readonly Token[], nesting: Nesting) {
+    this.tokens = tokens;
+    this.nesting = nesting;
+  }
 
   private get token(): Token {
     return this.tokens[this.at] ?? { kind: 'end', text: '' };

@@ -4,20 +4,24 @@ import { LineReader, type Line } from '../lines.ts';
 import type { Context } from '../../tool.ts';
 
 export class SedInput {
+  private readonly tool: Context;
+  private readonly paths: readonly string[];
+  /** Line terminator: NUL with -z. */
+  private readonly end: string;
+  /** Whether sed's output must be flushed immediately. */
+  private readonly isSeen: boolean;
   private reader: LineReader | undefined;
   private fd = 0;
   private next = 0;
   name = '-';
   status = 0;
 
-  constructor(
-    private readonly tool: Context,
-    private readonly paths: readonly string[],
-    /** Line terminator: NUL with -z. */
-    private readonly end: string,
-    /** Whether sed's output must be flushed immediately. */
-    private readonly isSeen: boolean,
-  ) {}
+  constructor(tool: Context, paths: readonly string[], end: string, isSeen: boolean) {
+    this.tool = tool;
+    this.paths = paths;
+    this.end = end;
+    this.isSeen = isSeen;
+  }
 
   /** The number of the current file, and the state of its reader. */
   get position() {

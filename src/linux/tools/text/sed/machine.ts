@@ -23,6 +23,9 @@ export interface SedSettings {
 type Flow = 'next' | 'restart' | 'quit';
 
 export class SedMachine {
+  private readonly commands: readonly Command[];
+  private readonly tool: Context;
+  private readonly settings: SedSettings;
   private space = '';
   /** Whether the last line read had a terminator; if not, it is printed without one. */
   private ended = true;
@@ -38,11 +41,11 @@ export class SedMachine {
   status = 0;
   private readonly effort = new Effort(() => this.space.length + this.hold.length);
 
-  constructor(
-    private readonly commands: readonly Command[],
-    private readonly tool: Context,
-    private readonly settings: SedSettings,
-  ) {}
+  constructor(commands: readonly Command[], tool: Context, settings: SedSettings) {
+    this.commands = commands;
+    this.tool = tool;
+    this.settings = settings;
+  }
 
   /**
    * Runs the script on each input line. Returns true if the script told sed to quit, or false at the end of

@@ -47,23 +47,26 @@ export interface Command {
  * meaningless.
  */
 export class SedFault extends Error {
-  constructor(
-    text: string,
-    readonly at?: number,
-  ) {
+  readonly at: number | undefined;
+
+  constructor(text: string, at?: number) {
     super(text);
+    this.at = at;
   }
 }
 
 export class ScriptReader {
+  private readonly src: string;
+  private readonly extended: boolean;
+  private readonly busybox: boolean;
   private at = 0;
   private readonly commands: Command[] = [];
 
-  constructor(
-    private readonly src: string,
-    private readonly extended: boolean,
-    private readonly busybox: boolean,
-  ) {}
+  constructor(src: string, extended: boolean, busybox: boolean) {
+    this.src = src;
+    this.extended = extended;
+    this.busybox = busybox;
+  }
 
   parse(): readonly Command[] {
     const open: number[] = [];
