@@ -115,7 +115,7 @@ function longLines(name: string, text: string): number[] {
     const comment = /^\s*(?:\*\s|\/\/|\{?\/\*+)\s*(.*)/.exec(line)?.[1];
     if (comment !== undefined) return line.length > MAX_COMMENT && comment.includes(' ');
     // The formatter doesn't count these endings, and would undo a break.
-    return line.replace(/( \/\/ deferred|\{' '\})$/, '').length > MAX_LINE;
+    return line.replace(/( \/\/ deferred| \/\/ precomputed|\{' '\})$/, '').length > MAX_LINE;
   });
   if (long.length === 0) return [];
   const literals: ESTree.Node[] = [];

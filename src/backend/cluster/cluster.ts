@@ -16,23 +16,21 @@ import {
   nodeName,
   type ChaosEffect,
   type ChaosMemory,
-  type ChaosNode,
   type Look,
 } from '../../sim/loop/index.ts';
 import type { ChaosAnswer, ConnectionTables, Talk } from '../engine/cluster.ts';
 import { ask, getJson } from '../engine/exchange.ts';
 import { isIdle } from '../engine/idleness.ts';
-import { EngineWatch } from '../engine/watch.ts';
-import { logged } from '../faults.ts';
 import { Hub, hubAfter, type HubState } from '../hub/hub.ts';
 import type { Uplink } from '../online/uplink.ts';
 import { RealTraffic } from '../traffic/traffic.ts';
+import { ClusterNode } from './cluster-node.ts';
 import type { Driver, SiteRecord } from './driver.ts';
 import { HUB_PART, allotments } from './disk-share.ts';
 import { BRIDGE_ADDRESS, type Lan } from './lan.ts';
 import { NETEM_VERBS, filterRules, shapingLines } from './links.ts';
 import { Machine, type MachineLimits, type MachineRecord } from './machine.ts';
-import { Mesh, leavingOf, type LeavingTask, type MeshKnowledge } from './mesh.ts';
+import { leavingOf, type LeavingTask } from './mesh.ts';
 import { PacketCounter } from './packets.ts';
 import { PAGE_PORT, PageProxy } from './page-proxy.ts';
 
@@ -97,41 +95,6 @@ const MACHINE_BYTES = 100 * 2 ** 20;
 const READ_TABLES = `cat /proc/net/nf_conntrack
 echo @
 nsenter --net=/run/docker/netns/ingress_sbox cat /proc/net/nf_conntrack 2>/dev/null`;
-
-class ClusterNode implements ChaosNode {
-  readonly machine: Machine;
-  readonly config: { readonly name: string; readonly address: string };
-  readonly watch: EngineWatch;
-  readonly mesh: Mesh;
-  constructor(
-    machine: Machine,
-    changed: () => void,
-    taskChanged: () => void,
-    meshKnowledge: () => Omit<MeshKnowledge, 'networks'>,
-    isClusterIdle: () => boolean,
-  ) {
-    this.machine = machine;
-    this.config = machine.plan;
-    this.watch = new EngineWatch(machine, changed, taskChanged, isClusterIdle);
-    const know = () => ({ networks: this.watch.overlays, ...meshKnowledge() });
-    this.mesh = new Mesh(machine, know, isClusterIdle);
-  }
-  get power(): 'on' | 'off' {
-    return this.machine.power;
-  }
-  get frozen(): boolean {
-    return this.machine.frozen;
-  }
-  /** Called once the node's engine is up. */
-  start(): void {
-    this.watch.start();
-    this.mesh.start().catch(logged(`routing mesh on ${this.config.name}`));
-  }
-  stop(): void {
-    this.watch.stop();
-    this.mesh.stop();
-  }
-}
 
 export const tooManyNodes = (max: number): string =>
   `a cluster can have at most ${max} node${max === 1 ? '' : 's'}`;

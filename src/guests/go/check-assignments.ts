@@ -19,11 +19,11 @@ export abstract class AssignmentChecker extends CallChecker {
     name.entity = entity;
     name.type = type;
     if (name.name === '_') return entity;
-    this.declare(entity);
+    this.declareName(entity);
     return entity;
   }
 
-  protected declare(entity: Entity): void {
+  protected declareName(entity: Entity): void {
     const before = this.scope.names.get(entity.name);
     if (before)
       this.wrong(

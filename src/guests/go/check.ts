@@ -153,7 +153,7 @@ export class Checker extends StatementChecker {
         entity.state = 'done';
         return entity;
       });
-      for (const each of made) if (each.name !== '_') this.declare(each);
+      for (const each of made) if (each.name !== '_') this.declareName(each);
       return;
     }
     if (decl.k !== 'type') return;
@@ -161,7 +161,7 @@ export class Checker extends StatementChecker {
     entity.depth = this.around!.depth;
     entity.decl = decl;
     entity.scope = this.scope;
-    this.declare(entity);
+    this.declareName(entity);
     entity.state = 'done';
     if (decl.isAlias) {
       entity.type = this.typeOf(decl.type);

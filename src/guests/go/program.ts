@@ -117,7 +117,7 @@ export class Program implements Compilation, Linker {
     for (const each of package_.files) this.import(package_, each, imports);
     const methods: [FuncDecl, Scope][] = [];
     for (const { file, scope: own } of package_.files)
-      for (const decl of file.declarations) this.declare(package_, decl, own, methods);
+      for (const decl of file.declarations) this.declareName(package_, decl, own, methods);
     for (const [decl, own] of methods) this.method(package_, decl, own);
     this.order.push(package_);
     return package_;
@@ -153,7 +153,12 @@ export class Program implements Compilation, Linker {
     }
   }
 
-  private declare(package_: Package, decl: Decl, scope: Scope, methods: [FuncDecl, Scope][]): void {
+  private declareName(
+    package_: Package,
+    decl: Decl,
+    scope: Scope,
+    methods: [FuncDecl, Scope][],
+  ): void {
     const add = (kind: Entity['kind'], name: { readonly name: string; readonly at: number }) => {
       const entity = new Entity(kind, name.name, name.at, package_);
       entity.decl = decl as FuncDecl;

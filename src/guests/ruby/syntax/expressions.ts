@@ -97,7 +97,7 @@ export abstract class Expressions extends Calls {
   protected targetOf(node: Node): Node | undefined {
     if (node.k !== 'call')
       return /^(local|instance|global|shared|constant)$/.test(node.k) ? node : undefined;
-    if (!node.to) return node.isBare ? this.declare(node.name) : undefined;
+    if (!node.to) return node.isBare ? this.declareLocal(node.name) : undefined;
     return node.name === '[]' || (node.args.length === 0 && /\w$/.test(node.name))
       ? node
       : undefined;

@@ -207,7 +207,7 @@ class Parser extends Expressions {
   private forLoop(): Node {
     const { line } = this;
     const names = this.need(/\w+(?: *, *\w+)*/y).split(/ *, */);
-    for (const name of names) this.declare(name);
+    for (const name of names) this.declareLocal(name);
     this.needWord('in');
     const to = this.head();
     const block = this.inScope(true, () => {
@@ -232,7 +232,7 @@ class Parser extends Expressions {
             this.take(/\*/y) ? { k: 'splat', value: this.expression() } : this.expression(),
           );
         while (this.take(/,\s*/y));
-      const target = this.take(/=>/y) ? this.declare(this.need(/\w+/y)) : undefined;
+      const target = this.take(/=>/y) ? this.declareLocal(this.need(/\w+/y)) : undefined;
       rescues.push({ classes, target, body: this.branch() });
     }
     const otherwise = this.takeWord('else') ? this.statements() : undefined;

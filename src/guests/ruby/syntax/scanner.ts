@@ -123,7 +123,7 @@ export abstract class Scanner {
     return undefined;
   }
 
-  protected declare(name: string): Node {
+  protected declareLocal(name: string): Node {
     if (!this.local(name)) this.scope.names.add(name);
     return this.local(name)!;
   }

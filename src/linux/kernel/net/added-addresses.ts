@@ -1,7 +1,7 @@
 /** A device's further IPv4 addresses (`net/ipv4/devinet.c`). Its first address can't be changed. */
 import { SysError } from '../syscalls.ts';
 import { subnetOf } from './addresses.ts';
-import type { LanPort } from './connections.ts';
+import type { LanPort } from './connection-host.ts';
 import type { NetInterface, NetNamespace } from './namespace.ts';
 
 const hostOf = (cidr: string) => cidr.split('/')[0]!;

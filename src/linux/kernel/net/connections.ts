@@ -4,7 +4,6 @@
  */
 import { assert, english, SECOND_US } from '../../../lib/base/index.ts';
 import type { Runtime, Wakeable } from '../../../lib/base/index.ts';
-import type { Envelope } from '../../../api/index.ts';
 import type { ConnectRequest, SocketOwner } from '../network-calls.ts';
 import {
   ClientWatcher,
@@ -13,18 +12,16 @@ import {
   recordOverflow,
   recordStop,
 } from './failures.ts';
-import type { CallLog } from './call-log.ts';
-import type { Captures } from './capture.ts';
 import { CommandCalls } from './command-calls.ts';
+import type { ConnectionHost } from './connection-host.ts';
 import { noteRouted, noteSegment } from './flows.ts'; // deferred
 import { hasLostDestination, hasTimedOut, isStillForwarded } from './forwarding.ts'; // deferred
-import type { Internet } from './internet.ts';
 import type { ListenSocket } from './listen-socket.ts';
 import type { NetNamespace } from './namespace.ts';
-import type { Netem, Outgoing } from './netem.ts';
+import type { Outgoing } from './netem.ts';
 import { senderOf } from './netem.ts'; // deferred
 import type { Peer } from './packet-filter.ts';
-import type { PathHost, Verdict } from './path.ts';
+import type { Verdict } from './path.ts';
 import { HOP_US, walkArrived, walkOutput, walkToService } from './path.ts'; // deferred
 import { lacksMasquerade } from './nat.ts';
 import { PendingConnect, type ConnectHost } from './pending-connect.ts'; // deferred
@@ -33,30 +30,6 @@ import type { NetPayload, Packet, Segment } from './segment.ts';
 import { SiteConnection } from './site.ts'; // deferred
 import { StreamSocket, type SegmentCarrier } from './stream-socket.ts'; // deferred
 import { TrackTable, type Track, type TrackEnd } from './track.ts';
-
-/** The interface for traffic leaving the node, which forwards it to the simulated LAN. */
-export interface LanPort {
-  send(envelope: Envelope): void;
-  /** Starts or stops receiving the LAN traffic for an address. */
-  claim(address: string, held: boolean): void;
-}
-
-/** The parts of the network stack that connections depend on. */
-export interface ConnectionHost extends PathHost {
-  readonly lan: LanPort;
-  readonly calls: CallLog;
-  readonly captures: Captures | undefined;
-  readonly netem: Netem | undefined;
-  takeInode(): number;
-  /** True if any traffic has arrived from that LAN address since the node started. */
-  isKnownNeighbour(address: string): boolean;
-  /** True for the LAN's router, which is not a cluster node. */
-  isGateway(address: string): boolean;
-  /** The simulated Internet behind the LAN's router. */
-  readonly internet: Internet | undefined;
-  /** True for the LAN's DNS server, which is reachable but listens on no other port. */
-  isNameServer(address: string): boolean;
-}
 
 interface SegmentDue {
   readonly key: string;

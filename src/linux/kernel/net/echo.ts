@@ -7,7 +7,8 @@ import { ClientWatcher } from './failures.ts';
 import { noteRouted } from './flows.ts'; // deferred
 import { NEIGHBOUR_TIMEOUT_US } from './pending-connect.ts'; // deferred
 import type { PendingCall, PingRequest } from '../network-calls.ts';
-import type { ConnectionHost, Connections } from './connections.ts';
+import type { ConnectionHost } from './connection-host.ts';
+import type { Connections } from './connections.ts';
 import type { NetNamespace } from './namespace.ts';
 import { HOP_US, walkArrived, walkOutput } from './path.ts'; // deferred
 import { lacksMasquerade } from './nat.ts';

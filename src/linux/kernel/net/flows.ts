@@ -7,7 +7,7 @@
  */
 import { SECOND_US, wordTable } from '../../../lib/base/index.ts';
 import type { Endpoints } from '../../../api/index.ts';
-import type { ConnectionHost } from './connections.ts';
+import type { ConnectionHost } from './connection-host.ts';
 import type { NetNamespace } from './namespace.ts';
 import type { IpvsCounters } from './nat.ts';
 import type { PathHost, Verdict } from './path.ts';

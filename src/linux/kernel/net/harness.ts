@@ -13,7 +13,7 @@ import type { Envelope } from '../../../api/index.ts';
 import { attempt } from '../attempt.ts';
 import type { OpenFile } from '../open-file.ts';
 import type { PendingCall } from '../network-calls.ts';
-import type { LanPort } from './connections.ts';
+import type { LanPort } from './connection-host.ts';
 import { NetworkStack } from './stack.ts';
 import { SysError } from '../syscalls.ts';
 

@@ -1,7 +1,7 @@
 export * from './addresses.ts';
 export * from './ipv6.ts';
 export { INTERNET, isPublicName } from './internet.ts';
-export type { LanPort } from './connections.ts';
+export type { LanPort } from './connection-host.ts';
 export type { ListenSocket } from './listen-socket.ts';
 export type { NameAnswer, NameServer, RecordType } from './names.ts';
 export { nameServersOf } from './names.ts';

@@ -25,17 +25,11 @@ import type {
 import type { KernelLog } from '../kernel-log.ts';
 import type { StreamSocket } from './stream-socket.ts';
 import { SysError, type NetInfo, type SocketAddress } from '../syscalls.ts';
-import {
-  dockerMac,
-  formatPrefix,
-  isLoopback,
-  parseAddress,
-  parseCidr,
-  subnetOf,
-} from './addresses.ts';
+import { dockerMac, formatPrefix, isLoopback, parseCidr, subnetOf } from './addresses.ts';
 import type { CaptureRequest, CaptureSocket } from './capture.ts';
 import { Captures } from './capture.ts'; // deferred
-import { Connections, type ConnectionHost, type LanPort } from './connections.ts';
+import type { ConnectionHost, LanPort } from './connection-host.ts';
+import { Connections } from './connections.ts';
 import { Echoes } from './echo.ts';
 import { ClientWatcher, listeningOf, recordStop, sandboxXray } from './failures.ts';
 import type { FilterChain } from './filter-table.ts';
@@ -44,8 +38,7 @@ import type { NetFlows } from './flows.ts';
 import { describeFlows } from './flows.ts'; // deferred
 import { ListenSocket } from './listen-socket.ts';
 import { nameServersOf, searchHosts, searchListOf } from './names.ts';
-import type { RecordType } from './names.ts';
-import { formatAddress6, parseAddress6 } from './ipv6.ts';
+import { numericAddress, recordsFor } from './lookups.ts';
 import { isPublicName, type Internet } from './internet.ts';
 import { dnsOutage, failureOf } from './upstream-dns.ts'; // deferred
 import { describeNamespace } from './netinfo.ts';
@@ -80,25 +73,6 @@ const FIRST_NAMESPACE_ID = 4026533000;
 /** Lookup latency of the embedded DNS server and of the LAN's server. */
 const EMBEDDED_LOOKUP_US = 150;
 const UPSTREAM_LOOKUP_US = 900;
-
-/**
- * The DNS record types to query, most preferred first. A host lookup asks for IPv6 addresses too, and prefers
- * them (RFC 6724), if the caller's network namespace has a routable IPv6 address.
- */
-function recordsFor(ns: NetNamespace, type: ResolveRequest['type']): readonly RecordType[] {
-  if (type !== 'host') return [type];
-  for (const { addresses } of ns.interfaces.values())
-    if (addresses.some((cidr) => cidr.includes(':') && !/^(fe80|::1)/.test(cidr)))
-      return ['AAAA', 'A'];
-  return ['A'];
-}
-
-/** Resolves a numeric address to itself. Returns undefined for any other name. */
-function numericAddress(name: string): string | undefined {
-  if (parseAddress(name) !== undefined) return name;
-  const value = parseAddress6(name);
-  return value === undefined ? undefined : formatAddress6(value);
-}
 
 /** The size at which the neighbor table is emptied. Linux starts to drop entries at this size (`gc_thresh1`). */
 const NEIGHBORS_MAX = 128;

@@ -12,7 +12,6 @@ import {
   RaftNode,
   type ConfChange,
   type Entry,
-  type RaftConfig,
   type RaftMessage,
   type Ready,
   type Snapshot,
@@ -23,7 +22,6 @@ import type {
   ConsensusMemberState,
   ConsensusOwner,
   ConsensusReply,
-  SnapshotSettings,
   Proposal,
   StoreChange,
 } from '../../../cluster/swarm/index.ts';
@@ -45,31 +43,11 @@ import { electionTimer, raftScreen } from './screen.ts';
 import { Strangers } from './strangers.ts';
 import { ElectionLog } from './election-log.ts';
 import { proposedChange } from './about-changes.ts';
-
-const TICK_US = 1_000_000;
-/** After this many ticks without a leader, requests fail instead of waiting (swarmkit `lostQuorumTimeout`). */
-const LOST_QUORUM_TICKS = 10;
-/** The default snapshot settings, from swarmkit's `DefaultRaftConfig`. */
-const SNAPSHOTS: SnapshotSettings = Object.freeze({ interval: 10_000, entriesKept: 500 });
+import { LOST_QUORUM_TICKS, SNAPSHOTS, TICK_US, raftConfig } from './raft-settings.ts';
 
 interface Saving {
   readonly token: number;
   readonly ready: Ready;
-}
-
-export function raftConfig(raftId: string, runtime: Runtime): RaftConfig {
-  return {
-    id: raftId,
-    electionTicks: 10,
-    heartbeatTicks: 1,
-    preVote: false,
-    checkQuorum: true,
-    maxBytesPerAppend: 65535,
-    maxInflight: 256,
-    forwardProposals: false,
-    stepDownOnRemoval: false,
-    random: runtime.random('raft'),
-  };
 }
 
 export class RaftConsensus implements Consensus, Wakeable {
