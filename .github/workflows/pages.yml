@@ -54,7 +54,7 @@ jobs:
       - run: npm ci --ignore-scripts
       - id: earlier
         name: Look for a run in which this code passed the gate
-        run: node src/scripts/run.mjs src/scripts/publish/plan.ts
+        run: node src/scripts/publish/plan.ts
         env:
           GH_TOKEN: ${{ github.token }}
       - id: list

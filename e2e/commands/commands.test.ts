@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import about from '../../package.json' with { type: 'json' };
-import { root } from '../../src/scripts/install.mjs';
+import { root } from '../../src/scripts/install.ts';
 import { BENCHMARKS } from '../../src/testing/bench/names.ts';
 import { FUZZERS } from '../../src/testing/fuzz/fuzzers.ts';
 import { IS_GATE } from '../../src/testing/sample.ts';
@@ -148,7 +148,7 @@ const scriptsIn = (text: string) =>
 test('every npm script is documented, and every documented one exists and is run', () => {
   const read = (file: string) => readFileSync(join(root, file), 'utf8');
   // The test driver and `npm start` both run this command.
-  expect(about.scripts.build).toBe('vite build');
+  expect(about.scripts.build).toBe('vite build --configLoader native');
   // In package.json, a script's legacy alias comes after its new name and runs the same command.
   const commands = Object.values(about.scripts);
   const scripts = Object.entries(about.scripts)

@@ -59,7 +59,7 @@ test('every golden link replays in an exported site', async ({ context }) => {
 });
 
 test('every golden link replays in the package’s threads', async () => {
-  const line = `node src/scripts/run.mjs e2e/install/replay-installed.ts "${installed.root}"`;
+  const line = `node e2e/install/replay-installed.ts "${installed.root}"`;
   const program = installed.start(line, ROOT);
   expect(await program.ended, program.output).toBe(0);
   const hashes = GOLDEN_LINKS.map(({ name, traceHash }) => `${name} ${traceHash}`);

@@ -1,6 +1,6 @@
 /** The smoke test for Windows and macOS: `npm start` builds and serves a page in which a container runs. */
 import { chromium } from '@playwright/test';
-import { root } from '../../src/scripts/install.mjs';
+import { root } from '../../src/scripts/install.ts';
 import { findBrowser } from '../../src/testing/find-browser.ts';
 import { parseCommandLine } from '../../src/testing/usage.ts';
 import { Program } from '../helpers/program.ts';

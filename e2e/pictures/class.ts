@@ -20,9 +20,8 @@ const STEPS = 5;
 
 export async function picturesOfClass(page: Page, shot: (name: string) => Promise<void>) {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-pictures-'));
-  const tsx = 'node --import tsx';
   const server = new Program(
-    `${tsx} src/bin/drydock.ts class --host 127.0.0.1 --name my-laptop.local --port 0 --state "${folder}"`,
+    `node src/bin/drydock.ts class --host 127.0.0.1 --name my-laptop.local --port 0 --state "${folder}"`,
     '.',
   );
   const links: StudentLink[] = [];
@@ -39,7 +38,7 @@ export async function picturesOfClass(page: Page, shot: (name: string) => Promis
     const assignment = readAssignment(await page.getByLabel('Link for your students').inputValue());
     await page.getByRole('button', { name: 'Start in this class' }).click();
     writeFileSync(join(folder, 'assignment.json'), JSON.stringify(assignment));
-    const students = new Program(`${tsx} e2e/pictures/students.ts "${folder}"`, '.');
+    const students = new Program(`node e2e/pictures/students.ts "${folder}"`, '.');
     expect(await students.ended, students.output).toBe(0);
     const works = JSON.parse(readFileSync(join(folder, 'works.json'), 'utf8')) as Record<
       string,

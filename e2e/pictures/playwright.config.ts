@@ -18,7 +18,7 @@ export default defineConfig({
     contextOptions: { reducedMotion: 'no-preference' },
   },
   webServer: {
-    command: `node node_modules/vite/bin/vite.js build --logLevel warn && ${command}`,
+    command: `npm run build -- --logLevel warn && ${command}`,
     cwd: fileURLToPath(new URL('../..', import.meta.url)),
     url,
     timeout: 600_000,

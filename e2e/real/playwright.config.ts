@@ -19,7 +19,7 @@ export default defineConfig({
   use: { ...base.use, baseURL: ADDRESS },
   webServer: {
     // Allow many sessions, because each test leaves its clusters running.
-    command: `node --import tsx src/backend/main.ts --port ${PORT} --state ${STATE} --sessions 30 --on-interrupt delete ${FLAGS}`,
+    command: `node src/backend/main.ts --port ${PORT} --state ${STATE} --sessions 30 --on-interrupt delete ${FLAGS}`,
     cwd: fileURLToPath(new URL('../..', import.meta.url)),
     url: `${ADDRESS}/healthz`,
     timeout: 900_000,

@@ -23,7 +23,7 @@ const SCRIPT = `
 `;
 
 it('logs uncaught errors once and keeps running', () => {
-  const program = ['--import', 'tsx', '--input-type=module', '-e', SCRIPT];
+  const program = ['--input-type=module', '-e', SCRIPT];
   const { stdout, stderr, status } = spawnSync(process.execPath, program, { encoding: 'utf8' });
   expect([stdout, status]).toEqual(['alive\n', 0]);
   expect(stderr.match(/^unexpected: .*/gm)).toEqual([

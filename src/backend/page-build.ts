@@ -55,7 +55,8 @@ export function buildPage(root: string, log: (text: string) => void = console.lo
   if (isBuilt && readFileSync(stamp, 'utf8') === sourceDigest(root)) return;
   log('Building the page. This can take a minute, and is skipped next time ...');
   rmSync(stamp, { force: true });
-  const vite = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'warn'];
+  const flags = ['--configLoader', 'native', '--logLevel', 'warn'];
+  const vite = [join(root, 'node_modules/vite/bin/vite.js'), 'build', ...flags];
   const { status } = spawnSync(process.execPath, vite, { cwd: root, stdio: 'inherit' });
   if (status !== 0) throw new Error('The page could not be built.');
 }

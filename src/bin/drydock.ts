@@ -1,7 +1,6 @@
 /** The installed package's command: `drydock`, `drydock serve` and so on. */
+import about from '../../package.json' with { type: 'json' };
 import { servePage } from './page.ts';
-
-declare const DRYDOCK_VERSION: string;
 
 const USAGE = `Usage:  drydock [OPTIONS]
         drydock COMMAND
@@ -51,7 +50,7 @@ async function main([word = '', ...rest]: readonly string[]): Promise<void> {
   if (word === 'class') return (await import('./class/main.ts')).runClass(rest);
   if (word === 'grade') return (await import('./class/grade.ts')).runGrade(rest);
   if (word === 'grades') return (await import('./class/grades.ts')).runGrades(rest);
-  if (word === '--version' || word === '-v') return console.log(DRYDOCK_VERSION);
+  if (word === '--version' || word === '-v') return console.log(about.version);
   if (word === '--help' || word === '-h' || word === 'help') return console.log(USAGE);
   if (word === '' || word.startsWith('-')) return servePage(process.argv.slice(2), USAGE);
   console.error(`drydock: unknown command "${word}"\n\n${USAGE}`);

@@ -103,7 +103,7 @@ async function addBuild(name: string, commit: string, checkout: string): Promise
   const messages = messageVersion(checkout);
   const there = { cwd: checkout, stdio: 'inherit' } as const;
   execSync('npm ci --no-audit --no-fund --loglevel=error', there);
-  execSync('npm exec -- vite build --logLevel warn', there);
+  execSync('npm run --silent build -- --logLevel warn', there);
   const assets = join(checkout, 'dist/assets');
   const scripts = workerFiles(assets);
   const builds = new Map(

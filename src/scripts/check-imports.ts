@@ -4,7 +4,7 @@
  */
 import { isTest, misplacement, violation } from './import-rule.ts';
 import { TYPE_CYCLES_ALLOWED, moduleOf } from './layers.ts';
-import { readModules } from './module-graph.mjs';
+import { readModules } from './module-graph.ts';
 
 /** The check fails if it finds fewer modules or imports than this, so it can't pass merely by reading no files. */
 const MODULES_MIN = 500;
@@ -47,7 +47,8 @@ for (const [from, imports] of readModules(['src', 'workers'])) {
   const misplaced = misplacement(from);
   if (misplaced) errors.push(`${from}: ${misplaced}`);
   for (const { specifier, to, names } of imports) {
-    const reason = to === undefined ? 'no such file' : violation(from, to, names);
+    const reason =
+      to === undefined ? 'no such file: name it with its extension' : violation(from, to, names);
     if (reason) errors.push(`${from} -> ${to ?? specifier}: ${reason}`);
   }
   if (isTest(from) && !from.includes('/testdata/')) continue;

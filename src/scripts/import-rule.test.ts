@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import pure from '../tsconfig.pure.json' with { type: 'json' };
 import { misplacement, violation } from './import-rule.ts';
-import { root } from './install.mjs';
+import { root } from './install.ts';
 import { FOLDER_ORDER, LAYERS, MODULES, PURE_GROUPS, groupOf, layerOf } from './layers.ts';
 
 const ALL = [...new Set([...Object.keys(MODULES), 'backend', 'bin', 'testing', 'scripts'])];

@@ -6,7 +6,7 @@ import { runInNewContext } from 'node:vm';
 import { expect, onTestFinished, test } from 'vitest';
 import about from '../../package.json' with { type: 'json' };
 import { satisfies } from '../guests/javascript/npm/ranges.ts';
-import { missingPackages, root } from './install.mjs';
+import { missingPackages, root } from './install.ts';
 
 interface Locked {
   readonly optional?: boolean;
@@ -32,9 +32,10 @@ test.each('12.22.9 20.19.0 24.0.0 25.9.0 26.0.0 28.1.0'.split(' '))(
   (node) => {
     const printed: unknown[] = [];
     const print = (value: unknown) => printed.push(value);
-    runInNewContext(readFileSync(join(root, 'src/scripts/check-node.cjs'), 'utf8'), {
+    runInNewContext(readFileSync(join(root, 'src/scripts/setup.cjs'), 'utf8'), {
       process: { version: `v${node}`, versions: { node }, exit: print },
       console: { error: print },
+      require: () => ({ enableCompileCache() {}, isMainThread: false }),
     });
     const message = `Drydock requires Node.js 26 or later, but found v${node}.`;
     expect(printed).toEqual(satisfies(node, about.engines.node) ? [] : [message, 1]);

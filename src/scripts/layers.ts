@@ -324,7 +324,7 @@ export const ENTRY_POINTS: readonly string[] = [
  * Entry scripts that are allowed to import from higher layers. They can't be moved to the layer where they
  * belong, because installed systemd units refer to their paths.
  */
-export const LAUNCHERS: readonly string[] = ['src/backend/start.mjs'];
+export const LAUNCHERS: readonly string[] = ['src/backend/start.ts'];
 
 /** Modules in which type imports still form cycles. Don't add to this list: break the new cycle instead. */
 export const TYPE_CYCLES_ALLOWED = [

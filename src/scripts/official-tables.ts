@@ -1,7 +1,7 @@
 /**
  * Regenerates the tables of official images, as of a given date, from a clone of
  * docker-library/official-images:
- *   npx tsx src/scripts/official-tables.ts CLONE 2026-01-14
+ *   node src/scripts/official-tables.ts CLONE 2026-01-14
  * It also reports historical tags that cannot be derived from the tables.
  */
 import { writeFileSync } from 'node:fs';

@@ -15,7 +15,7 @@ import {
 import { openPage, prompt, rows, type } from '../../helpers/terminal.ts';
 import { CERTIFICATE, FAULT, REQUESTS, STATE } from './places.ts';
 
-export const NODE = [process.execPath, '--import', 'tsx'];
+export const NODE = [process.execPath];
 export const BACKEND = [...NODE, 'src/backend/main.ts', '--state', STATE, '--sessions', '3'];
 export const TRUST = { SSL_CERT_FILE: CERTIFICATE };
 /** The prefix of a command that runs beside the servers. */

@@ -79,7 +79,7 @@ async function inThread<T>(job: ImageJob): Promise<T> {
   try {
     return await new Promise<T>((resolve, reject) => {
       const entry = new URL('image-thread.ts', import.meta.url).href;
-      thread = new Worker(new URL('../../host/node/thread.mjs', import.meta.url), {
+      thread = new Worker(new URL('../../host/node/thread-entry.ts', import.meta.url), {
         workerData: { entry, job },
       });
       thread.once('message', resolve).once('error', reject);

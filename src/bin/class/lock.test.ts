@@ -20,7 +20,7 @@ it('refuses a second class while the first is busy, but not once it is killed', 
     await lockFile(process.argv[1]);
     console.log('locked');
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);`;
-  const node = ['--import', './src/host/node/load-typescript.mjs', '--input-type=module', '-e'];
+  const node = ['--input-type=module', '-e'];
   const first = spawn(process.execPath, [...node, program, join(folder, 'class.json')]);
   onTestFinished(() => void first.kill('SIGKILL'));
   await once(first.stdout, 'data');

@@ -14,7 +14,7 @@ let built: URL | undefined;
 /** Returns a thread's bootstrap file and its entry file. */
 function filesOf(entry: URL | string): readonly [first: URL, entry: URL] {
   const source = new URL(entry, PAGE);
-  if (!built) return [new URL('./thread.mjs', import.meta.url), source];
+  if (!built) return [new URL('./thread-entry.ts', import.meta.url), source];
   const name = source.pathname.replace(/^.*\//, '').replace(/\.ts$/, '.js');
   return [new URL('thread-entry.js', built), new URL(name, built)];
 }

@@ -34,9 +34,17 @@ describe('on Unix', () => {
       console.log(process.listenerCount('SIGINT'));
       replaceFileSync('/dev/stdout', 'data\\n');
       try { replaceFileSync(process.argv[1], 'x'.repeat(5e6)); } catch ({ code }) { console.log(code); }`;
-    const node = [process.execPath, '--import', './src/host/node/load-typescript.mjs'];
     const shell = `ulimit -f 2000; exec "$@" >"$0"`;
-    spawnSync('sh', ['-c', shell, output, ...node, '--input-type=module', '-e', program, file]);
+    spawnSync('sh', [
+      '-c',
+      shell,
+      output,
+      process.execPath,
+      '--input-type=module',
+      '-e',
+      program,
+      file,
+    ]);
     expect(fs.readFileSync(output, 'utf8')).toBe('0\ndata\nEFBIG\n');
     expect(fs.readFileSync(file, 'utf8')).toBe('old');
     expect(fs.readdirSync(folder).sort()).toEqual(['out', 'stdout']);

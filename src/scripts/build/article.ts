@@ -1,7 +1,5 @@
 /** Publishes the built-in article, and the script and styles that all articles share. */
-import { require as requireSource } from 'tsx/cjs/api';
 import type { Plugin } from 'vite';
-import type * as BuiltIn from '../../bin/article/built-in.ts';
 import { loadCompiler } from './catalogs.ts';
 import { buildReader, serveFiles, type Files } from './reader-bundle.ts';
 
@@ -9,8 +7,8 @@ async function articleFiles(root: string, plugins: Plugin[]): Promise<Files> {
   const { heldMessages } = await loadCompiler();
   const define = { HELD_MESSAGES: JSON.stringify(heldMessages('src/ui/embed/figure/texts.ts')) };
   const reader = await buildReader('src/ui/embed/article/main.ts', 'article', plugins, define);
-  // Loaded at run time, for the reason given in lab-catalog.ts.
-  const builtIn = requireSource('../../bin/article/built-in.ts', import.meta.url) as typeof BuiltIn;
+  // Loaded on demand, because it imports the whole simulator.
+  const builtIn = await import('../../bin/article/built-in.ts');
   return new Map([...reader, ...builtIn.builtInArticleFiles(root)]);
 }
 

@@ -1,21 +1,14 @@
 /** Compiles the interface's catalogs, and names the chunks that only other languages than English need. */
 import { resolve } from 'node:path';
-import { normalizePath, runnerImport, type Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 import { LANGUAGES, PSEUDO } from '../../i18n/languages.ts';
-import type * as Compiler from '../translations/compile.ts';
 import type { SourceMessage } from '../translations/extract.ts';
 
 const CATALOG = 'virtual:catalog/';
 const TRANSLATION = /(?:virtual:catalog\/|\/locales\/)([\w-]+)|\/([\w-]+)\.po\b/;
 const TRANSLATOR = /\/src\/(i18n\/catalog|labs\/translation\/load)\.ts$/;
 
-/** Loaded on first use, because Vite's configuration can't import the app's source. */
-let compiler: Promise<{ module: typeof Compiler }> | undefined;
-
-export async function loadCompiler(): Promise<typeof Compiler> {
-  compiler ??= runnerImport(resolve(import.meta.dirname, '../translations/compile.ts'));
-  return (await compiler).module;
-}
+export const loadCompiler = () => import('../translations/compile.ts');
 
 /** A chunk's language, `all` for the code that translates, or undefined if English visitors need it too. */
 function languageOf(moduleIds: readonly string[]): string | undefined {

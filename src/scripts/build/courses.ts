@@ -1,16 +1,11 @@
 /** Publishes the courses in `src/labs/courses`. A course with an error fails the build. */
 import { join } from 'node:path';
-import { require as requireSource } from 'tsx/cjs/api';
 import type { Plugin } from 'vite';
-import type * as Reader from '../../bin/course/read-course.ts';
-import type * as Find from '../../bin/labs/find.ts';
 import { COURSES, SAMPLE_COURSES } from '../../labs/format/course.ts';
 
 async function servedFiles(root: string) {
-  // Loaded at run time, for the reason given in lab-catalog.ts.
-  const load = (file: string): unknown => requireSource(`../../bin/${file}`, import.meta.url);
-  const { findCourses } = load('labs/find.ts') as typeof Find;
-  const { courseFiles } = load('course/read-course.ts') as typeof Reader;
+  const { findCourses } = await import('../../bin/labs/find.ts');
+  const { courseFiles } = await import('../../bin/course/read-course.ts');
   return (await courseFiles(findCourses(join(root, 'src/labs/courses')), [], SAMPLE_COURSES)).files;
 }
 

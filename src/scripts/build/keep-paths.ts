@@ -6,11 +6,6 @@ import { basename, join, relative } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 
 const ROOT = join(import.meta.dirname, '../../..');
-/**
- * The worker script to swap in a bundle. thread.mjs only enables TypeScript and loads thread-entry.ts. A
- * bundle is already JavaScript, so it starts the built thread-entry.ts directly.
- */
-const READIES = { from: 'src/host/node/thread.mjs', to: 'src/host/node/thread-entry.ts' };
 const SCRIPT = /new URL\('([^']+\.(?:ts|mjs))', import\.meta\.url\)/g;
 
 export const nameOf = (file: string) => basename(file, '.ts');
@@ -27,8 +22,7 @@ export const keepPaths = (started: readonly string[], folder: string): Plugin =>
     handler(code, id) {
       const told = code
         .replace(SCRIPT, (_all, path: string) => {
-          const named = normalizePath(relative(ROOT, join(id, '..', path)));
-          const script = named === READIES.from ? READIES.to : named;
+          const script = normalizePath(relative(ROOT, join(id, '..', path)));
           if (!started.includes(script))
             this.error(`${relative(ROOT, id)} starts ${script}, which is not built`);
           return `new URL('./${nameOf(script)}.js', BUILT_FILE)`;

@@ -3,20 +3,11 @@
  * only a new folder.
  */
 import { join } from 'node:path';
-import { require as requireSource } from 'tsx/cjs/api';
-import type * as Content from '../../bin/labs/content.ts';
+import { builtInFolders, labFilesIn } from '../../bin/labs/content.ts';
 import type { LabEntry } from '../../labs/built-in/catalog.ts';
-import type * as LabReader from '../../labs/format/read-lab.ts';
-import type * as LabCards from '../../labs/built-in/lab-card.ts';
-import type * as Released from '../../labs/progress/released-steps.ts';
-
-// Load these modules at run time. With static imports they would become part of Vite's
-// configuration, and Vite would warn that their own imports have no file extensions.
-const load = (file: string): unknown => requireSource(`../../labs/${file}`, import.meta.url);
-const { readLab } = load('format/read-lab.ts') as typeof LabReader;
-const { cardOf } = load('built-in/lab-card.ts') as typeof LabCards;
-const { RELEASED_STEPS } = load('progress/released-steps.ts') as typeof Released;
-const { builtInFolders, labFilesIn } = load('../bin/labs/content.ts') as typeof Content;
+import { cardOf } from '../../labs/built-in/lab-card.ts';
+import { readLab } from '../../labs/format/read-lab.ts';
+import { RELEASED_STEPS } from '../../labs/progress/released-steps.ts';
 
 /**
  * Returns the constants for Vite's `define` option: each lab's settings, which the page needs at startup, and

@@ -3,8 +3,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { require as requireSource } from 'tsx/cjs/api';
-import type * as TarReader from '../../lib/go-compat/tar-reader.ts';
+import { readTar } from '../../lib/go-compat/tar-reader.ts';
 import { BUILD_NAMES } from '../../host/node/releases.ts';
 import { listsOfRelease } from '../simulator-builds/packing.ts';
 import {
@@ -18,10 +17,8 @@ import {
 
 /** The text files of a pack whose paths match. */
 function filesIn(pack: string, wanted: (path: string) => boolean): Map<string, string> {
-  // Loaded at run time, for the reason given in lab-catalog.ts.
-  const reader = requireSource('../../lib/go-compat/tar-reader.ts', import.meta.url);
   const archive = gunzipSync(readFileSync(fileOf(pack)));
-  const entries = (reader as typeof TarReader).readTar(archive).filter(({ name }) => wanted(name));
+  const entries = readTar(archive).filter(({ name }) => wanted(name));
   return new Map(entries.map(({ name, data }) => [name, new TextDecoder().decode(data)]));
 }
 

@@ -1,7 +1,7 @@
 /** Compiles the built-in failure demos from Markdown into the data that the simulator reads. */
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { require as requireSource } from 'tsx/cjs/api';
 import { replaceFileSync } from '../../host/node/write-file.ts';
 import type * as DemoReader from '../../labs/demos/read-demo.ts';
 
@@ -21,7 +21,7 @@ export function writeDemos(): void {
   const inputs = [COMPILER, CONTENT, ...files.map((file) => join(CONTENT, file))];
   const changedAt = Math.max(...inputs.map((path) => statSync(path).mtimeMs));
   if (existsSync(COMPILED) && statSync(COMPILED).mtimeMs > changedAt) return;
-  const { readDemo } = requireSource(COMPILER, import.meta.url) as typeof DemoReader;
+  const { readDemo } = createRequire(import.meta.url)(COMPILER) as typeof DemoReader;
   const demos = files.sort().map((file) => {
     const reading = readDemo(FILE.exec(file)![1]!, readFileSync(join(CONTENT, file), 'utf8'));
     if (reading?.demo) return reading.demo;

@@ -26,7 +26,7 @@ export async function makeMissingPacks(only?: readonly string[]): Promise<boolea
     console.error(
       `Making ${length} of the ${all.length} packs that simulated npm and Python use ...`,
     );
-    const child = spawn(process.execPath, ['../run.mjs', '../packs/make-missing.ts', ...wanted], {
+    const child = spawn(process.execPath, ['../packs/make-missing.ts', ...wanted], {
       cwd: import.meta.dirname,
       stdio: ['ignore', 'ignore', 'inherit'],
     });

@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { installPinned } from '../../testing/install-pinned.mjs';
-import { missingPackages, root } from '../install.mjs';
-import { listModules } from '../module-graph.mjs';
+import { installPinned } from '../../testing/install-pinned.ts';
+import { missingPackages, root } from '../install.ts';
+import { listModules } from '../module-graph.ts';
 import type { Outcome } from '../suite/reports.ts';
 import { filesOf, PARTS, type Part } from './parts.ts';
 import { scoreOf, type Report } from './score.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listModules } from '../module-graph.mjs';
+import { listModules } from '../module-graph.ts';
 import { filesOf, PARTS } from './parts.ts';
 import { scoreOf } from './score.ts';
 

@@ -1,7 +1,7 @@
 /** Downloading of pinned packages, where one unavailable package doesn't affect the others. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { installLocked } from '../../testing/install-pinned.mjs';
+import { installLocked } from '../../testing/install-pinned.ts';
 import { specOf, type Pinned } from './lock.ts';
 
 /** By default, npm retries an unreachable registry for over a minute. */

@@ -1,6 +1,6 @@
 /** The lock file of the pinned packages, and the packages that each pack takes from it. */
 import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges.ts';
-import { nameAt } from '../../testing/install-pinned.mjs';
+import { nameAt } from '../../testing/install-pinned.ts';
 import { CPYTHON_SOURCES } from './cpython.ts';
 import { heldFirst, titleOf } from './paths.ts';
 

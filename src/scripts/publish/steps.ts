@@ -8,7 +8,7 @@ async function step(name: string, args: readonly string[]): Promise<void> {
 }
 
 export const buildPackage = (...flags: readonly string[]) =>
-  step('build', ['src/scripts/package/build.mjs', ...flags]);
+  step('build', ['src/scripts/package/build.ts', ...flags]);
 
 export const drydock = (command: string, ...args: readonly string[]) =>
   step(`drydock ${command}`, ['src/bin/command.js', command, ...args]);

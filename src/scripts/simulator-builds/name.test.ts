@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { replaceFileSync } from '../../host/node/write-file.ts';
-import { readModules } from '../module-graph.mjs';
+import { readModules } from '../module-graph.ts';
 import { archiveBuild, buildsIn } from './archive-build.ts';
 import { isPart, nameOfFiles } from './name.ts';
 

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { root } from '../install.mjs';
+import { root } from '../install.ts';
 
 /** A file named on the command line of an npm script, as Git would name it. */
 export const pathInCheckout = (name: string): string =>

@@ -1,7 +1,7 @@
 /** `npm run check`: the static checks, and the tests of the given files. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { root } from '../install.mjs';
+import { root } from '../install.ts';
 import { affectedBy } from './affected.ts';
 import { withBuild, withPackage, withPacks } from './prerequisites.ts';
 import { quickTests } from './quick.ts';

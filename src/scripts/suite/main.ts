@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { sampleOffset } from '../../testing/sample.ts';
 import { parseCommandLine, reportCounts } from '../../testing/usage.ts';
-import { root } from '../install.mjs';
+import { root } from '../install.ts';
 import { hasCore, mutate } from '../mutation/mutate.ts';
 import { changedFiles, checkoutDigest, pathInCheckout } from './changes.ts';
 import { checkFiles } from './check-files.ts';

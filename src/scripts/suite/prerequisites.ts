@@ -1,7 +1,7 @@
 /** The things that tests need besides the source. Each is made once in a run, when the first test needs it. */
 import { join } from 'node:path';
 import { findBrowser } from '../../testing/find-browser.ts';
-import { root } from '../install.mjs';
+import { root } from '../install.ts';
 import { NOTHING, sum, type Outcome } from './reports.ts';
 import { check, script } from './runners.ts';
 
@@ -24,7 +24,7 @@ export const startPacks = (): void => void withPacks(() => Promise.resolve(NOTHI
 /** The built page and programs, and a browser to open the page in. */
 export const withBuild = prerequisite(async () => {
   const built = await withPacks(() =>
-    check('production build', ['src/scripts/package/build.mjs', '--plain']),
+    check('production build', ['src/scripts/package/build.ts', '--plain']),
   );
   process.env['DRYDOCK_DIST'] = join(root, 'dist');
   try {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { root } from '../install.mjs';
+import { root } from '../install.ts';
 import { NOTHING, playwrightOutcome, slowestFiles, vitestOutcome } from './reports.ts';
 
 test('a browser test that passes only on retry is named', () => {

@@ -2,7 +2,7 @@
 import { relative } from 'node:path';
 import type { JSONReport, JSONReportSpec, JSONReportSuite } from '@playwright/test/reporter';
 import type { JsonTestResults } from 'vitest/node';
-import { root } from '../install.mjs';
+import { root } from '../install.ts';
 
 export interface Outcome {
   readonly passed: number;

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { runStep, tool } from '../../testing/tools.ts';
-import { root } from '../install.mjs';
+import { root } from '../install.ts';
 import { NOTHING, playwrightOutcome, vitestOutcome, type Outcome } from './reports.ts';
 
 type Environment = Readonly<Record<string, string>>;
@@ -17,7 +17,8 @@ const RUN = crypto.randomUUID();
 
 /** Arguments for Node that run one of our TypeScript files. */
 export const script = (file: string, ...args: readonly string[]): string[] => [
-  'src/scripts/run.mjs',
+  '-r',
+  './src/scripts/setup.cjs',
   file,
   ...args,
 ];
@@ -53,9 +54,21 @@ export function vitest(
   const flags = [...reporters.map((each) => `--reporter=${each}`), ...limit('bail', maxFailures)];
   const times = join(REPORTS, `${name}.times.json`);
   const run = (report: string) =>
-    runStep(name, tool('vitest', 'run', ...flags, `--outputFile.json=${report}`, ...args), {
-      env: { ...env, DRYDOCK_TIMES: times, DRYDOCK_RUN: RUN },
-    });
+    runStep(
+      name,
+      tool(
+        'vitest',
+        'run',
+        '--configLoader',
+        'native',
+        ...flags,
+        `--outputFile.json=${report}`,
+        ...args,
+      ),
+      {
+        env: { ...env, DRYDOCK_TIMES: times, DRYDOCK_RUN: RUN },
+      },
+    );
   return reported(name, run, (json) => ({
     ...vitestOutcome(json),
     times: JSON.parse(readFileSync(times, 'utf8')) as Outcome['times'],

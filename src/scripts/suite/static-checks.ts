@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { tool } from '../../testing/tools.ts';
-import { root } from '../install.mjs';
+import { root } from '../install.ts';
 import { sum, type Outcome } from './reports.ts';
 import { check, script } from './runners.ts';
 

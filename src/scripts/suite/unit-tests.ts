@@ -1,5 +1,5 @@
 /** The unit test files, and the modules that each of them runs. */
-import { listModules, readModules } from '../module-graph.mjs';
+import { listModules, readModules } from '../module-graph.ts';
 
 const FOLDERS = ['src', 'workers'];
 

@@ -28,8 +28,7 @@ import { effort, IS_QUICK, type Measurement, type Row } from './row.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 /** Node's arguments for the checkout in the working directory. */
-const LAUNCHER = 'src/scripts/run.mjs';
-const DRYDOCK = [LAUNCHER, 'src/bin/drydock.ts'];
+const DRYDOCK = ['src/bin/drydock.ts'];
 /**
  * The labs of the graded assignment: volumes, image builds, and a new swarm. A student spends 15 minutes on
  * each.
@@ -112,7 +111,7 @@ function gradingSeconds(cwd: string, file: string, folder: string): number {
       encoding: 'utf8',
     });
   const inputs = fileURLToPath(new URL('./grading-inputs.ts', import.meta.url));
-  node(LAUNCHER, inputs, folder, String(SUBMISSIONS), String(MINUTES));
+  node(inputs, folder, String(SUBMISSIONS), String(MINUTES));
   const start = performance.now();
   const output = node(...DRYDOCK, 'grade', file, join(folder, 'inbox'));
   if (output.match(/^student-\d+ +(\d+)\/\1 /gm)?.length !== SUBMISSIONS) throw new Error(output);

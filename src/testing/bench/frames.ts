@@ -31,7 +31,6 @@ export function framesPerSecond(page: Page): Promise<number> {
 
 /** Milliseconds from a key press until the terminal shows the character. */
 export async function echoMs(page: Page): Promise<number> {
-  // The script is a string because tsx would wrap its named functions in a helper that the page doesn't define.
   await page.evaluate(`window.echo = new Promise((resolve) =>
     addEventListener('keydown', ({ timeStamp }) => {
       const rows = document.querySelector('${ROWS}');

@@ -111,17 +111,7 @@ async function measure(engine: Engine): Promise<Readonly<Record<string, number>>
 }
 
 async function simulated(speed: number): Promise<Readonly<Record<string, number>>> {
-  const words = [
-    '--import',
-    'tsx',
-    SERVE,
-    '--nodes',
-    '1',
-    '--port',
-    String(PORT),
-    '--speed',
-    String(speed),
-  ];
+  const words = [SERVE, '--nodes', '1', '--port', String(PORT), '--speed', String(speed)];
   const server = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
   const engine = new Engine({ host: '127.0.0.1', port: PORT });
   try {

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { installPinned } from '../install-pinned.mjs';
+import { installPinned } from '../install-pinned.ts';
 import { FOLDER, steady, type Example } from './example.ts';
 
 /** Installs the packages of `e2e/packages/package.json`, unless an earlier run did, and returns their folder. */

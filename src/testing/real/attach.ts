@@ -158,7 +158,7 @@ async function recordsOf(cluster: ManagedCluster): Promise<string> {
 async function start(hosts: readonly string[], environment: NodeJS.ProcessEnv) {
   const state = join(TEST_STATE, 'visitor');
   const flags = ['--port', '0', '--state', state, '--attach', ...hosts];
-  const backend: ChildProcess = spawn(process.execPath, ['--import', 'tsx', MAIN, ...flags], {
+  const backend: ChildProcess = spawn(process.execPath, [MAIN, ...flags], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...environment },
   });

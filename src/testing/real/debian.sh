@@ -27,7 +27,7 @@ fi
 own=$tree/opt/drydock
 rm -rf "$own"
 cd "$root"
-node node_modules/vite/bin/vite.js build --logLevel error -c src/scripts/build/real-tests.ts --outDir "$own/programs" >&2
+node node_modules/vite/bin/vite.js build --configLoader native --logLevel error -c src/scripts/build/real-tests.ts --outDir "$own/programs" >&2
 tar -c src/backend node_modules/@lydell | tar -C "$own" --no-same-owner -x
 mkdir "$own/dist"
 echo '<html>' >"$own/dist/index.html"

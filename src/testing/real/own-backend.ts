@@ -23,9 +23,7 @@ export function startBackendAt(
   settings: NodeJS.ProcessEnv,
   ...flags: readonly string[]
 ): Promise<OwnBackend> {
-  // In the emulated host the backend is bundled, so it needs no TypeScript loader.
-  const loader = MAIN.endsWith('.ts') ? ['--import', 'tsx'] : [];
-  return startProgram([process.execPath, ...loader, MAIN, '--state', TEST_STATE], settings, flags);
+  return startProgram([process.execPath, MAIN, '--state', TEST_STATE], settings, flags);
 }
 
 /**

@@ -22,7 +22,7 @@ export async function replayOn(cluster: ManagedCluster, transcript: Transcript):
     });
   });
   const work: ReplayWork = { transcript, asks: asks.port2, bell, done: done.port2 };
-  const thread = new Worker(new URL('./replay-thread.mjs', import.meta.url), {
+  const thread = new Worker(new URL('./replay-thread.ts', import.meta.url), {
     workerData: work,
     transferList: [asks.port2, done.port2],
   });

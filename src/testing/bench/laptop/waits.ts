@@ -8,7 +8,6 @@ import { SCENES, visit } from './scenes.ts';
 
 const FROZEN_MS = 20_000;
 
-// These scripts are strings because tsx would wrap named functions in a helper that the page doesn't define.
 const ROUND_TRIP = `new Promise((resolve) => {
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = resolve;

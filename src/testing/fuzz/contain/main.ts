@@ -13,7 +13,6 @@ import { formMachines, Machines } from './machines.ts';
 import { BATCH, batchOf, giveBatch, type Batch, type Found } from './seeds.ts';
 
 const CHILD = fileURLToPath(new URL('child.ts', import.meta.url));
-const LOADER = new URL('../../../host/node/load-typescript.mjs', import.meta.url).href;
 /**
  * CPU time limits in seconds, after which a run counts as hung: one for a whole batch of inputs, and one for
  * each input when they are retried individually to find the one that hangs.
@@ -89,7 +88,7 @@ function secondsOf(pid: number): number {
 /** Runs a job in a child process, and kills it if it works too long without reporting. */
 function inChild(order: Order, hangS: number, onFound: (found: Found) => void): Promise<End> {
   const child = fork(CHILD, [], {
-    execArgv: [`--import=${LOADER}`, `--max-old-space-size=${HEAP_MB}`, `--stack-size=${STACK_KB}`],
+    execArgv: [`--max-old-space-size=${HEAP_MB}`, `--stack-size=${STACK_KB}`],
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
   const pid = child.pid!;

@@ -1,23 +1,20 @@
-/** Fast installation from a lock file. Plain JavaScript, because it also installs Drydock's own dependencies. */
+/** Fast installation from a lock file, for the packs and for the test rigs' own packages. */
 import { execSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { NPM_CI } from '../scripts/install.ts';
 
-/**
- * These flags undo what an outer `npm pack --dry-run` or `npm install --global` passes down, and keep `prepare` from
- * starting a build. Without `--include`, the result depends on NODE_ENV and on the user's settings.
- */
-const FLAGS =
-  '--ignore-scripts --include=dev --include=optional --no-global --no-dry-run --no-audit --no-fund --loglevel=error';
-
-export const nameAt = (path, { name }) => name ?? path.replace(/^.*node_modules\//, '');
+export const nameAt = (path: string, { name }: { readonly name?: string }): string =>
+  name ?? path.replace(/^.*node_modules\//, '');
 
 /** Runs npm through a shell, because npm is a batch file on Windows. A thrown error includes npm's message. */
-const npm = (cwd, args) => execSync(`npm ${args}`, { cwd, encoding: 'utf8', stdio: 'pipe' });
+const run = (cwd: string, line: string) => execSync(line, { cwd, encoding: 'utf8', stdio: 'pipe' });
 
 /** Without tarball URLs, npm spends most of an installation requesting every package's version list. */
-function withUrls(text, registry) {
-  const lock = JSON.parse(text);
+function withUrls(text: string, registry: string): string {
+  const lock = JSON.parse(text) as {
+    packages: Record<string, { name?: string; version: string; resolved?: string }>;
+  };
   for (const [path, locked] of Object.entries(lock.packages)) {
     if (path === '') continue;
     const name = nameAt(path, locked);
@@ -26,13 +23,17 @@ function withUrls(text, registry) {
   return JSON.stringify(lock);
 }
 
-export function installLocked(folder, lock, { flags = '', isComplete = () => true } = {}) {
-  const install = (text, more) => {
+export function installLocked(
+  folder: string,
+  lock: string,
+  { flags = '', isComplete = (): boolean => true } = {},
+): void {
+  const install = (text: string, more: string) => {
     writeFileSync(join(folder, 'package-lock.json'), text);
-    npm(folder, `ci ${FLAGS} ${flags} ${more}`);
+    run(folder, `${NPM_CI} ${flags} ${more}`);
   };
   try {
-    const registry = npm(folder, 'config get registry').trim().replace(/\/+$/, '');
+    const registry = run(folder, 'npm config get registry').trim().replace(/\/+$/, '');
     install(withUrls(lock, registry), '--fetch-retry-mintimeout=200 --fetch-retry-maxtimeout=500');
     if (isComplete()) return;
   } catch {
@@ -42,7 +43,11 @@ export function installLocked(folder, lock, { flags = '', isComplete = () => tru
   install(lock, '');
 }
 
-export function installPinned(from, folder, options) {
+export function installPinned(
+  from: string,
+  folder: string,
+  options?: Parameters<typeof installLocked>[2],
+): void {
   for (const file of ['package.json', '.npmrc'])
     if (existsSync(join(from, file))) cpSync(join(from, file), join(folder, file));
   installLocked(folder, readFileSync(join(from, 'package-lock.json'), 'utf8'), options);

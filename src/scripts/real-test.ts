@@ -2,9 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { installPackages, root } from './install.mjs';
+import { findBrowser } from '../testing/find-browser.ts';
+import { root } from './install.ts';
 
-function run(command, ...args) {
+function run(command: string, ...args: string[]): void {
   const { status } = spawnSync(command, args, { cwd: root, stdio: 'inherit' });
   if (status !== 0) process.exit(status ?? 1);
 }
@@ -22,11 +23,10 @@ to a folder with another Docker's programs to test that version. Set
 DRYDOCK_RELEASE to a built checkout of a release to test an upgrade from it.`);
   process.exit(0);
 }
-if (process.platform !== 'linux' || process.getuid() !== 0) {
+if (process.platform !== 'linux' || process.getuid?.() !== 0) {
   console.error('Real mode requires Linux and root. Run: sudo npm run real:test');
   process.exit(1);
 }
-installPackages();
 const programs = [
   'sbin/dockerd',
   'sbin/nft',
@@ -49,13 +49,11 @@ if (!programs.every((path) => existsSync(join('/usr', path)))) {
 }
 // Arguments after `--` go to the backend: npm run real:test -- --driver docker
 process.env.DRYDOCK_REAL_FLAGS = process.argv.slice(2).join(' ');
-(await import('tsx/esm/api')).register();
-const { findBrowser } = await import('../testing/find-browser.ts');
 const browser = await findBrowser();
 if (browser) process.env.DRYDOCK_BROWSER = browser;
 const bin = join(root, 'node_modules/.bin');
-run(join(bin, 'vite'), 'build', '--logLevel', 'error');
-const playwright = [join(bin, 'playwright'), 'test', '--config'];
+run('npm', 'run', '--silent', 'build', '--', '--logLevel', 'error');
+const playwright = [join(bin, 'playwright'), 'test', '--config'] as const;
 if (process.argv[2] === 'online') {
   const { PREPARED } = await import('../../e2e/real/online/places.ts');
   run('sh', 'e2e/real/online/prepare.sh', PREPARED);

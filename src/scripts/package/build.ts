@@ -4,12 +4,13 @@
  * only used in the checkout.
  */
 import { spawn } from 'node:child_process';
-import { join } from 'node:path';
-import { installPackages, root } from '../install.mjs';
+import { tool } from '../../testing/tools.ts';
+import { root } from '../install.ts';
 
-const vite = (...args) => ['vite/bin/vite.js', 'build', '--logLevel', 'warn', ...args];
-const TYPES = [
-  'typescript/bin/tsc',
+const FLAGS = ['--configLoader', 'native', '--logLevel', 'warn'];
+const vite = (...args: string[]) => tool('vite', 'build', ...FLAGS, ...args);
+const TYPES = tool(
+  'tsc',
   '--ignoreConfig',
   'src/bin/testing.ts',
   '--outDir',
@@ -27,21 +28,18 @@ const TYPES = [
   'bundler',
   '--types',
   'node',
-];
+);
 
-function build([program, ...args]) {
-  const path = join(root, 'node_modules', program);
-  const running = spawn(process.execPath, [path, ...args], { cwd: root, stdio: 'inherit' });
+function build(args: readonly string[]): Promise<void> {
+  const running = spawn(process.execPath, args, { cwd: root, stdio: 'inherit' });
   return new Promise((resolve, reject) => {
     running.on('error', reject);
-    running.on('exit', (code) => (code === 0 ? resolve() : reject(new Error(`${program} failed`))));
+    running.on('exit', (code) => (code === 0 ? resolve() : reject(new Error(`${args[0]} failed`))));
   });
 }
 
-// Install the dependencies first, because `npm pack` in a fresh clone doesn't install them.
-installPackages();
 // The parallel builds below read the generated files, so generate those first. The script explains its failures.
-await build(['tsx/dist/cli.mjs', 'src/scripts/generate/all.ts']).catch(() => process.exit(1));
+await build(['src/scripts/generate/all.ts']).catch(() => process.exit(1));
 
 /**
  * Run two builds at a time, since each leaves a core idle now and then. The single-file page is built after
@@ -53,8 +51,7 @@ const built = await Promise.allSettled([
     .then(() => build(TYPES))
     .then(() => build(vite('-c', 'src/scripts/build/single.ts'))),
 ]);
-const failed = built.find(({ status }) => status === 'rejected');
+const failed = built.find((each) => each.status === 'rejected');
 if (failed) throw failed.reason;
 
-if (!process.argv.includes('--plain'))
-  await build(['tsx/dist/cli.mjs', 'src/scripts/package/compact.ts']);
+if (!process.argv.includes('--plain')) await build(['src/scripts/package/compact.ts']);
