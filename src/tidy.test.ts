@@ -18,7 +18,7 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Visitor, parseSync, type ESTree } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
-import { PURE_GROUPS, moduleOf } from './scripts/layers.ts';
+import { PURE_GROUPS, moduleOf } from '../tools/layers.ts';
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url));
 const MAX_FILE = 600;
@@ -266,7 +266,7 @@ test('oxlint finds planted engine-dependent operations and packed declarations',
   ];
   const folder = mkdtempSync(join(tmpdir(), 'drydock-lint-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const file of ['.oxlintrc.json', 'src/scripts/lint-rules.mjs'])
+  for (const file of ['.oxlintrc.json', 'tools/lint-rules.mjs'])
     cpSync(join(ROOT, '..', file), join(folder, file));
   writeFileSync(join(folder, 'packed.ts'), 'export const [a, b] = [1, 2];');
   for (const layer of PURE_GROUPS) {
@@ -293,7 +293,7 @@ const CATCHES_SYS_ERROR: Readonly<Record<string, string>> = {
   'guests/javascript/node.ts': SEVERAL,
   'guests/python/threads.ts': 'it makes the calls of its threads',
   'guests/servers/coroutine.ts': 'it makes the calls of its coroutines',
-  'testing/compose/run-config.ts': 'it makes the calls',
+  'tools/compose/run-config.ts': 'it makes the calls',
   'linux/tools/tool.ts': SEVERAL,
 };
 

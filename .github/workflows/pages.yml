@@ -54,7 +54,7 @@ jobs:
       - run: npm ci --ignore-scripts
       - id: earlier
         name: Look for a run in which this code passed the gate
-        run: node src/scripts/publish/plan.ts
+        run: node tools/publish/plan.ts
         env:
           GH_TOKEN: ${{ github.token }}
       - id: list
@@ -88,7 +88,7 @@ jobs:
         env:
           SHARD: ${{ matrix.shard }}
 
-  # Later runs look for this job by its name (src/scripts/publish/passed-gate.ts).
+  # Later runs look for this job by its name (tools/publish/passed-gate.ts).
   tested:
     needs: [plan, gate]
     if: ${{ !cancelled() && (needs.gate.result == 'success' || needs.plan.outputs.passed == 'true') }}

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import about from '../../package.json' with { type: 'json' };
-import { root } from '../../src/scripts/install.ts';
-import { BENCHMARKS } from '../../src/testing/bench/names.ts';
-import { FUZZERS } from '../../src/testing/fuzz/fuzzers.ts';
+import { root } from '../../tools/install.ts';
+import { BENCHMARKS } from '../../tools/bench/names.ts';
+import { FUZZERS } from '../../tools/fuzz/fuzzers.ts';
 import { IS_GATE } from '../../src/testing/sample.ts';
 import { Program } from '../helpers/program.ts';
 
@@ -32,18 +32,18 @@ const TOOLS: readonly Command[] = [
     /page load to the first prompt, cold +\d+ ms/,
   ],
   [`npm run test:fuzz -- ${FUZZERS.join(' ')} --seeds 1 --lines 5`, PASSED],
-  ['npm run check -- src/scripts/suite/reports.ts', PASSED],
+  ['npm run check -- tools/suite/reports.ts', PASSED],
   ['npm run test:browsers -- chromium', PASSED],
   ['npm run test:memory -- --hours 0.01', PASSED],
   ['npm run test:transcript -- e2e/transcripts/build-cache.txt --check', PASSED],
   ['npm run test:conformance -- transcript svc-01-basics', PASSED],
   ['npm run test:projects -- "hello from alpine"', PASSED],
   [
-    'npm run test:public-projects -- src/testing/public-projects/testdata',
+    'npm run test:public-projects -- tools/public-projects/testdata',
     /crashed: failed.*exited[^]*empty: failed.*empty page[^]*501[^]*placeholder answers: 50.0% of 2 repositories \(1 of 4/,
   ],
   ['npm run test:packages -- markupsafe', PASSED],
-  ['npm run test:unit -- src/scripts/suite', /Tests +\d+ passed/],
+  ['npm run test:unit -- tools/suite', /Tests +\d+ passed/],
   ['npm run test:types', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
   ['npm run gen:pictures -- --list', /the animation/],

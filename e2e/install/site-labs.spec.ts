@@ -1,6 +1,6 @@
 /** Browser tests for the labs that a site's owner adds to the `site-labs` folder. */
 import { expect, test } from '@playwright/test';
-import { siteLabFiles } from '../../src/scripts/build/site-lab-files.ts';
+import { siteLabFiles } from '../../tools/build/site-lab-files.ts';
 import { accessible } from '../helpers/accessible.ts';
 import { openPage, prompt } from '../helpers/terminal.ts';
 import { skipPreloading } from '../helpers/preloading.ts';

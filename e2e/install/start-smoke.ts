@@ -1,8 +1,8 @@
 /** The smoke test for Windows and macOS: `npm start` builds and serves a page in which a container runs. */
 import { chromium } from '@playwright/test';
-import { root } from '../../src/scripts/install.ts';
-import { findBrowser } from '../../src/testing/find-browser.ts';
-import { parseCommandLine } from '../../src/testing/usage.ts';
+import { root } from '../../tools/install.ts';
+import { findBrowser } from '../../tools/find-browser.ts';
+import { parseCommandLine } from '../../tools/usage.ts';
 import { Program } from '../helpers/program.ts';
 import { openPage, type } from '../helpers/terminal.ts';
 

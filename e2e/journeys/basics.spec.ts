@@ -1,8 +1,8 @@
 /** Journeys through the first prompt and the workspace. This file sorts first, so that a broken page fails early. */
 import { expect, type Page } from '@playwright/test';
 import { confirmWith } from '../helpers/confirm.ts';
-import { BUDGETS } from '../../src/testing/sizes.ts';
-import { serveSlowly } from '../../src/testing/slow-site.ts';
+import { BUDGETS } from '../../tools/sizes.ts';
+import { serveSlowly } from '../../tools/slow-site.ts';
 import { accessible } from '../helpers/accessible.ts';
 import { button } from '../helpers/class-steps.ts';
 import { start, test } from '../helpers/journey.ts';

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type WebSocketRoute } from '@playwright/test';
-import { siteLabFiles } from '../../src/scripts/build/site-lab-files.ts';
+import { siteLabFiles } from '../../tools/build/site-lab-files.ts';
 import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
 import { classTest as test, gridOf, shot } from '../helpers/class-steps.ts';
 import {

@@ -1,7 +1,7 @@
 /** Browser test: npm packages are downloaded when a node installs them, and cached in the browser. */
 import { expect, test } from '@playwright/test';
 import { readGolden } from '../../src/testing/compatibility/golden.ts';
-import { serveSlowly } from '../../src/testing/slow-site.ts';
+import { serveSlowly } from '../../tools/slow-site.ts';
 import { Site } from '../helpers/site.ts';
 import { openPage, type } from '../helpers/terminal.ts';
 

@@ -10,7 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { build, preview, type PreviewServer } from 'vite';
-import { deferredImports } from '../../src/scripts/build/deferred-imports.ts';
+import { deferredImports } from '../../tools/build/deferred-imports.ts';
 import type { TraceRequest } from './hash-page/page.ts';
 import { skipPreloading } from '../helpers/preloading.ts';
 

@@ -3,7 +3,7 @@
  * took.
  */
 import { expect, test } from '@playwright/test';
-import { dropBigImage } from '../../src/testing/bench/big-image.ts';
+import { dropBigImage } from '../../tools/bench/big-image.ts';
 import { layoutProblems } from '../helpers/layout.ts';
 import { openPage, prompt } from '../helpers/terminal.ts';
 

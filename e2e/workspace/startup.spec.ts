@@ -1,7 +1,7 @@
 /** What the page downloads, and when (docs/build.md#startup). */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { serveSlowly } from '../../src/testing/slow-site.ts';
+import { serveSlowly } from '../../tools/slow-site.ts';
 import { openPage, type } from '../helpers/terminal.ts';
 
 test('a lab in English preloads the other views, and loads no translation', async ({ page }) => {

@@ -1,5 +1,5 @@
 /**
- * The wording of messages that only real engines provoke. The integration tests in testing/real import the
+ * The wording of messages that only real engines provoke. The integration tests in tools/real import the
  * messages instead of quoting them, because those tests need root and rarely run.
  */
 import { expect, it } from 'vitest';

@@ -15,7 +15,7 @@ export const SINGLE_PAGE_ARCHIVE = `${SINGLE_PAGE}.zst`;
 
 const PACK_NAMES = /(?<=<script type="application\/json" id="packs">)\[.*?\](?=<\/script>)/;
 const PACKS_START = /(?=<script type="application\/json" id="packs">)/;
-/** scripts/build/single.ts writes these where the page expects a compressed script. */
+/** tools/build/single.ts writes these where the page expects a compressed script. */
 const PLAIN_WORKER = /<plain-worker>(.*?)<\/plain-worker>/gs;
 
 /** The archive's dictionary. */

@@ -5,7 +5,7 @@ import { matchLanguage } from './match.ts';
 /** By key and language. A number stands for the value at that position. */
 export type HeldMessages = Record<string, Record<string, (string | number)[]>>;
 
-/** The script's own messages, which `scripts/build/classic-scripts.ts` takes from the PO files. */
+/** The script's own messages, which `tools/build/classic-scripts.ts` takes from the PO files. */
 declare const HELD_MESSAGES: HeldMessages;
 
 /** The language for a `lang` option, which is a tag or `auto`. */

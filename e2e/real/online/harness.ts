@@ -7,11 +7,7 @@ import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { Access } from '../../../src/backend/server/access.ts';
-import {
-  endBackend,
-  startProgram,
-  type OwnBackend,
-} from '../../../src/testing/real/own-backend.ts';
+import { endBackend, startProgram, type OwnBackend } from '../../../tools/real/own-backend.ts';
 import { openPage, prompt, rows, type } from '../../helpers/terminal.ts';
 import { CERTIFICATE, FAULT, REQUESTS, STATE } from './places.ts';
 

@@ -20,7 +20,7 @@ import {
 import { createServer, request, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { answerName } from '../../../src/backend/cluster/names.ts';
-import { happens } from '../../../src/testing/real/checks.ts';
+import { happens } from '../../../tools/real/checks.ts';
 import { CERTIFICATE, FAULT, REQUESTS, SERVERS } from './places.ts';
 
 const ADDRESS = '198.51.100.2';

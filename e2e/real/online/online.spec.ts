@@ -181,7 +181,7 @@ test('pulls and pushes work with the containerd image store', async ({ page }) =
   cpSync('/etc/resolv.conf', `${state}/resolv.conf`, { dereference: true });
   const main = `mount --bind ${state}/resolv.conf /etc/resolv.conf
     SSL_CERT_FILE=${state}/public.crt exec /opt/drydock/node /opt/drydock/programs/main.js "$@"`;
-  const enter = ['env', `DRYDOCK_SHARED=${state}`, 'sh', 'src/testing/real/enter.sh', DEBIAN_13];
+  const enter = ['env', `DRYDOCK_SHARED=${state}`, 'sh', 'tools/real/enter.sh', DEBIAN_13];
   await start(['--state', state, '--sessions', '3', ...WEB], [...enter, 'sh', '-ec', main, 'sh']);
   await join(page, 'teacher', 1, state);
   const store = `echo '{"features": {"containerd-snapshotter": true}}' >/etc/docker/daemon.json

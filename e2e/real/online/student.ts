@@ -1,5 +1,5 @@
 /** A student of the online tests who needs no browser, with one node. */
-import { comeTo, enter, typeAt } from '../../../src/testing/real/member.ts';
+import { comeTo, enter, typeAt } from '../../../tools/real/member.ts';
 import { linkOf } from './harness.ts';
 
 export const newStudent = (): Promise<string> => enter(linkOf('student'));

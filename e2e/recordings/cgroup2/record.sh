@@ -3,7 +3,7 @@
 # and rewrites that file with their output. DRYDOCK_TREE names a root filesystem that debian.sh already made.
 set -e
 here=$(dirname "$0")
-tree=${DRYDOCK_TREE:-$(sh "$here/../../../src/testing/real/debian.sh" 13)}
+tree=${DRYDOCK_TREE:-$(sh "$here/../../../tools/real/debian.sh" 13)}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

@@ -5,12 +5,8 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  BUILD_GO,
-  TABLES,
-  WAITING_FOLDER,
-} from '../../../src/testing/conformance/waiting-tables.ts';
-import type { Cell, Place, Started } from '../../../src/testing/conformance/waiting-tables.ts';
+import { BUILD_GO, TABLES, WAITING_FOLDER } from '../../../tools/conformance/waiting-tables.ts';
+import type { Cell, Place, Started } from '../../../tools/conformance/waiting-tables.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'waiting-'));
 /** No proxy settings reach the programs. */

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { siteLabFiles } from '../../scripts/build/site-lab-files.ts';
+import { siteLabFiles } from '../../../tools/build/site-lab-files.ts';
 import { ownLabFolder } from '../../testing/own-labs.ts';
 import { unpackTexts } from '../../ui/guide/lab-editor/unpack.ts';
 import { readBuiltIn } from './built-in.ts';

@@ -1,6 +1,6 @@
 /**
  * Connection to a cluster that runs the workers' script on the page's own thread. The built site uses it for
- * `?host=inline`, so that the simulator is built only once (scripts/build/one-simulator.ts).
+ * `?host=inline`, so that the simulator is built only once (tools/build/one-simulator.ts).
  */
 import type { Ports } from '../driver/cluster-worker.ts';
 import type { Connect } from '../protocol/connection.ts';

@@ -6,8 +6,8 @@
 import { describe, expect, it } from 'vitest';
 import { playDemo } from '../../bin/labs/verify-demo.ts';
 import { readDemo } from '../../labs/demos/read-demo.ts';
-import { staleMessages } from '../../scripts/committed/generator.ts';
-import { playForStills } from '../../scripts/committed/stills.ts';
+import { staleMessages } from '../../../tools/committed/generator.ts';
+import { playForStills } from '../../../tools/committed/stills.ts';
 import { DEMOS, DEMO_PATIENCE_S, demoNamed, type Demo } from '../../sim/loop/index.ts';
 import { IS_GATE, sample } from '../../testing/sample.ts';
 import { resetSafetyChecks, checkSafety } from '../../ui/state/safety.ts';

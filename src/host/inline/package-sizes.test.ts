@@ -1,4 +1,4 @@
-/** The space that packages take. The real sizes were measured with testing/real/layer-bytes.sh. */
+/** The space that packages take. The real sizes were measured with tools/real/layer-bytes.sh. */
 import { describe, expect, test } from 'vitest';
 import { sample } from '../../testing/sample.ts';
 import { InlineCluster } from './index.ts';

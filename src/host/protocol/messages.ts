@@ -29,7 +29,7 @@ import type { TerminalText } from './terminal-log.ts';
 /**
  * Version of the message format. Each release keeps its simulator build, and later pages still talk to it. So
  * any change here, or in the types referenced here, must increment this number and be translated in
- * older/messages.ts, unless it only adds an optional field. scripts/archive-release.ts reads the number from
+ * older/messages.ts, unless it only adds an optional field. tools/archive-release.ts reads the number from
  * the source text.
  */
 export const MESSAGES = 2;

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
-import { keepPaths, nameOf } from '../../scripts/build/keep-paths.ts';
+import { keepPaths, nameOf } from '../../../tools/build/keep-paths.ts';
 import { installWorkers } from '../node/worker-threads.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');

@@ -1,6 +1,6 @@
 /**
  * Lab metadata that the cluster needs before the lab's text has loaded, since the cluster starts first. The
- * build extracts it from each lab's front matter (scripts/build/lab-catalog.ts). Titles and summaries load later,
+ * build extracts it from each lab's front matter (tools/build/lab-catalog.ts). Titles and summaries load later,
  * from catalog-index.ts.
  */
 import { isIncident, isPractice } from '../lab/lab.ts';

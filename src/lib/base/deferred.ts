@@ -1,6 +1,6 @@
 /**
  * Access to deferred code, which a web worker downloads after the first prompt. The workers' build rewrites each
- * use of an import marked `// deferred` to a property of `deferred.code` (scripts/build/deferred-imports.ts).
+ * use of an import marked `// deferred` to a property of `deferred.code` (tools/build/deferred-imports.ts).
  * Everywhere else, these are ordinary imports.
  */
 

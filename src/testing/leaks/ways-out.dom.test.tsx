@@ -16,7 +16,7 @@ import { courseFiles } from '../../bin/course/read-course.ts';
 import { snapshotFiles } from '../../host/node/snapshots.ts';
 import { EXAM_SETTINGS, type Assignment } from '../../labs/class/index.ts';
 import { StackTrial, type Report } from '../../model/try/index.ts';
-import { siteLabFiles } from '../../scripts/build/site-lab-files.ts';
+import { siteLabFiles } from '../../../tools/build/site-lab-files.ts';
 import { dropLab } from '../../ui/app/drop/lab-drop.ts';
 import { dropProject } from '../../ui/app/drop/project-drop.ts';
 import { ShareStack } from '../../ui/app/try/ShareStack.tsx';

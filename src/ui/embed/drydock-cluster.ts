@@ -1,7 +1,7 @@
 /**
  * `embed.js`: the `<drydock-cluster>` element for other sites. It loads Drydock in an iframe when it nears the
  * viewport, and talks to it over a private MessagePort. It is built as a standalone script
- * (`scripts/build/classic-scripts.ts`).
+ * (`tools/build/classic-scripts.ts`).
  * Untranslated: its errors are for programmers.
  */
 import { readTextFile } from '../../host/platform/text-file.ts';

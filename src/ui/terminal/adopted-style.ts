@@ -1,6 +1,6 @@
 /**
  * `<adopted-style>`: a replacement for `<style>` that a strict Content-Security-Policy allows. The build makes
- * xterm use it (`scripts/build/adopted-styles.ts`).
+ * xterm use it (`tools/build/adopted-styles.ts`).
  */
 customElements.define(
   'adopted-style',

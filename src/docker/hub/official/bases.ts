@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const BASES = {
   alpine: `
 @latest/3.1..3.6 3.7 3.8 3.9..3.9.4 3.10.0..3.10.3 3.11.0..3.11.6 3.12.0..3.12.3 3.13.0..3.13.5 3.14.0..3.14.3 3.15.0..3.15.4 3.16.0..3.16.3 3.17.0..3.17.3 3.18.0..3.18.5 3.19.0..3.19.1 3.20.0..3.20.3 3.21.0..3.21.3 3.22.0..3.22.2 3.23.0..3.23.4 3.24.0..3.24.1

@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const BUILDERS = {
   maven: `
 @latest/3.2 3.2.5..3.8.7 3.9.0..3.9.16

@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const DATABASES = {
   postgres: `
 @latest/9.3.4..9.3.5 9.4.0..9.4.5 9.5.0..9.5.4 9.6.0..9.6.5 10.0..10.5 11.0..11.5 12.0..12.4 13.0..13.4 14.0..14.5 15.0..15.4 16.0..16.4 17.0..17.6 18.0..18.6

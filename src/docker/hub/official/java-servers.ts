@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const JAVA_SERVERS = {
   tomcat: `
 @latest/8.0.14..8.0.43 8.5.13..8.5.54 9.0.34..9.0.52 10.0.10..10.0.23 10.1.0..10.1.30 11.0.0..11.0.25

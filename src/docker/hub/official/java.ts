@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const JAVA = {
   openjdk: `
 @latest/8u92..8u171 10.0.2..11.0.2 12..17.0.2 18.0.1.1..18.0.2.1

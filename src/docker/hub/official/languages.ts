@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const LANGUAGES = {
   python: `
 @latest/3.4.1..3.4.3 3.5.0..3.5.2 3.6.0..3.6.6 3.7.0..3.7.4 3.8.0..3.8.6 3.9.0..3.9.7 3.10.0..3.10.8 3.11.0..3.11.5 3.12.0..3.12.7 3.13.0..3.13.7 3.14.0..3.14.7

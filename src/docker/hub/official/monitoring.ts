@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const MONITORING = {
   elasticsearch: `
 @latest/1.4..1.4.5 1.6.0 1.7..1.7.3 2.0.0 2.1.0..2.1.1 2.2.0..2.2.1 2.3.0..2.4.1 5.0.0..5.6.12

@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const RUNTIMES = {
   perl: `
 @latest/5.20.0..5.20.2 5.22.0..5.22.2 5.24.0..5.24.2 5.26.0..5.26.2 5.28.0..5.28.2 5.30.0..5.34.1 5.36.0..5.36.1 5.38.0..5.38.2 5.40.0..5.40.2 5.42.0..5.42.2 5.44.0

@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const SERVERS = {
   nginx: `
 @latest/1.7.1..1.7.12 1.9.0..1.9.15 1.11.0..1.11.13 1.13.0..1.13.12 1.15.0..1.15.12 1.17.0..1.17.10 1.19.0..1.19.10 1.21.0..1.21.6 1.23.0..1.23.4 1.25.0..1.25.5 1.27.0..1.27.5 1.29.0..1.29.8 1.31.0..1.31.4

@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const SITES = {
   ghost: `
 @latest/0.5.8..0.11.11 1.0.2 1.5.0..1.25.5 2.0.3..2.37.0 3.0.0..3.42.2 4.0.1..4.47.4 5.0.0..5.130.3 6.0.0..6.59.0

@@ -1,4 +1,4 @@
-/** Versions of official images as of 2026-08-21, written by src/scripts/official-tables.ts. */
+/** Versions of official images as of 2026-08-21, written by tools/official-tables.ts. */
 export const TOOLS = {
   docker: `
 @latest/1.8.1..17.03.1 17.04.0..17.06.1 17.07.0..17.09.0 17.10.0..17.12.0 18.01.0..18.03.0 18.04.0..18.06.1 18.09.0..18.09.8 19.03.0..19.03.14 20.10.0..20.10.23 23.0.0..24.0.7 25.0.0..29.7.2

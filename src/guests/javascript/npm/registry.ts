@@ -1,6 +1,6 @@
 /**
  * What simulated npm can install: packages of real registries, packed by the build as they are
- * (src/scripts/packs/npm). A missing version is replaced by the nearest one. All other packages are
+ * (tools/packs/npm). A missing version is replaced by the nearest one. All other packages are
  * installed by name: their programs and modules say that they are not simulated.
  *
  * Knowingly different: of a package that only a project's own files name, it is taken for granted that it exists.

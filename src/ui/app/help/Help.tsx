@@ -54,7 +54,7 @@ const LEGEND = localized(
     ] as const,
 );
 
-/** The notices are a file next to the page, except in the single-file build (scripts/build/single.ts). */
+/** The notices are a file next to the page, except in the single-file build (tools/build/single.ts). */
 function noticesUrl(): string {
   const inline = document.getElementById('notices')?.textContent;
   if (!inline) return './notices.txt';

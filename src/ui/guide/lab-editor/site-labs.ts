@@ -1,5 +1,5 @@
 /**
- * The list of the labs that the site's owner has added (scripts/build/site-labs.ts). They open as external labs.
+ * The list of the labs that the site's owner has added (tools/build/site-labs.ts). They open as external labs.
  */
 import { translated } from '../../../i18n/index.ts';
 import { folded } from '../../../i18n/words.ts';

@@ -36,7 +36,7 @@ export const hasManual = () => !('drydockPackage' in window);
 /** The single-file page's manual, by theme. */
 const heldUrls: Record<string, string> = {};
 
-/** The single-file page holds the manual as one document (scripts/build/manual.ts). */
+/** The single-file page holds the manual as one document (tools/build/manual.ts). */
 export const heldManual = () => document.getElementById('held-manual');
 
 /** The single-file page has no courses. */

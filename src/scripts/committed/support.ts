@@ -1,9 +1,0 @@
-/** The manual's table of supported options. */
-import { readSuites } from '../../testing/support/cases.ts';
-import { entriesOf, supportPage } from '../../testing/support/table.ts';
-import { generatedPage, type Files } from './generator.ts';
-
-export function supportFiles(): Files {
-  const entries = entriesOf(readSuites().flatMap(({ cases }) => cases));
-  return { 'docs/support.md': generatedPage('gen:support', supportPage(entries)) };
-}
