@@ -42,8 +42,11 @@ const BY_PLAYWRIGHT = [
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '*.spec.ts',
-  // The tests in `real` need root and a Linux host: npm run real:test.
-  testIgnore: '**/e2e/{real,pictures}/**',
+  projects: [
+    { name: 'journeys', testDir: 'e2e/journeys' },
+    // The tests in `real` need root and a Linux host: npm run real:test.
+    { name: 'slow', testIgnore: '**/e2e/{journeys,real,pictures}/**' },
+  ],
   timeout: 240_000,
   // Three nodes start in their own workers, which is slow on two busy cores.
   expect: { timeout: 30_000 },

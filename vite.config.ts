@@ -1,10 +1,8 @@
 import react from '@vitejs/plugin-react';
-import type { Plugin } from 'vite';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type Plugin } from 'vite';
 import { sourceDigest, writeStamp } from './src/backend/page-build.ts';
 import { adoptedStyles } from './tools/build/adopted-styles.ts';
 import { article } from './tools/build/article.ts';
-import { BUILT_FILES, builtTests } from './tools/build/built-tests.ts';
 import { catalogs } from './tools/build/catalogs.ts';
 import { classicScripts } from './tools/build/classic-scripts.ts';
 import { nameConstant, sourceConstants } from './tools/build/constants.ts';
@@ -25,41 +23,6 @@ import { siteLabs } from './tools/build/site-labs.ts';
 import { untranslatedCode } from './tools/build/untranslated-code.ts';
 import { workerPlugins } from './tools/build/worker-plugins.ts';
 import { generateSources } from './tools/generate/sources.ts';
-import { LongestFirst } from './tools/suite/longest-first.ts';
-import { skippedTests } from './tools/suite/platforms.ts';
-import { v8Flags } from './tools/suite/v8-flags.ts';
-
-const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
-/** Component tests, which render into a simulated DOM. */
-const DOM_TESTS = ['src/**/*.dom.test.tsx'];
-/** Unit tests that mock our modules, or that spy on every simulated node in their process. */
-const MOCKING = [
-  'src/backend/launch.test.ts',
-  'src/backend/server/kept.test.ts',
-  'src/backend/server/sessions.test.ts',
-  'src/bin/written-files.test.ts',
-  'src/docker/engine/requests.test.ts',
-  'src/host/updates/subscriptions.test.ts',
-  'src/model/cluster/planted-mistakes.test.ts',
-  'src/ui/app/drop/lab-drop.test.ts',
-  'src/ui/app/resume.dom.test.tsx',
-  'src/ui/app/welcome/living-swarm.test.ts',
-  'src/ui/class/gradebook/open-run.test.ts',
-  'src/ui/demos/gallery/gallery.dom.test.tsx',
-  'src/ui/guide/adviser/Trouble.test.ts',
-  'src/ui/guide/break-it/BreakIt.dom.test.tsx',
-  'src/ui/guide/lab-editor/recorder.test.ts',
-  'src/ui/lab-state/stage-store.test.ts',
-  'src/ui/runs/reload.dom.test.tsx',
-  'src/ui/lab-state/why-store.test.ts',
-  'src/ui/state/cluster-waits.test.ts',
-  'src/ui/state/join-all.test.ts',
-  'src/ui/terminal/editor/machine-files.test.ts',
-  'src/ui/views/links.test.ts',
-];
-const SKIPPED = skippedTests().flatMap(({ files }) => files);
-const TEST_WORKERS = 2;
-const TEST_SETUP = 'src/testing/no-faults.ts';
 
 /** V8 stores a script in one byte per character, and loads it faster, if it is all ASCII. */
 const output = { charset: 'ascii' } as const;
@@ -104,11 +67,6 @@ const nameBuild: Plugin = {
 const { write: writeNotices, collect: collectNotices } = notices(packNotices);
 const { write: writeScormPlan, collect: collectWorkerChunks } = scormPlan();
 
-const define = sourceConstants();
-const building = process.env['DRYDOCK_BUILT']
-  ? [builtTests({ setup: TEST_SETUP, unbuilt: MOCKING, define })]
-  : [];
-
 export default defineConfig({
   plugins: [
     untranslatedCode,
@@ -136,7 +94,7 @@ export default defineConfig({
     stampSources(),
   ],
   base: './',
-  define,
+  define: sourceConstants(),
   worker: {
     format: 'es',
     rolldownOptions: { checks: { pluginTimings: false }, output },
@@ -165,41 +123,5 @@ export default defineConfig({
       input: ['index.html', 'stage.html'],
       output,
     },
-  },
-  test: {
-    setupFiles: [TEST_SETUP],
-    // Loading a test file starts the build of the tests. A cached file would skip that, and run an old build.
-    fsModuleCache: false,
-    server: { deps: { external: [BUILT_FILES] } },
-    tags: [{ name: 'slow', description: 'Left out of the gate, `npm test`.' }],
-    expect: { requireAssertions: true },
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
-    maxWorkers: TEST_WORKERS,
-    execArgv: process.env['DRYDOCK_BUILT'] ? v8Flags(TEST_WORKERS) : [],
-    sequence: { sequencer: LongestFirst },
-    projects: [
-      {
-        extends: true,
-        plugins: building,
-        // The files in a worker share their modules, which halves the run time. A test that changes a module's
-        // state, such as a store of the page, must restore it.
-        test: {
-          name: 'unit',
-          include: UNIT_TESTS,
-          exclude: [...MOCKING, ...DOM_TESTS, ...SKIPPED],
-          isolate: false,
-        },
-      },
-      {
-        extends: true,
-        plugins: building,
-        test: { name: 'dom', include: DOM_TESTS, exclude: MOCKING, environment: 'happy-dom' },
-      },
-      {
-        extends: true,
-        test: { name: 'mocking', include: MOCKING, exclude: SKIPPED },
-      },
-    ],
   },
 });

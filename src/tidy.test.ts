@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join, posix, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Visitor, parseSync, type ESTree } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
@@ -55,7 +55,7 @@ function* sources(dir: string): Generator<string> {
   }
 }
 
-const files = [...sources(ROOT)].map((path) => ({
+const files = [...sources(ROOT), ...sources(join(ROOT, '../tools'))].map((path) => ({
   name: relative(ROOT, path).replaceAll('\\', '/'),
   text: readFileSync(path, 'utf8'),
 }));
@@ -293,7 +293,7 @@ const CATCHES_SYS_ERROR: Readonly<Record<string, string>> = {
   'guests/javascript/node.ts': SEVERAL,
   'guests/python/threads.ts': 'it makes the calls of its threads',
   'guests/servers/coroutine.ts': 'it makes the calls of its coroutines',
-  'tools/compose/run-config.ts': 'it makes the calls',
+  '../tools/compose/run-config.ts': 'it makes the calls',
   'linux/tools/tool.ts': SEVERAL,
 };
 
@@ -330,7 +330,10 @@ test('no two modules or folders differ only in case, which Windows and macOS ign
 
 test('folders are at most two levels below their module', () => {
   const depthOf = (name: string) =>
-    name.slice(moduleOf(`src/${name}`)?.length).split('/').length - 2;
+    name
+      .replace('../', '')
+      .slice(moduleOf(posix.join('src', name))?.length)
+      .split('/').length - 2;
   expect(files.map(({ name }) => name).filter((name) => depthOf(name) > 2)).toEqual([]);
 });
 
@@ -353,10 +356,9 @@ test("only a store's own file sets its state", () => {
 });
 
 test('tests that mock a module run isolated', () => {
-  const config = readFileSync(join(ROOT, '../vite.config.ts'), 'utf8');
   const mocking = files
     .filter(({ name, text }) => isTest(name) && /^vi\.mock\(/m.test(text))
     .map(({ name }) => name);
   expect(mocking).not.toEqual([]);
-  expect(mocking.filter((path) => !config.includes(`'src/${path}'`))).toEqual([]);
+  expect(mocking.filter((path) => !path.includes('.isolated.'))).toEqual([]);
 });

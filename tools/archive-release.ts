@@ -39,7 +39,16 @@ function findCommit(wanted: string): string | undefined {
   try {
     return git('rev-parse', '--verify', '--quiet', '--end-of-options', `${wanted}^{commit}`);
   } catch {
-    const commits = git('log', '--all', '--format=%H', '--', 'src', 'workers', 'package-lock.json');
+    const commits = git(
+      'log',
+      '--all',
+      '--format=%H',
+      '--',
+      'src',
+      'tools',
+      'workers',
+      'package-lock.json',
+    );
     return commits.split('\n').find((commit) => nameOfCommit(root, commit) === wanted);
   }
 }
@@ -78,16 +87,13 @@ async function bundle(checkout: string, script: string): Promise<Uint8Array> {
 }
 
 /**
- * Collects the files that `npm run gen:packs`, which builds the npm package archives, needs at the given
+ * Collects the files that `node tools/packs/make.ts`, which builds the npm package archives, needs at the given
  * commit. Each file is at the path where that script looks for it.
  */
 async function packingFiles(commit: string, checkout: string): Promise<File[]> {
-  const { scripts } = JSON.parse(git('show', `${commit}:package.json`)) as {
-    readonly scripts: Readonly<Record<string, string | undefined>>;
-  };
-  const script = scripts['gen:packs']!.split(' ').at(-1)!;
+  const script = 'tools/packs/make.ts';
   const folder = posix.dirname(script);
-  const inputs = git('ls-tree', '-r', '--name-only', commit, 'src')
+  const inputs = git('ls-tree', '-r', '--name-only', commit, 'src', 'tools')
     .split('\n')
     .filter((path) => path.startsWith(`${folder}/npm/`) || path.endsWith(`/packages/${PACK_LIST}`));
   return [

@@ -42,7 +42,7 @@ const atRunTime = new Map<string, string[]>();
 const withTypes = new Map<string, string[]>();
 const errors: string[] = [];
 let count = 0;
-for (const [from, imports] of readModules(['src', 'workers'])) {
+for (const [from, imports] of readModules(['src', 'tools', 'workers'])) {
   count += imports.length;
   const misplaced = misplacement(from);
   if (misplaced) errors.push(`${from}: ${misplaced}`);

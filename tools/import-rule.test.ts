@@ -6,8 +6,9 @@ import { misplacement, violation } from './import-rule.ts';
 import { root } from './install.ts';
 import { FOLDER_ORDER, LAYERS, MODULES, PURE_GROUPS, groupOf, layerOf } from './layers.ts';
 
-const ALL = [...new Set([...Object.keys(MODULES), 'backend', 'bin', 'testing', 'scripts'])];
-const indexOf = (module: string) => `src/${module}/index.ts`;
+const ALL = [...new Set([...Object.keys(MODULES), 'backend', 'bin', 'testing', 'tools'])];
+const indexOf = (module: string) =>
+  module === 'tools' ? 'tools/install.ts' : `src/${module}/index.ts`;
 
 test('every group has a module', () => {
   expect(new Set(ALL.map(groupOf))).toEqual(new Set(LAYERS.flat()));

@@ -2,7 +2,6 @@
 import {
   ENTRY_POINTS,
   FOLDER_ORDER,
-  LAUNCHERS,
   MODULES,
   TOOL_GROUPS,
   groupOf,
@@ -82,7 +81,7 @@ export function violation(
   to: string,
   names: readonly string[] = [],
 ): string | undefined {
-  if (isTest(from) || LAUNCHERS.includes(from)) return undefined;
+  if (isTest(from)) return undefined;
   if (/\/testdata\/.*[.]tsx?$/.test(to)) return 'testdata is only for tests';
   const outOfOrder = orderViolation(from, to);
   if (outOfOrder) return outOfOrder;

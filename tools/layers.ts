@@ -4,8 +4,8 @@
  */
 
 /**
- * The layers from the bottom up, each a list of groups (top-level folders of `src`). Groups in the same layer
- * don't import each other.
+ * The layers from the bottom up, each a list of groups (top-level folders of `src`, and `tools`). Groups in the
+ * same layer don't import each other.
  */
 export const LAYERS: readonly (readonly string[])[] = [
   ['lib'],
@@ -21,7 +21,7 @@ export const LAYERS: readonly (readonly string[])[] = [
   ['ui', 'backend'],
   ['bin'],
   ['testing'],
-  ['scripts'],
+  ['tools'],
 ];
 
 /**
@@ -135,7 +135,7 @@ export const PURE_GROUPS = groupsUpTo('sim');
 /** The groups of modules (top-level folders in src/) that the simulator's workers are built from. */
 export const SIMULATOR_GROUPS = groupsUpTo('host');
 /** Groups that may import any file in lower layers. All others must use a module's entry points. */
-export const TOOL_GROUPS = ['bin', 'testing', 'scripts'];
+export const TOOL_GROUPS = ['bin', 'testing', 'tools'];
 
 const BASE = 'lib/base';
 const GO = 'lib/go-compat';
@@ -320,12 +320,6 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/sim/script/words.ts',
 ];
 
-/**
- * Entry scripts that are allowed to import from higher layers. They can't be moved to the layer where they
- * belong, because installed systemd units refer to their paths.
- */
-export const LAUNCHERS: readonly string[] = ['tools/real/start.ts'];
-
 /** Modules in which type imports still form cycles. Don't add to this list: break the new cycle instead. */
 export const TYPE_CYCLES_ALLOWED = [
   LOOP,
@@ -343,6 +337,7 @@ export const TYPE_CYCLES_ALLOWED = [
 /** The module of a file, given by its path from the project's root. Undefined outside the layers. */
 export function moduleOf(file: string): string | undefined {
   if (file === 'src/main.tsx') return 'ui';
+  if (file.startsWith('tools/')) return 'tools';
   const [top, group = '', folder] = file.split('/');
   if (top !== 'src' || !GROUPS.includes(group)) return undefined;
   return Object.hasOwn(MODULES, `${group}/${folder}`) ? `${group}/${folder}` : group;

@@ -1,4 +1,4 @@
-/** `npm run gen:figures`: runs the benchmarks behind docs/benchmarks.md, and records their results. */
+/** `node tools/measure-figures.ts`: runs the benchmarks behind docs/benchmarks.md, and records their results. */
 import { availableParallelism, cpus, totalmem, type } from 'node:os';
 import about from '../package.json' with { type: 'json' };
 import { ALL } from './bench/all.ts';
@@ -9,7 +9,7 @@ import { writeStale } from './committed/generator.ts';
 
 const BENCHMARKS: string[] = [...new Set(FIGURE_NAMES.map((name) => FIGURES[name].benchmark))];
 
-const USAGE = `Usage:  npm run gen:figures -- [BENCHMARK... | --no-measure]
+const USAGE = `Usage:  node tools/measure-figures.ts [BENCHMARK... | --no-measure]
 
 Run benchmarks (all by default), and update their rows in docs/benchmarks.md. Use an idle computer.
 BENCHMARK is one of: ${BENCHMARKS.join(', ')}

@@ -1,5 +1,5 @@
 /**
- * `npm run test:memory [-- --hours H]`: runs a cluster with services, requests and a node that goes down and
+ * `node tools/memory.ts [-- --hours H]`: runs a cluster with services, requests and a node that goes down and
  * comes back, for an hour of virtual time at full speed. The JavaScript heap after garbage collection must
  * not grow by more than 10 %. Ends with `N passed, N failed`.
  */
@@ -9,7 +9,7 @@ import { SECOND_US } from '../src/lib/base/index.ts';
 import { InlineCluster } from '../src/host/inline/index.ts';
 import { parseCommandLine } from './usage.ts';
 
-const USAGE = `Usage:  npm run test:memory -- [OPTIONS]
+const USAGE = `Usage:  node tools/memory.ts [OPTIONS]
 
 Run a cluster at full speed and check that the heap doesn't grow
 

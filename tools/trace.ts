@@ -1,5 +1,5 @@
 /**
- * `npm run trace -- --seed S --nodes N --until SECONDS --host inline|worker|pool [--workers W]
+ * `node tools/trace.ts --seed S --nodes N --until SECONDS --host inline|worker|pool [--workers W]
  * [--engine-version V]`: forms a swarm with a service, runs for the given time, and prints the run's hash as
  * the last line.
  */
@@ -8,7 +8,7 @@ import { createHost, runTrace } from '../src/host/create.ts';
 import { installWorkers } from '../src/host/node/worker-threads.ts';
 import { parseCommandLine } from './usage.ts';
 
-const USAGE = `Usage:  npm run trace -- [OPTIONS]
+const USAGE = `Usage:  node tools/trace.ts [OPTIONS]
 
 Simulate a swarm with one service and print the trace hash
 

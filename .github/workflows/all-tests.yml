@@ -7,34 +7,20 @@ on:
 permissions: {}
 
 jobs:
-  shards:
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
-    permissions:
-      contents: read
-    outputs:
-      names: ${{ steps.list.outputs.names }}
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 26
-          cache: npm
-      - run: npm ci --ignore-scripts
-      - id: list
-        shell: bash
-        run: |
-          names=$(npm test --silent -- --all --list | jq -cRn '[inputs]')
-          echo "names=$names" >>"$GITHUB_OUTPUT"
-
   test:
-    needs: shards
     strategy:
       fail-fast: false
       matrix:
-        shard: ${{ fromJSON(needs.shards.outputs.names) }}
+        step: [browser]
+        shard: [1/12, 2/12, 3/12, 4/12, 5/12, 6/12, 7/12, 8/12, 9/12, 10/12, 11/12, 12/12]
+        include:
+          - { step: static, shard: 1/1 }
+          - { step: quick, shard: 1/1 }
+          - { step: commands, shard: 1/1 }
+          - { step: unit, shard: 1/4 }
+          - { step: unit, shard: 2/4 }
+          - { step: unit, shard: 3/4 }
+          - { step: unit, shard: 4/4 }
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
@@ -52,6 +38,7 @@ jobs:
       - run: npm install --global npm@12
       - name: Leave out the site's own labs
         run: git rm -rq --ignore-unmatch site-labs
-      - run: npm test -- --all --shard "$SHARD"
+      - run: npm test -- --all --step "$STEP" --shard "$SHARD"
         env:
+          STEP: ${{ matrix.step }}
           SHARD: ${{ matrix.shard }}

@@ -42,7 +42,6 @@ jobs:
       contents: read
     outputs:
       passed: ${{ steps.earlier.outputs.passed }}
-      shards: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -57,11 +56,6 @@ jobs:
         run: node tools/publish/plan.ts
         env:
           GH_TOKEN: ${{ github.token }}
-      - id: list
-        shell: bash
-        run: |
-          names=$(npm test --silent -- --full --list | jq -cRn '[inputs]')
-          echo "names=$names" >>"$GITHUB_OUTPUT"
 
   gate:
     needs: plan
@@ -69,7 +63,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: ${{ fromJSON(needs.plan.outputs.shards) }}
+        step: [static, quick, commands, browser, unit]
     runs-on: ubuntu-latest
     timeout-minutes: 30
     permissions:
@@ -84,9 +78,9 @@ jobs:
           cache: npm
       - name: Leave out the site's own labs
         run: git rm -rq --ignore-unmatch site-labs
-      - run: npm test -- --full --shard "$SHARD"
+      - run: npm test -- --full --step "$STEP"
         env:
-          SHARD: ${{ matrix.shard }}
+          STEP: ${{ matrix.step }}
 
   # Later runs look for this job by its name (tools/publish/passed-gate.ts).
   tested:
@@ -122,7 +116,7 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with:
           path: ${{ runner.temp }}/site
-          # Long enough to rerun a failed shard after a weekend. A private repository pays for stored artifacts.
+          # Long enough to rerun a failed job after a weekend. A private repository pays for stored artifacts.
           retention-days: 3
 
   deploy:

@@ -35,4 +35,4 @@ jobs:
           node-version: 26
       - run: npm test
       - if: ${{ !cancelled() }}
-        run: npm run test:start
+        run: node e2e/install/start-smoke.ts

@@ -32,23 +32,24 @@ const TOOLS: readonly Command[] = [
     /page load to the first prompt, cold +\d+ ms/,
   ],
   [`npm run test:fuzz -- ${FUZZERS.join(' ')} --seeds 1 --lines 5`, PASSED],
-  ['npm run check -- tools/suite/reports.ts', PASSED],
-  ['npm run test:browsers -- chromium', PASSED],
-  ['npm run test:memory -- --hours 0.01', PASSED],
+  ['npm run lint', / 0 violations$/m],
+  ['npm run test:mutation -- src/ui', /^not in the core/m, 2],
+  ['node tools/browsers/main.ts chromium', PASSED],
+  ['node tools/memory.ts --hours 0.01', PASSED],
   ['npm run test:transcript -- e2e/transcripts/build-cache.txt --check', PASSED],
   ['npm run test:conformance -- transcript svc-01-basics', PASSED],
-  ['npm run test:projects -- "hello from alpine"', PASSED],
+  ['node tools/projects/main.ts "hello from alpine"', PASSED],
   [
-    'npm run test:public-projects -- tools/public-projects/testdata',
+    'node tools/public-projects/main.ts tools/public-projects/testdata',
     /crashed: failed.*exited[^]*empty: failed.*empty page[^]*501[^]*placeholder answers: 50.0% of 2 repositories \(1 of 4/,
   ],
-  ['npm run test:packages -- markupsafe', PASSED],
-  ['npm run test:unit -- tools/suite', /Tests +\d+ passed/],
-  ['npm run test:types', /tsconfig\.node\.json/],
+  ['node tools/packages/main.ts markupsafe', PASSED],
+  ['npm run test:unit -- tools/unit-tests', /Tests +\d+ passed/],
+  ['npm run typecheck', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
-  ['npm run gen:pictures -- --list', /the animation/],
-  ['npm run gen:rehearsals -- --check 01-first-container', UP_TO_DATE],
-  ['npm run gen:stills -- --check leader-crash', UP_TO_DATE],
+  ['npx playwright test --config e2e/pictures/playwright.config.ts --list', /the animation/],
+  ['npm run gen -- rehearsals --check 01-first-container', UP_TO_DATE],
+  ['npm run gen -- stills --check leader-crash', UP_TO_DATE],
   [
     'npm run replay -- e2e/golden/7d17cb3f/04-firewall-and-daemon-json/link.txt --screens',
     /blocked: exit 28[^]*\n8c53364e10d7167f\n$/,
@@ -60,36 +61,36 @@ const TOOLS: readonly Command[] = [
     'npm run labs -- src/labs/content/1-containers/01-first-container --engine 28',
     /^1 proved, 0 failed$/m,
   ],
-  ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
+  ['node tools/trace.ts --seed 1 --nodes 2 --until 20 --host worker', HASH],
   ['npm run translations -- es', /es: \d+ missing, \d+ stale, 0 wrong/],
-  ['npm run gen:limits -- --check', UP_TO_DATE],
-  ['npm run gen:support -- --check', UP_TO_DATE],
-  ['npm run gen:engine-api -- --check', UP_TO_DATE],
-  ['npm run gen:pip-names -- --check', UP_TO_DATE],
-  ['npm run gen:figures -- --no-measure', UP_TO_DATE],
-  ['npm run test:projects -- no-such-project', /^Nothing was tested/m, 1],
-  ['npm run test:clients -- no-such-client', /^no such client/m, 2],
+  ['npm run gen -- limits --check', UP_TO_DATE],
+  ['npm run gen -- support --check', UP_TO_DATE],
+  ['npm run gen -- engine-api --check', UP_TO_DATE],
+  ['npm run gen -- pip-names --check', UP_TO_DATE],
+  ['node tools/measure-figures.ts --no-measure', UP_TO_DATE],
+  ['node tools/projects/main.ts no-such-project', /^Nothing was tested/m, 1],
+  ['node tools/clients/main.ts no-such-client', /^no such client/m, 2],
   // This needs the real Compose, which is rarely installed.
-  ['npm run test:compose -- --program no-such-compose', /To install it: /, 2],
+  ['node tools/compose/main.ts --program no-such-compose', /To install it: /, 2],
   // Actually running this command takes minutes, so only its help is tested here. installed.spec.ts covers
   // the rest.
   ['npm run gen:release -- --help', /^Usage: /m],
   // This needs Debian's apt and its package index.
-  ['npm run gen:package-sizes -- --no-such-flag', /^Usage: /m, 2],
+  ['npm run gen -- package-sizes --no-such-flag', /^Usage: /m, 2],
   // These build the page again, which would disturb the other commands. The workflows run them.
-  ['npm run test:start -- --help', /^Usage: /m],
+  ['node e2e/install/start-smoke.ts --help', /^Usage: /m],
   ['npm run build:site', /^expected one FOLDER\n\nUsage: /m, 2],
   [`npm run build:release -- v0.0.0 "${scratch}/release"`, /^The tag v0.0.0 doesn't match/m, 2],
-  ['npm run check -- no-such-file', /^Usage: /m, 2],
+  ['npm test -- --step no-such-step', /^Usage: /m, 2],
   ['npm run test:fuzz -- --no-such-flag', /^Usage: /m, 2],
   ['npm run try -- --help', /--fail-on/],
   ['npm run real -- --help', /--sessions/],
-  ['npm run real:fuzz -- 9-1', /^invalid seed or range: 9-1\n\nUsage: /m, 2],
+  ['node tools/real/fuzz.ts 9-1', /^invalid seed or range: 9-1\n\nUsage: /m, 2],
 ];
 
 const COMMANDS: readonly Command[] = [
   [`${DRYDOCK} labs ${COURSE}`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
-  ['npm run test:clients -- dockerode', PASSED],
+  ['node tools/clients/main.ts dockerode', PASSED],
   [`${DRYDOCK} --help`, /^ {2}labs /m],
   [`${DRYDOCK} --version`, new RegExp(`^${about.version.replaceAll('.', '\\.')}\n$`)],
   [`${DRYDOCK} try docs/stacks/no-restart.yml --nodes 1 --fail-on outage`, /never comes back/i, 1],
@@ -127,7 +128,7 @@ const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, a
  * The npm scripts that aren't tested here, because the test driver runs them itself or they need real
  * engines.
  */
-const ELSEWHERE = /^(test|build|package|prepare|gen:packs|gen:sources|real:.*)$/;
+const ELSEWHERE = /^(build|package|prepare|real:.*)$/;
 
 const programs: Program[] = [];
 afterAll(async () => {
@@ -149,11 +150,8 @@ test('every npm script is documented, and every documented one exists and is run
   const read = (file: string) => readFileSync(join(root, file), 'utf8');
   // The test driver and `npm start` both run this command.
   expect(about.scripts.build).toBe('vite build --configLoader native');
-  // In package.json, a script's legacy alias comes after its new name and runs the same command.
-  const commands = Object.values(about.scripts);
-  const scripts = Object.entries(about.scripts)
-    .filter(([name, command], at) => name !== 'prepare' && commands.indexOf(command) === at)
-    .map(([name]) => name);
+  expect(Object.keys(about.scripts).length).toBeLessThanOrEqual(30);
+  const scripts = Object.keys(about.scripts).filter((name) => name !== 'prepare');
   const documented = scriptsIn(read('CONTRIBUTING.md') + read('docs/scripts.md'));
   expect(documented).toEqual(expect.arrayContaining(scripts));
   const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' });

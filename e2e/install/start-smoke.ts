@@ -7,7 +7,7 @@ import { Program } from '../helpers/program.ts';
 import { openPage, type } from '../helpers/terminal.ts';
 
 parseCommandLine(
-  `Usage:  npm run test:start
+  `Usage:  node e2e/install/start-smoke.ts
 
 Run npm start, open the page in a browser, and run a container in it`,
   {},

@@ -1,4 +1,4 @@
-/** The page's offers around a lab's saved run. `ui/app/resume.dom.test.tsx` covers the ways in. */
+/** The page's offers around a lab's saved run. `ui/app/resume.isolated.dom.test.tsx` covers the ways in. */
 import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs.ts';
 import { chooseFromMenu } from '../helpers/menu.ts';

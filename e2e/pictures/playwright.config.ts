@@ -1,4 +1,4 @@
-/** Playwright config for `npm run gen:pictures`, which builds the page and takes the pictures in the docs. */
+/** Playwright config for `npx playwright test --config e2e/pictures/playwright.config.ts`, which builds the page and takes the pictures in the docs. */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from '@playwright/test';
 import base from '../../playwright.config.ts';
@@ -8,7 +8,7 @@ const { command, url } = base.webServer as { command: string; url: string };
 export default defineConfig({
   ...base,
   testDir: '.',
-  testIgnore: [],
+  projects: [{}],
   workers: 1,
   retries: 0,
   use: {

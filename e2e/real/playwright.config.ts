@@ -10,6 +10,7 @@ import { ADDRESS, FLAGS, PORT, STATE } from './address.ts';
 export default defineConfig({
   ...base,
   testDir: '.',
+  projects: [{}],
   testIgnore: '**/e2e/real/online/**',
   // Run one test at a time: all tests share one backend, and the classroom test sees every cluster and ends
   // the first one.

@@ -1,4 +1,7 @@
-/** Every way in which a command writes files, as a row of the table that bin/written-files.test.ts runs. */
+/**
+ * Every way in which a command writes files, as a row of the table that bin/written-files.isolated.test.ts
+ * runs.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { writeRecord } from '../backend/cluster/handover.ts';

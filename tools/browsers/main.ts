@@ -1,5 +1,5 @@
 /**
- * `npm run test:browsers -- [BROWSER...] [--link FILE]`: opens a saved run's link in each browser and
+ * `node tools/browsers/main.ts [BROWSER...] [--link FILE]`: opens a saved run's link in each browser and
  * compares the screens and the trace hash with Node's. Without `--link`, the run is created from a transcript
  * of operations that could differ between JavaScript engines. Exits with 1 if a browser differs, and with 2
  * on wrong usage or if a browser is missing.
@@ -26,7 +26,7 @@ import { readTranscript } from '../../src/testing/transcripts/transcript.ts';
 import { playTranscript } from '../../src/testing/transcripts/play.ts';
 import { exitOnHelp, reportCounts } from '../usage.ts';
 
-const USAGE = `Usage:  npm run test:browsers -- [--link FILE] [${[...BROWSERS.keys()].join('] [')}]
+const USAGE = `Usage:  node tools/browsers/main.ts [--link FILE] [${[...BROWSERS.keys()].join('] [')}]
 
 Check that each browser replays a run exactly as Node.js does
 

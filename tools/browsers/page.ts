@@ -1,4 +1,4 @@
-/** The page for `npm run test:browsers`. It replays the link in its URL in a worker and posts the result. */
+/** The page for `node tools/browsers/main.ts`. It replays the link in its URL in a worker and posts the result. */
 import { readRun } from '../../src/ui/state/run/read-run.ts';
 import { observe, type Observation } from './observe.ts';
 

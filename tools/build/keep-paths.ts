@@ -18,7 +18,7 @@ export const keepPaths = (started: readonly string[], folder: string): Plugin =>
   name: 'drydock-keep-places',
   enforce: 'pre',
   transform: {
-    filter: { id: /\/(src|workers)\/.*\.(ts|mjs)$/, code: 'import.meta.url' },
+    filter: { id: /\/(src|tools|workers)\/.*\.(ts|mjs)$/, code: 'import.meta.url' },
     handler(code, id) {
       const told = code
         .replace(SCRIPT, (_all, path: string) => {

@@ -1,10 +1,10 @@
 /**
- * `npm run test:clients`: runs real, unmodified Docker clients against a served cluster and reports what worked
- * and what did not. It then runs a fixed swarm exercise (clients/lab.ts) with docker 20.10 and with our own
- * client, and compares them. Ends with `N passed, N failed`; a client that is not installed is listed with
+ * `node tools/clients/main.ts`: runs real, unmodified Docker clients against a served cluster and reports what
+ * worked and what did not. It then runs a fixed swarm exercise (clients/lab.ts) with docker 20.10 and with our
+ * own client, and compares them. Ends with `N passed, N failed`; a client that is not installed is listed with
  * installation instructions.
  *
- * `npm run test:clients -- --fuzz [--lines N] [--seed S] [--write FOLDER]` runs plausible commands with
+ * `node tools/clients/main.ts --fuzz [--lines N] [--seed S] [--write FOLDER]` runs plausible commands with
  * the real client and with our own client, and compares each output. `--from FILE` runs the commands in a file
  * instead, and `--fuzz compose` runs sessions in Compose project folders.
  */
@@ -23,8 +23,8 @@ import { listen } from '../../src/bin/serve/listen.ts';
 import { ThisComputer } from '../../src/bin/serve/this-computer.ts';
 import { parseCommandLine, reportCounts } from '../usage.ts';
 
-const USAGE = `Usage:  npm run test:clients -- [--engine-version V] [CLIENT...]
-        npm run test:clients -- --fuzz [compose] [OPTIONS]
+const USAGE = `Usage:  node tools/clients/main.ts [--engine-version V] [CLIENT...]
+        node tools/clients/main.ts --fuzz [compose] [OPTIONS]
 
 Test real Docker clients against a simulated cluster (all installed clients by default).
 CLIENT is one of: ${[...Object.keys(ADVICE), 'lab'].join(', ')}

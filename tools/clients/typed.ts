@@ -1,5 +1,5 @@
 /**
- * Replays commands that the real client ran against a served node (`npm run test:clients -- --fuzz --write`),
+ * Replays commands that the real client ran against a served node (`node tools/clients/main.ts --fuzz --write`),
  * using our own client on an identical node. Run it with `npm run test:conformance -- typed`; it needs no
  * real client.
  */

@@ -45,5 +45,5 @@ export function engineApiFiles(): Files {
   const lines = [...groups.values()].map(
     ({ status, endpoints }) => `| ${endpoints.join(', ')} | ${status} |\n`,
   );
-  return { 'docs/engine-api.md': generatedPage('gen:engine-api', HEAD + lines.join('')) };
+  return { 'docs/engine-api.md': generatedPage('engine-api', HEAD + lines.join('')) };
 }

@@ -7,18 +7,18 @@ import { pipNamesFiles } from './pip-names.ts';
 import { supportFiles } from './support.ts';
 
 test.each([
-  ['gen:support', supportFiles],
-  ['gen:engine-api', engineApiFiles],
-  ['gen:pip-names', pipNamesFiles],
+  ['support', supportFiles],
+  ['engine-api', engineApiFiles],
+  ['pip-names', pipNamesFiles],
   ['gen:figures -- --no-measure', () => figuresFiles(readResults())],
 ])('the files of %s are up to date', (script, generate) => {
   expect(staleMessages(script, generate())).toEqual([]);
 });
 
 test('a changed or missing file is reported with its script', () => {
-  expect(staleMessages('gen:x', { 'README.md': '', 'no-such-file': '' })).toEqual([
-    'README.md is out of date. Run: npm run gen:x',
-    'no-such-file is out of date. Run: npm run gen:x',
+  expect(staleMessages('x', { 'README.md': '', 'no-such-file': '' })).toEqual([
+    'README.md is out of date. Run: npm run gen -- x',
+    'no-such-file is out of date. Run: npm run gen -- x',
   ]);
 });
 

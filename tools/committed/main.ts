@@ -1,5 +1,5 @@
-/** The `gen:` scripts that write committed files. The first argument names the generator. */
-import { parseCommandLine } from '../usage.ts';
+/** `npm run gen`: writes generated files that are committed. The first argument names the generator. */
+import { exitOnHelp, parseCommandLine } from '../usage.ts';
 import { staleMessages, writeStale, type Files } from './generator.ts';
 
 interface Generator {
@@ -48,10 +48,18 @@ const GENERATORS: Readonly<Record<string, Generator>> = {
 };
 
 const [name = '', ...args] = process.argv.slice(2);
+if (!Object.hasOwn(GENERATORS, name)) {
+  const list = Object.entries(GENERATORS).map(
+    ([each, { description }]) => `  ${each.padEnd(15)}${description}`,
+  );
+  const usage = ['Usage:  npm run gen -- NAME [--check]', '', 'Names:', ...list].join('\n');
+  exitOnHelp(usage);
+  console.error(usage);
+  process.exit(2);
+}
 const { description, operands, generate } = GENERATORS[name]!;
-const script = `gen:${name}`;
 
-const USAGE = `Usage:  npm run ${script} -- [--check]${operands ? ` ${operands}` : ''}
+const USAGE = `Usage:  npm run gen -- ${name} [--check]${operands ? ` ${operands}` : ''}
 
 ${description}
 
@@ -68,7 +76,7 @@ const files = await generate(positionals).catch((error: unknown) => {
   console.error(error instanceof Error ? error.message : error);
   return process.exit(1);
 });
-const problems = values.check ? staleMessages(script, files) : [];
+const problems = values.check ? staleMessages(name, files) : [];
 if (problems.length > 0) {
   console.error(problems.join('\n'));
   process.exit(1);

@@ -3,5 +3,5 @@ import { staleMessages } from './generator.ts';
 import { openingFiles } from './opening-still.ts';
 
 test('the first page’s still is up to date', async () => {
-  expect(staleMessages('gen:stills', await openingFiles())).toEqual([]);
+  expect(staleMessages('stills', await openingFiles())).toEqual([]);
 });

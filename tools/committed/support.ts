@@ -5,5 +5,5 @@ import { generatedPage, type Files } from './generator.ts';
 
 export function supportFiles(): Files {
   const entries = entriesOf(readSuites().flatMap(({ cases }) => cases));
-  return { 'docs/support.md': generatedPage('gen:support', supportPage(entries)) };
+  return { 'docs/support.md': generatedPage('support', supportPage(entries)) };
 }

@@ -1,9 +1,9 @@
 /**
- * `npm run test:compose`: compares our `docker compose config` with the real `docker-compose`, on ordinary
+ * `node tools/compose/main.ts`: compares our `docker compose config` with the real `docker-compose`, on ordinary
  * projects and on randomly generated files. `--record` saves the real output, so the tests can run without
  * the real program.
  *
- *     npm run test:compose -- [--program FILE] [--from N] [--count N] [--record]
+ *     node tools/compose/main.ts [--program FILE] [--from N] [--count N] [--record]
  */
 import { execFileSync } from 'node:child_process';
 import { ADVICE, find } from '../clients/found.ts';
@@ -14,7 +14,7 @@ import { runRealConfig } from './real-config.ts';
 import { runConfig } from './run-config.ts';
 import { parseCommandLine } from '../usage.ts';
 
-const USAGE = `Usage:  npm run test:compose -- [OPTIONS]
+const USAGE = `Usage:  node tools/compose/main.ts [OPTIONS]
 
 Compare the simulated "docker compose config" with the real one
 

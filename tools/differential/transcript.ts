@@ -17,7 +17,7 @@ export function transcriptOf(finding: Finding, engineVersion: string): string {
     `nodes: ${scenario.nodes}`,
     `engine-version: ${engineVersion}`,
     '---',
-    `# Found by \`npm run real:fuzz\`. The expected output is from Docker ${engineVersion}.`,
+    `# Found by \`node tools/real/fuzz.ts\`. The expected output is from Docker ${engineVersion}.`,
     '',
     ...setupOf(scenario).map(actionOf),
     'wait 5',

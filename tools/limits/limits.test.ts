@@ -13,7 +13,7 @@ const SUBJECTS = limits(SOURCES);
 
 test('the lists for terminals and for the manual are up to date', () => {
   expect(terminalText(SUBJECTS)).not.toMatch(/`|\$\{/);
-  expect(staleMessages('gen:limits', limitsFiles(SUBJECTS))).toEqual([]);
+  expect(staleMessages('limits', limitsFiles(SUBJECTS))).toEqual([]);
 });
 
 test('wording.ts rewords only messages that the source still has', () => {

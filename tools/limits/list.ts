@@ -15,7 +15,7 @@ export interface Subject {
  * subject of '' leaves out files that only pass on such errors from elsewhere.
  */
 const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
-  [/^(api|linux\/kernel|docker\/hub|sim\/node|bin|testing|scripts)\//, ''],
+  [/^(api|linux\/kernel|docker\/hub|sim\/node|bin|testing)\//, ''],
   [/^guests\/servers\/(unsimulated-server|greeters|packages|wordpress|voting|coins)/, ''],
   [
     /^guests\/(builders|go|placeholder)\/|^guests\/interpreter\/ignored|^linux\/tools\/host-programs/,

@@ -1,11 +1,10 @@
-/** `npm test -- --mutate`: mutation testing with StrykerJS, which is installed in `.cache` on first use. */
+/** Mutation testing with StrykerJS, which is installed in `.cache` on first use. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installPinned } from '../install-pinned.ts';
 import { missingPackages, root } from '../install.ts';
 import { listModules } from '../module-graph.ts';
-import type { Outcome } from '../suite/reports.ts';
 import { filesOf, PARTS, type Part } from './parts.ts';
 import { scoreOf, type Report } from './score.ts';
 
@@ -84,7 +83,7 @@ export const hasCore = (path: string): boolean =>
   PARTS.some((part) => filesOf(part, [path], listModules(['src'])).length > 0);
 
 /** Measures the core's files at or below `paths`. Each part passes or fails as a whole. */
-export function mutate(paths: readonly string[], options: MutateOptions): Outcome {
+export function mutate(paths: readonly string[], options: MutateOptions) {
   installStryker();
   const modules = listModules(['src']);
   const scores: string[] = [];
@@ -106,5 +105,5 @@ export function mutate(paths: readonly string[], options: MutateOptions): Outcom
     else failed.push(`${part.name}: below ${MIN_PERCENT}%`);
   }
   console.log(['', ...scores].join('\n'));
-  return { passed, failed, flaky: [], times: {} };
+  return { passed, failed };
 }

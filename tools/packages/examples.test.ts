@@ -14,7 +14,7 @@ const ALL = allExamples().flatMap(([file, examples]) =>
 const FOR_NODE = ALL.filter(({ example }) => isForNode(example));
 const FOR_PYTHON = ALL.filter(({ example }) => !isForNode(example));
 
-/** Examples from the same file run on the same simulated node, as they do in `npm run test:packages`. */
+/** Examples from the same file run on the same simulated node, as they do in `node tools/packages/main.ts`. */
 let current: { readonly file: string; readonly player: Player; hasNpm: boolean } | undefined;
 
 function check({ file, example }: (typeof ALL)[number]): void {

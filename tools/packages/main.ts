@@ -1,6 +1,6 @@
 /**
  * Compares the output of package examples with that of the real packages:
- *   npm run test:packages -- [--record] [WORD...]
+ *   node tools/packages/main.ts [--record] [WORD...]
  * Runs the examples whose name or file name contains one of the words, or all of them. `--record` runs them
  * with this computer's own programs instead, and saves their output.
  */
@@ -11,7 +11,7 @@ import { Player } from './play.ts';
 import { npmArchive, record } from './real.ts';
 import { exitOnHelp, reportCounts } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run test:packages -- [--record] [WORD...]
+exitOnHelp(`Usage:  node tools/packages/main.ts [--record] [WORD...]
 
 Compare package examples with the output of the real packages. Each WORD
 selects the examples that have it in their name or file name.

@@ -24,7 +24,7 @@ function make(packs: readonly string[], lock: () => string): readonly string[] {
 // The most common packs come first, because a node may be waiting for them.
 for (const packs of [heldPacks(), currentPacks()])
   for (const pack of make(packs, () => readFileSync(LOCK, 'utf8')))
-    console.error(`The pack ${pack} doesn't match the lock file. Run "npm run gen:packs".`);
+    console.error(`The pack ${pack} doesn't match the lock file. Run "node tools/packs/make.ts".`);
 
 for (const name of BUILD_NAMES) {
   if (make(packsOfRelease(name), () => lockOfRelease(name)).length === 0) continue;

@@ -1,5 +1,5 @@
 /**
- * `npm run gen:packs`: packs the npm packages pinned in `tools/packs/npm/package.json` into files that
+ * `node tools/packs/make.ts`: packs the npm packages pinned in `tools/packs/npm/package.json` into files that
  * simulated nodes download on `npm install`, and writes an index of their contents. One more pack holds
  * modules of CPython's standard library.
  */

@@ -1,12 +1,12 @@
 /**
  * Builds small realistic projects and checks their behavior:
- *   npm run test:projects -- [WORD]
+ *   node tools/projects/main.ts [WORD]
  * Runs the projects whose name contains the word, or all of them.
  */
 import { ALL_PROJECTS, mistakes, newMachine } from './play.ts';
 import { exitOnHelp, reportCounts } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run test:projects -- [WORD]
+exitOnHelp(`Usage:  node tools/projects/main.ts [WORD]
 
 Build and test the sample projects, or only those with WORD in their name`);
 

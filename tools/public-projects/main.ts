@@ -14,7 +14,7 @@ import { failed, type Verdict } from './probe.ts';
 import { runProject, type Trial } from './run.ts';
 import { parseCommandLine } from '../usage.ts';
 
-const USAGE = `Usage:  npm run test:public-projects -- [OPTIONS] FOLDER [WORD...]
+const USAGE = `Usage:  node tools/public-projects/main.ts [OPTIONS] FOLDER [WORD...]
 
 Start the projects in a folder of checkouts, or only those with a WORD in their name.
 Check out each repository of tools/public-projects/list.json as FOLDER/OWNER+NAME

@@ -1,7 +1,7 @@
 /**
- * `npm run real:attach`: tests a backend that is attached read-only to an existing swarm of three real engines
- * (over Unix sockets, and TCP with TLS). Reading the swarm's state must work, and every attempt to change it
- * must fail.
+ * `node tools/real/attach.ts`: tests a backend that is attached read-only to an existing swarm of three real
+ * engines (over Unix sockets, and TCP with TLS). Reading the swarm's state must work, and every attempt to
+ * change it must fail.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
@@ -20,7 +20,7 @@ import { joinBackend } from './member.ts';
 import { TEST_STATE, makeCluster, shell, withGround } from './test-cluster.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:attach
+exitOnHelp(`Usage:  node tools/real/attach.ts
 
 Test --attach against a real swarm (requires root)`);
 

@@ -1,6 +1,6 @@
 /**
- * `npm run real:class`: tests that each student on the class list gets the nodes, disk space and time that the
- * teacher assigned.
+ * `node tools/real/class.ts`: tests that each student on the class list gets the nodes, disk space and time
+ * that the teacher assigned.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ import { endBackend, startBackend } from './own-backend.ts';
 import { TEST_STATE } from './test-cluster.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:class
+exitOnHelp(`Usage:  node tools/real/class.ts
 
 Test class lists, quotas and personal links (requires root)`);
 

@@ -1,7 +1,7 @@
 /**
- * `npm run real:crash [-- ROUNDS [SEED]]`: each round starts a backend and a cluster, and sends SIGKILL to the
- * backend, a dockerd or a containerd at a random moment. If the cluster was up by then, the backend is restarted
- * and must find the same cluster. At the end of the round, nothing may be left on the host.
+ * `node tools/real/crash.ts [-- ROUNDS [SEED]]`: each round starts a backend and a cluster, and sends SIGKILL
+ * to the backend, a dockerd or a containerd at a random moment. If the cluster was up by then, the backend is
+ * restarted and must find the same cluster. At the end of the round, nothing may be left on the host.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -19,7 +19,7 @@ import { endBackend, startBackend } from './own-backend.ts';
 import { TEST_STATE } from './test-cluster.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:crash -- [ROUNDS [SEED]]
+exitOnHelp(`Usage:  node tools/real/crash.ts [ROUNDS [SEED]]
 
 Kill processes at random (50 rounds by default) and check for leftovers (requires root)`);
 

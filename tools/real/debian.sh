@@ -2,7 +2,7 @@
 # debian.sh 12|13: creates a Debian root filesystem with its own kernel and Docker engine, and prints its path.
 # The filesystem is cached. Each run copies Node.js, the backend and the integration tests to its /opt/drydock.
 set -e
-root=$(cd "$(dirname "$0")/../../.." && pwd)
+root=$(cd "$(dirname "$0")/../.." && pwd)
 case $1 in
   12) suite=bookworm more= ;;
   13) suite=trixie more=,docker-cli,docker-buildx,docker-compose ;;

@@ -1,6 +1,7 @@
 /**
- * `npm run real:disk`: two clusters on a small disk. A student fills all the space of one cluster; the other
- * cluster keeps working, and the host keeps its reserved free space. Runs in its own mount namespace.
+ * `unshare --mount node tools/real/disk.ts`: two clusters on a small disk. A student fills all the space of one
+ * cluster; the other cluster keeps working, and the host keeps its reserved free space. Runs in its own mount
+ * namespace.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +14,7 @@ import { Checks } from './checks.ts';
 import { LIMITS, shell } from './test-cluster.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:disk
+exitOnHelp(`Usage:  unshare --mount node tools/real/disk.ts
 
 Test disk quotas (requires root)`);
 

@@ -1,5 +1,5 @@
 /**
- * `npm run real:docker`: tests clusters whose nodes are containers on a dedicated Docker host. Checks that a
+ * `node tools/real/docker.ts`: tests clusters whose nodes are containers on a dedicated Docker host. Checks that a
  * swarm forms, that faults affect it as they do other kinds of cluster, that the clusters keep running after
  * their backend exits, and that nothing is left behind.
  */
@@ -13,7 +13,7 @@ import { outliveBackend } from './outlive.ts';
 import { LIMITS, TEST_STATE, openCluster, shell, withGround } from './test-cluster.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:docker
+exitOnHelp(`Usage:  node tools/real/docker.ts
 
 Test --driver docker (requires root)`);
 

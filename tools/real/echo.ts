@@ -1,5 +1,5 @@
 /**
- * `npm run real:echo`: how long one student's keystrokes take to echo while another works through the
+ * `node tools/real/echo.ts`: how long one student's keystrokes take to echo while another works through the
  * copy-on-write lab with the Layers view open.
  */
 import { cpus, loadavg } from 'node:os';
@@ -13,7 +13,7 @@ import { exitOnHelp } from '../usage.ts';
 import { comeTo, typeAt } from './member.ts';
 import { endBackend, startBackend } from './own-backend.ts';
 
-exitOnHelp(`Usage:  npm run real:echo
+exitOnHelp(`Usage:  node tools/real/echo.ts
 
 Measure one student's keystroke echo while another does the copy-on-write lab
 (requires root, and a built page)`);

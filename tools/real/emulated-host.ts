@@ -26,6 +26,6 @@ export function isEmulated({ product, cards }: HostSigns): boolean {
 /** Exits with an error unless the program is running in the emulated test host. */
 export function insistOnEmulatedHost(proof: string): void {
   if (isEmulated(hostSigns())) return;
-  console.error(`This runs only in the emulated host: npm run real:kernel -- 13 ${proof}`);
+  console.error(`This runs only in the emulated host: sh tools/real/kernel.sh 13 ${proof}`);
   process.exit(2);
 }

@@ -1,4 +1,4 @@
-/** `npm run real:fuzz`: the command line of the differential fuzzer (../differential). */
+/** `node tools/real/fuzz.ts`: the command line of the differential fuzzer (../differential). */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../src/backend/faults.ts';
@@ -11,7 +11,7 @@ import { indented, transcriptOf } from '../differential/transcript.ts';
 import { parseCommandLine } from '../usage.ts';
 import { withGround } from './test-cluster.ts';
 
-const USAGE = `Usage:  npm run real:fuzz -- [OPTIONS] [SEED|FIRST-LAST...]
+const USAGE = `Usage:  node tools/real/fuzz.ts [OPTIONS] [SEED|FIRST-LAST...]
 
 Play generated Swarm scenarios on real engines and on Drydock, and compare the settled outcome
 of each step (requires root). The default seeds are 1-10. A run takes a minute or two.

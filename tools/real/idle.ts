@@ -1,4 +1,4 @@
-/** `npm run real:idle`: measures the backend's CPU time for an idle swarm whose page is open. */
+/** `node tools/real/idle.ts`: measures the backend's CPU time for an idle swarm whose page is open. */
 import { readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -11,7 +11,7 @@ import { comeTo, typeAt } from './member.ts';
 import { endBackend, startProgram, type OwnBackend } from './own-backend.ts';
 import { TEST_STATE } from './test-cluster.ts';
 
-const USAGE = `Usage:  npm run real:idle -- [CHECKOUT...]
+const USAGE = `Usage:  node tools/real/idle.ts [CHECKOUT...]
 
 Measure the CPU time that the backend and its helper processes use for an idle
 three-node swarm whose page is open (requires root). Other checkouts are measured

@@ -1,5 +1,5 @@
 /**
- * `npm run real:isolation`: runs every escape attempt in escapes.ts from a node's root shell. It runs only
+ * `node tools/real/isolation.ts`: runs every escape attempt in escapes.ts from a node's root shell. It runs only
  * inside the emulated test host. As a control, the commands are then run as that host's root user, to show
  * that they succeed when nothing blocks them.
  */
@@ -20,7 +20,7 @@ import type { Attempt, Targets } from './escapes.ts';
 import { makeCluster, shell, withGround } from './test-cluster.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:kernel -- 12|13 isolation
+exitOnHelp(`Usage:  sh tools/real/kernel.sh 12|13 isolation
 
 Test that nodes are isolated from their host. Runs only in the emulated host.`);
 

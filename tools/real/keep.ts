@@ -1,5 +1,5 @@
 /**
- * `npm run real:keep`: tests that a student's work survives events on the host: a killed backend, an upgrade
+ * `node tools/real/keep.ts`: tests that a student's work survives events on the host: a killed backend, an upgrade
  * of the programs that images are made from, a start with a wrong flag, Ctrl-C, and a period of downtime.
  */
 import { mkdirSync, rmSync } from 'node:fs';
@@ -18,7 +18,7 @@ import { endBackend, startBackend } from './own-backend.ts';
 import { TEST_STATE } from './test-cluster.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:keep
+exitOnHelp(`Usage:  node tools/real/keep.ts
 
 Test that clusters survive server restarts and time limits (requires root)`);
 

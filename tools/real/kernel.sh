@@ -1,5 +1,5 @@
 #!/bin/sh
-# `npm run real:kernel [-- 12|13 [TEST...]]`: runs integration tests in a QEMU virtual machine with a fresh
+# `sh tools/real/kernel.sh [-- 12|13 [TEST...]]`: runs integration tests in a QEMU virtual machine with a fresh
 # Debian and its own kernel. The VM has no network interface, and gets only copies of Node.js and the tests from
 # this host. Its clock advances by instruction count, so load on this host can't cause timeouts in the VM.
 #
@@ -8,7 +8,7 @@
 set -e
 here=$(dirname "$0")
 debian=${1:-13}
-usage='Usage:  npm run real:kernel -- 12|13 [kernel] [isolation] [power-cut]'
+usage='Usage:  sh tools/real/kernel.sh 12|13 [kernel] [isolation] [power-cut]'
 case $debian in
   12 | 13) ;;
   -h | --help) echo "$usage"; exit 0 ;;

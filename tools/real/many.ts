@@ -1,7 +1,7 @@
 /**
- * `npm run real:many`: runs more containers than the kernel's keyring quota allows for one user. Each container
- * uses one kernel key, so this works only because each cluster runs as its own user. As a negative control, one
- * more cluster then shares another cluster's user, and must exceed the quota.
+ * `node tools/real/many.ts`: runs more containers than the kernel's keyring quota allows for one user. Each
+ * container uses one kernel key, so this works only because each cluster runs as its own user. As a negative
+ * control, one more cluster then shares another cluster's user, and must exceed the quota.
  */
 import { hostLimits } from '../../src/backend/host-limits.ts';
 import { HostDriver } from '../../src/backend/cluster/host-driver.ts';
@@ -11,7 +11,7 @@ import { Checks } from './checks.ts';
 import { LIMITS, openCluster, shell, withGround } from './test-cluster.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:many
+exitOnHelp(`Usage:  node tools/real/many.ts
 
 Test many containers in two clusters (requires root)`);
 

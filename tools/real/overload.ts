@@ -1,4 +1,4 @@
-/** `npm run real:overload`: records the scenarios of `conformance/load-scenarios.ts` on a real engine. */
+/** `node tools/real/overload.ts`: records the scenarios of `conformance/load-scenarios.ts` on a real engine. */
 import { writeFileSync } from 'node:fs';
 import type { Prepared } from '../../src/backend/cluster/prepare.ts';
 import { realMachines } from '../../src/bin/compare/real-machines.ts';
@@ -6,7 +6,7 @@ import { LOAD_SCENARIOS, playLoad, recordingOf } from '../conformance/load-scena
 import { exitOnHelp } from '../usage.ts';
 import { makeCluster, shell, withGround } from './test-cluster.ts';
 
-exitOnHelp(`Usage:  npm run real:overload -- [SCENARIO...]
+exitOnHelp(`Usage:  node tools/real/overload.ts [SCENARIO...]
 
 Record CPU sharing and overload on a real engine, in e2e/recordings/load
 (requires root and two free CPUs)

@@ -1,5 +1,5 @@
 /**
- * `npm run real:parity -- FILE...`: runs the commands of transcripts on real and simulated nodes, and compares
+ * `node tools/real/parity.ts FILE...`: runs the commands of transcripts on real and simulated nodes, and compares
  * them by the conformance suite's rules. The real nodes' Hub has different images, so IDs and sizes differ.
  * Passing `faults` instead of a file prints how long real and simulated swarms take to detect faults and recover.
  */
@@ -14,7 +14,7 @@ import { makeCluster, withGround } from './test-cluster.ts';
 import { replayOn } from './real-replay.ts';
 import { exitOnHelp } from '../usage.ts';
 
-const USAGE = `Usage:  npm run real:parity -- FILE...|faults|outages
+const USAGE = `Usage:  node tools/real/parity.ts FILE...|faults|outages
 
 Run transcripts on real and simulated nodes and compare the output (requires root).
 "faults" compares how long each takes to detect faults and recover.

@@ -1,4 +1,4 @@
-/** `npm run real:programs`: tests the programs that Drydock gives real nodes and their images. */
+/** `node tools/real/programs.ts`: tests the programs that Drydock gives real nodes and their images. */
 import { parseArgs } from 'node:util';
 import { run } from '../../src/backend/cluster/command.ts';
 import type { Driver } from '../../src/backend/cluster/driver.ts';
@@ -8,7 +8,7 @@ import { Checks } from './checks.ts';
 import { WITH_DRIVER } from './drivers.ts';
 import { openCluster, shell, withGround } from './test-cluster.ts';
 
-exitOnHelp(`Usage:  npm run real:programs -- [--driver local|docker|swarm]
+exitOnHelp(`Usage:  node tools/real/programs.ts [--driver local|docker|swarm]
 
 Test ssh, systemctl, git, nginx and PostgreSQL on real nodes (requires root)`);
 

@@ -1,4 +1,4 @@
-/** `npm run real`: installs missing npm packages, then runs the backend in this process, so that signals reach it. */
+/** `npm run real`: runs the backend in this process, so that signals reach it. */
 // A systemd unit starts this file without npm, so it imports the set-up itself, and its dependencies after that.
 import '../setup.cjs';
 import { root } from '../install.ts';

@@ -1,5 +1,5 @@
 /**
- * `npm run real:swarm`: tests clusters whose nodes are containers spread across a dedicated outer Swarm of
+ * `node tools/real/swarm.ts`: tests clusters whose nodes are containers spread across a dedicated outer Swarm of
  * two Docker hosts. The nodes form a swarm of their own, with an overlay network nested in the outer one. The
  * clusters must keep running after their backend exits, and everything must be cleaned up at the end.
  */
@@ -17,7 +17,7 @@ import { startBackendAt } from './own-backend.ts';
 import { openCluster, shell, withGround } from './test-cluster.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:swarm
+exitOnHelp(`Usage:  node tools/real/swarm.ts
 
 Test --driver swarm (requires root)`);
 

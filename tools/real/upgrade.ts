@@ -1,5 +1,5 @@
 /**
- * `npm run real:upgrade`: tests that a student's swarm survives a host upgrade from Debian 12 to 13, which
+ * `node tools/real/upgrade.ts`: tests that a student's swarm survives a host upgrade from Debian 12 to 13, which
  * takes the engine from 20.10 to 26, and then a move of the engine's programs to the paths that Docker's own
  * packages use. Each stage is a separate Debian tree (debian.sh) whose programs run on this host's kernel.
  */
@@ -15,7 +15,7 @@ import { comeTo, enter, typeAt } from './member.ts';
 import { endBackend, startBackendIn, type OwnBackend } from './own-backend.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:upgrade
+exitOnHelp(`Usage:  node tools/real/upgrade.ts
 
 Test that clusters survive a Debian upgrade (requires root)`);
 

@@ -1,9 +1,9 @@
 /**
- * `npm run real:roundtrip`: moves images from Drydock to a real dockerd and back. An image built in Drydock, on a
- * base image with Debian's static busybox, is saved, then loaded and run by the real engine; images built by the
- * real engine are loaded and run in Drydock. In both directions `docker history`, the layer digests, the settings
- * and the files must match. Needs root and the Debian packages docker.io and busybox-static. Ends with `N passed,
- * N failed`.
+ * `node tools/roundtrip/main.ts`: moves images from Drydock to a real dockerd and back. An image built in
+ * Drydock, on a base image with Debian's static busybox, is saved, then loaded and run by the real engine;
+ * images built by the real engine are loaded and run in Drydock. In both directions `docker history`, the layer
+ * digests, the settings and the files must match. Needs root and the Debian packages docker.io and
+ * busybox-static. Ends with `N passed, N failed`.
  */
 import { existsSync } from 'node:fs';
 import { differences, listArchive } from './listing.ts';
@@ -12,7 +12,7 @@ import { RealEngine, type Answer } from './real-engine.ts';
 import { SimulatedEngine } from './simulated-engine.ts';
 import { exitOnHelp } from '../usage.ts';
 
-exitOnHelp(`Usage:  npm run real:roundtrip
+exitOnHelp(`Usage:  node tools/roundtrip/main.ts
 
 Test that images move between Drydock and a real dockerd (requires root)`);
 

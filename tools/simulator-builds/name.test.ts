@@ -25,9 +25,12 @@ test('every file in the simulator build affects its name', () => {
 
 test('files outside the simulator build do not affect its name', () => {
   const root = join(import.meta.dirname, '../..');
-  const all = execFileSync('git', ['ls-files', 'src'], { cwd: root, encoding: 'utf8' }).split('\n');
+  const all = execFileSync('git', ['ls-files', 'src', 'tools'], {
+    cwd: root,
+    encoding: 'utf8',
+  }).split('\n');
   const others = all.filter((file) =>
-    /^src\/(ui|labs|backend|bin|testing|scripts)\/|\.test\.ts$/.test(file),
+    /^src\/(ui|labs|backend|bin|testing)\/|^tools\/|\.test\.ts$/.test(file),
   );
   expect(others.length).toBeGreaterThan(100);
   expect(others.filter(isPart)).toEqual([
@@ -41,7 +44,12 @@ test("archiving a build doesn't rename it", () => {
   const root = mkdtempSync(join(tmpdir(), 'drydock-name-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const releases = join(root, 'releases');
-  for (const file of ['package-lock.json', 'workers/cluster.ts', 'src/host/create.ts'])
+  for (const file of [
+    'package-lock.json',
+    'tools/generate/guest-texts.ts',
+    'workers/cluster.ts',
+    'src/host/create.ts',
+  ])
     replaceFileSync(join(root, file), '');
   replaceFileSync(join(releases, 'builds.json'), '{}');
   const name = nameOfFiles(root);

@@ -45,14 +45,14 @@ export function nameOfFiles(root: string): string {
         .map((entry) => join(entry.parentPath, entry.name).slice(root.length + 1)),
     )
     .map((path) => path.replaceAll('\\', '/'))
-    .concat('package-lock.json')
+    .concat(BUILD_INPUTS.filter((path) => !path.startsWith('src/')))
     .filter((path) => isPart(path) && !GENERATED.test(path));
   return digest(parts.map((path) => [path, blobHash(readFileSync(join(root, path)))]));
 }
 
 /** Computes the name of the simulator build at a git commit. */
 export function nameOfCommit(root: string, commit: string): string {
-  const args = ['ls-tree', '-r', '-z', commit, 'workers', 'src', 'package-lock.json'];
+  const args = ['ls-tree', '-r', '-z', commit, 'workers', 'src', ...BUILD_INPUTS];
   const listing = execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 });
   return digest(
     listing

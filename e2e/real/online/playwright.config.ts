@@ -7,7 +7,7 @@ const { webServer: _, ...rest } = base;
 export default defineConfig({
   ...rest,
   testDir: '.',
-  testIgnore: [],
+  projects: [{}],
   workers: 1,
   retries: 0,
   fullyParallel: false,

@@ -1,5 +1,5 @@
 #!/bin/sh
-# record.sh: runs the commands of session.txt in the virtual machine of `npm run real:kernel`, booted with systemd,
+# record.sh: runs the commands of session.txt in the virtual machine of `sh tools/real/kernel.sh`, booted with systemd,
 # and rewrites that file with their output. DRYDOCK_TREE names a root filesystem that debian.sh already made.
 set -e
 here=$(dirname "$0")

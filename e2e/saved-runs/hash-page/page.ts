@@ -1,4 +1,4 @@
-/** A test page that runs the same simulation as `npm run trace` in a browser and returns its trace hash. */
+/** A test page that runs the same simulation as `node tools/trace.ts` in a browser and returns its trace hash. */
 import { createHost, runTrace, type HostKind } from '../../../src/host/create.ts';
 
 export interface TraceRequest {

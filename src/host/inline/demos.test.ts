@@ -65,7 +65,7 @@ describe('a built-in demo', () => {
     // serves stale reads. No other safety property may be violated.
     expect(broken.delete('linearizable') || demo.name !== 'two-leaders').toBe(true);
     expect([...broken]).toEqual([]);
-    expect(staleMessages(`gen:stills -- ${demo.name}`, files)).toEqual([]);
+    expect(staleMessages(`stills ${demo.name}`, files)).toEqual([]);
   });
 
   // With about one seed in twelve, such as 4, a split vote lets the old leader step down without a rival.

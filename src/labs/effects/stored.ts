@@ -1,4 +1,4 @@
-/** The rehearsals of the built-in labs, which `npm run gen:rehearsals` writes. */
+/** The rehearsals of the built-in labs, which `npm run gen -- rehearsals` writes. */
 import type { Lab } from '../lab/lab.ts';
 import { playDigest, type Rehearsal } from './rehearsal.ts';
 

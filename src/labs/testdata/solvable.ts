@@ -45,5 +45,5 @@ export async function expectAsRehearsed(lab: Lab): Promise<void> {
     player.next();
   }
   expect(steps.map(({ isSolved }) => isSolved)).not.toContain(false);
-  expect(await storedRehearsal(lab), `Run: npm run gen:rehearsals -- ${lab.id}`).toEqual(steps);
+  expect(await storedRehearsal(lab), `Run: npm run gen -- rehearsals ${lab.id}`).toEqual(steps);
 }

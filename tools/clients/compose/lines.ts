@@ -265,7 +265,7 @@ const BEFORE: readonly string[] = [
 ];
 
 const group = dockerCommands.commands.find(({ name }) => name === 'compose') as Group;
-/** Commands that wait for the user, or are compared elsewhere (`npm run test:compose`). */
+/** Commands that wait for the user, or are compared elsewhere (`node tools/compose/main.ts`). */
 const LEFT_OUT =
   /^(watch|publish|config|bridge|attach|stats|wait|events|logs|push|exec|run|up|export)$/;
 const COMMANDS = group.commands.flatMap((item) =>

@@ -9,7 +9,7 @@ import type { Shape } from '../../../lib/go-compat/index.ts';
 import { writeTar, type TarEntry } from '../../content/index.ts';
 import { InlineCluster } from '../../../host/inline/index.ts';
 
-/** The routes, query parameters and body type that the handlers used, as recorded by `requests.test.ts`. */
+/** The routes, query parameters and body type that the handlers used, as recorded by `requests.isolated.test.ts`. */
 export interface Asked {
   readonly routes: Map<string, Route<unknown>>;
   readonly parameters: Set<string>;

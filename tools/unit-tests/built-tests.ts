@@ -1,24 +1,24 @@
 /**
- * Prebuilt unit tests, enabled by `DRYDOCK_BUILT=1`, which `npm test` sets. Vitest transforms each file on first
+ * Prebuilt unit tests, for `npm test`. Vitest transforms each file on first
  * import and routes every use of an import through a getter, which costs a third of the total test time.
  * Prebuilding avoids that: each file becomes a native Node module under its original name, and Vitest transforms
  * only a one-line stub that imports the built test.
  */
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, normalizePath, transformWithOxc, type Plugin } from 'vite';
+import { ISOLATED_TESTS, UNIT_TESTS } from './kinds.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const FOLDER = join(ROOT, '.cache/built-tests');
-const TEST = /\.test\.tsx?$/;
 
 /** Rewrites `import.meta` paths, so that a built module still finds the files next to its source. */
 const keepSources: Plugin = {
   name: 'drydock-keep-sources',
   enforce: 'pre',
   transform: {
-    filter: { id: /\/(src|workers)\/.*\.(tsx?|mjs)$/, code: 'import.meta.' },
+    filter: { id: /\/(src|tools|workers)\/.*\.(tsx?|mjs)$/, code: 'import.meta.' },
     async handler(source, id) {
       const define = {
         'import.meta.url': JSON.stringify(pathToFileURL(id).href),
@@ -36,16 +36,14 @@ interface Options {
    * file.
    */
   readonly setup: string;
-  /** Tests that are not prebuilt. */
-  readonly unbuilt: readonly string[];
+  /** Identifies this run of `npm test`. */
+  readonly run: string;
   readonly define: Readonly<Record<string, string>>;
 }
 
 export function builtTests(options: Options): Plugin {
-  const { setup, unbuilt } = options;
-  const tests = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
-    .map((file) => normalizePath(`src/${file}`))
-    .filter((file) => TEST.test(file) && !file.includes('/.') && !unbuilt.includes(file));
+  const { setup } = options;
+  const tests = globSync(UNIT_TESTS, { cwd: ROOT, exclude: [ISOLATED_TESTS] });
   const idOf = (file: string) => normalizePath(join(ROOT, file));
   const entries = new Set([setup, ...tests].map(idOf));
   let built: Promise<unknown> | undefined;
@@ -67,12 +65,12 @@ export function builtTests(options: Options): Plugin {
 /** Matches the prebuilt test files, which Node must load directly, without Vitest transforming them. */
 export const BUILT_FILES = /\/\.cache\/built-tests\//;
 
-/** The shards of one run of the test driver share a build. A new build empties the folder, with its stamp. */
+/** The steps of one run share a build. A new build empties the folder, with its stamp. */
 async function buildOnce(input: string[], options: Options): Promise<void> {
-  const run = process.env['DRYDOCK_RUN'];
-  if (run && existsSync(join(FOLDER, run))) return;
+  const stamp = join(FOLDER, options.run);
+  if (existsSync(stamp)) return;
   await buildAll(input, options);
-  if (run) writeFileSync(join(FOLDER, run), '');
+  writeFileSync(stamp, '');
 }
 
 function buildAll(input: string[], { define }: Options): Promise<unknown> {

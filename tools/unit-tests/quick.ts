@@ -1,12 +1,32 @@
 /** The quick tests of plain `npm test`. They need no browser, no root and no packs. */
-import { testsReaching, unitTests } from './unit-tests.ts';
+import { listModules, readModules } from '../module-graph.ts';
+
+const FOLDERS = ['src', 'tools', 'workers'];
+
+let modules: ReturnType<typeof readModules> | undefined;
+
+const graph = () => (modules ??= readModules(FOLDERS));
+
+export const unitTests = (): string[] =>
+  listModules(FOLDERS).filter((file) => /[.]test[.]tsx?$/.test(file));
+
+/** The unit tests that are among these files, or that import one of them, directly or not. */
+function testsReaching(files: readonly string[]): string[] {
+  const importers = new Map<string, string[]>();
+  for (const [from, imports] of graph())
+    for (const { runs, to } of imports)
+      if (runs && to) importers.set(to, [...(importers.get(to) ?? []), from]);
+  const reached = new Set(files);
+  for (const file of reached) for (const from of importers.get(file) ?? []) reached.add(from);
+  return unitTests().filter((test) => reached.has(test));
+}
 
 /** A test that imports one of these modules can run whole simulated nodes, which takes seconds. */
 const WHOLE_NODE = ['src/sim/node/machine.ts', 'src/sim/node/programs.ts'];
 /** Other tests that are slow, or that need packs. */
 const GATE_ONLY = [
   /\bfuzz[.]test[.]ts$/,
-  /^src\/testing\/(conformance|compatibility)\//,
+  /^(tools\/conformance|src\/testing\/compatibility)\//,
   /\/(exec\/rounds|tools\/help|traffic\/traffic|pack-notices|write-packs)[.]test[.]ts$/,
 ];
 

@@ -1,4 +1,4 @@
-/** The unit tests that run only on Linux. Elsewhere, Vitest excludes them, and the driver prints the reason. */
+/** The unit tests that run only on Linux. Elsewhere, Vitest excludes them. */
 const LINUX_ONLY = [
   {
     reason: 'The tests of real mode, which requires Linux',
@@ -6,7 +6,7 @@ const LINUX_ONLY = [
       // `npm start` and the `drydock` command use the three exceptions on every system.
       'src/backend/!(page-build|reachable-name|static-files).test.ts',
       'src/backend/*/**/*.test.ts',
-      'src/testing/{real,roundtrip}/**/*.test.ts',
+      'tools/{real,roundtrip}/**/*.test.ts',
     ],
   },
   {
