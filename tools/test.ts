@@ -6,6 +6,7 @@ import type { JsonTestResults } from 'vitest/node';
 import { findBrowser } from './find-browser.ts';
 import { root } from './install.ts';
 import { runStep, tool } from './run-tool.ts';
+import { skippedTests } from './unit-tests/platforms.ts';
 import { otherTests, quickTests } from './unit-tests/quick.ts';
 import { parseCommandLine, reportCounts } from './usage.ts';
 
@@ -173,6 +174,7 @@ for (const name of names) if (keepsGoing || failed.length === 0) await STEPS[nam
 
 if (!isWhole && !values.step)
   console.log('\nFor static checks, every lab and the browser tests, run: npm test -- --full');
+for (const { reason } of skippedTests()) console.log(`Skipped on this system: ${reason}`);
 if (flaky.length > 0)
   console.log(['\nPassed only on retry, and must be fixed:', ...flaky].join('\n  '));
 if (failed.length > 0) console.log(['\nFailed:', ...failed].join('\n  '));
