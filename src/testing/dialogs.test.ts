@@ -8,6 +8,7 @@ const COMPUTED: Readonly<Record<string, string>> = {
   'app/try/Watch.tsx': "'Watch side by side'",
   'class/student/Desk.tsx': "dialog('Assignments')",
   'guide/break-it/FolderOptions.tsx': "dialog('Options for ",
+  'kit/controls/confirm-loss.tsx': "'alertdialog', { name: 'Delete it?'",
   'state/registry/dialogs.tsx': "dialog('Download packages')",
   'views/board/Card.tsx': "card = page.getByRole('dialog'",
   'views/large/Starting.tsx': "dialog('Starting ",

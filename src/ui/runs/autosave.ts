@@ -204,7 +204,7 @@ export class Autosave {
     const { inputs, until } = rest.run;
     this.reached = until;
     this.unwritten = rest;
-    this.sent.confirm(inputs);
+    this.sent.acknowledge(inputs);
     const isWorth =
       rest.from === 0 && inputs.some((input) => input.id > this.before && isWork(input));
     noteClusterInputs(inputs);

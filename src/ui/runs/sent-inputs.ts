@@ -48,7 +48,7 @@ export class SentInputs {
   }
 
   /** Compares contents, because an answer and the keys travel on different ports and can overtake each other. */
-  confirm(inputs: readonly Input[]): void {
+  acknowledge(inputs: readonly Input[]): void {
     for (const { id, action } of inputs) {
       if (this.sent.length === 0 || this.returned.has(id)) continue;
       const key = keyOf(action);
