@@ -7,17 +7,16 @@ import { spawnSync } from 'node:child_process';
 import {
   cpSync,
   mkdirSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   readFileSync,
   readdirSync,
-  rmSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Visitor, parseSync, type ESTree } from 'vite';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { PURE_GROUPS, moduleOf } from '../tools/layers.ts';
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url));
@@ -264,17 +263,19 @@ test('oxlint finds planted engine-dependent operations and packed declarations',
     '(1).toLocaleString()',
     "''.localeCompare('')",
   ];
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-lint-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-lint-'));
   for (const file of ['.oxlintrc.json', 'tools/lint-rules.mjs'])
-    cpSync(join(ROOT, '..', file), join(folder, file));
-  writeFileSync(join(folder, 'packed.ts'), 'export const [a, b] = [1, 2];');
+    cpSync(join(ROOT, '..', file), join(folder.path, file));
+  writeFileSync(join(folder.path, 'packed.ts'), 'export const [a, b] = [1, 2];');
   for (const layer of PURE_GROUPS) {
-    mkdirSync(join(folder, 'src', layer), { recursive: true });
-    writeFileSync(join(folder, 'src', layer, 'planted.ts'), `export const all = [${planted}];`);
+    mkdirSync(join(folder.path, 'src', layer), { recursive: true });
+    writeFileSync(
+      join(folder.path, 'src', layer, 'planted.ts'),
+      `export const all = [${planted}];`,
+    );
   }
   const oxlint = join(ROOT, '../node_modules/oxlint/bin/oxlint');
-  const { stdout } = spawnSync(process.execPath, [oxlint, '--format=unix'], { cwd: folder });
+  const { stdout } = spawnSync(process.execPath, [oxlint, '--format=unix'], { cwd: folder.path });
   expect(String(stdout).match(/no-restricted-/g)).toHaveLength(planted.length * PURE_GROUPS.length);
   expect(String(stdout)).toMatch(/packed\.ts.*no-packed-declaration/);
 });

@@ -1,9 +1,9 @@
 /** Tests for the check of Node's version, and for finding an installation that needs a repair. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import about from '../package.json' with { type: 'json' };
 import { satisfies } from '../src/guests/javascript/npm/ranges.ts';
 import { missingPackages, root } from './install.ts';
@@ -43,19 +43,18 @@ test.each('12.22.9 20.19.0 24.0.0 25.9.0 26.0.0 28.1.0'.split(' '))(
 );
 
 test('an installation needs a repair if it lacks a package, or is for another Node', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-install-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-install-'));
   const linux = { os: 'linux', cpu: 'x64', libc: 'glibc' };
-  const missing = (platform = linux) => missingPackages(LOCK_FILE, folder, platform);
+  const missing = (platform = linux) => missingPackages(LOCK_FILE, folder.path, platform);
   const needed = missing();
-  const record = join(folder, 'node_modules/.package-lock.json');
+  const record = join(folder.path, 'node_modules/.package-lock.json');
   const recordInstalled = (paths: readonly string[]) => {
     const entries = paths.map((path) => [path, packages[path]] as const);
     writeFileSync(record, JSON.stringify({ packages: Object.fromEntries(entries) }));
   };
   for (const path of needed) {
-    mkdirSync(join(folder, path), { recursive: true });
-    writeFileSync(join(folder, path, 'package.json'), '{}');
+    mkdirSync(join(folder.path, path), { recursive: true });
+    writeFileSync(join(folder.path, path, 'package.json'), '{}');
   }
 
   // npm on an unsupported Node leaves this package out.
@@ -68,7 +67,7 @@ test('an installation needs a repair if it lacks a package, or is for another No
   expect(missing({ ...linux, libc: 'musl' })).toContain(binding.replace('gnu', 'musl'));
   expect(missing({ ...linux, cpu: 'arm64' })).toContain(binding.replace('x64', 'arm64'));
 
-  rmSync(join(folder, 'node_modules/vite/package.json'));
+  rmSync(join(folder.path, 'node_modules/vite/package.json'));
   expect(missing()).toEqual(['node_modules/vite']);
 
   writeFileSync(record, '{"packages": {');

@@ -1,14 +1,13 @@
 /** Tests for the download sizes of a built site. */
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { downloadSizes } from './sizes.ts';
 
 test("a site's own labs don't count against the offline budget", () => {
-  const dist = mkdtempSync(join(tmpdir(), 'sizes-'));
-  onTestFinished(() => rmSync(dist, { recursive: true }));
+  using dist = mkdtempDisposableSync(join(tmpdir(), 'sizes-'));
   const entry = { file: 'boot.js' };
   for (const [file, content] of Object.entries({
     '.vite/manifest.json': JSON.stringify({ 'index.html': entry, 'src/ui/app/draw.tsx': entry }),
@@ -20,9 +19,9 @@ test("a site's own labs don't count against the offline budget", () => {
     'assets/cluster-attributes-DJQ3WCLk.js': randomBytes(9000),
     'site-labs/own.zip': randomBytes(5000),
   })) {
-    mkdirSync(dirname(join(dist, file)), { recursive: true });
-    writeFileSync(join(dist, file), content);
+    mkdirSync(dirname(join(dist.path, file)), { recursive: true });
+    writeFileSync(join(dist.path, file), content);
   }
-  const { offline, scripts } = downloadSizes(dist);
+  const { offline, scripts } = downloadSizes(dist.path);
   expect([offline, scripts].map((bytes) => Math.floor(bytes / 1000))).toEqual([2, 2]);
 });

@@ -1,7 +1,7 @@
 /** Browser tests for importing and exporting files: packages, large runs and lab progress. */
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Locator, type Page } from '@playwright/test';
@@ -34,17 +34,14 @@ const WHEEL = zipSync({
 
 /** A git bundle whose changelog has headings, like a lab. */
 function gitBundle(): Uint8Array {
-  const cwd = mkdtempSync(join(tmpdir(), 'drydock-bundle-'));
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'drydock-bundle-'));
+  const cwd = temporary.path;
   const git = (line: string) =>
     execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@b', ...line.split(' ')], { cwd });
-  try {
-    writeFileSync(join(cwd, 'CHANGELOG.md'), '# Changes\n\n## 1.0\n\nFirst release.\n');
-    writeFileSync(join(cwd, 'origin.txt'), 'from the bundle\n');
-    for (const line of ['init -q -b main', 'add .', 'commit -qm first']) git(line);
-    return git('bundle create -q - HEAD main');
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
+  writeFileSync(join(cwd, 'CHANGELOG.md'), '# Changes\n\n## 1.0\n\nFirst release.\n');
+  writeFileSync(join(cwd, 'origin.txt'), 'from the bundle\n');
+  for (const line of ['init -q -b main', 'add .', 'commit -qm first']) git(line);
+  return git('bundle create -q - HEAD main');
 }
 
 async function dropFile(page: Page, name: string, bytes: Uint8Array): Promise<void> {

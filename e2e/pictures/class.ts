@@ -1,5 +1,5 @@
 /** The pictures in the teacher's guide. Scripted students do the lab, and some of them mistype a command. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
@@ -19,9 +19,9 @@ const LAB = 'Volumes and bind mounts: keep your data';
 const STEPS = 5;
 
 export async function picturesOfClass(page: Page, shot: (name: string) => Promise<void>) {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-pictures-'));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-pictures-'));
   const server = new Program(
-    `node src/bin/drydock.ts class --host 127.0.0.1 --name my-laptop.local --port 0 --state "${folder}"`,
+    `node src/bin/drydock.ts class --host 127.0.0.1 --name my-laptop.local --port 0 --state "${folder.path}"`,
     '.',
   );
   const links: StudentLink[] = [];
@@ -37,10 +37,10 @@ export async function picturesOfClass(page: Page, shot: (name: string) => Promis
     await page.getByLabel('Include the labs’ text').check();
     const assignment = readAssignment(await page.getByLabel('Link for your students').inputValue());
     await page.getByRole('button', { name: 'Start in this class' }).click();
-    writeFileSync(join(folder, 'assignment.json'), JSON.stringify(assignment));
-    const students = new Program(`node e2e/pictures/students.ts "${folder}"`, '.');
+    writeFileSync(join(folder.path, 'assignment.json'), JSON.stringify(assignment));
+    const students = new Program(`node e2e/pictures/students.ts "${folder.path}"`, '.');
     expect(await students.ended, students.output).toBe(0);
-    const works = JSON.parse(readFileSync(join(folder, 'works.json'), 'utf8')) as Record<
+    const works = JSON.parse(readFileSync(join(folder.path, 'works.json'), 'utf8')) as Record<
       string,
       SubmittedPart
     >;
@@ -54,7 +54,7 @@ export async function picturesOfClass(page: Page, shot: (name: string) => Promis
       const sent = await fetch(origin + WORK_PATH + assignment.id, {
         method: 'POST',
         headers: { authorization: `Bearer ${token}` },
-        body: readFileSync(join(folder, `${name}.json`), 'utf8'),
+        body: readFileSync(join(folder.path, `${name}.json`), 'utf8'),
       });
       expect(sent.ok).toBe(true);
     }
@@ -71,7 +71,6 @@ export async function picturesOfClass(page: Page, shot: (name: string) => Promis
   } finally {
     for (const each of links) each.close();
     await server.interrupt();
-    rmSync(folder, { recursive: true });
   }
 }
 

@@ -1,5 +1,5 @@
 /** Host checks for real mode: required and optional dependencies, each reported in plain words with a fix. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { LAB_MACHINES, adviceOn, hostLimits } from './host-limits.ts';
@@ -136,10 +136,9 @@ function lacking(needs: Needs, forLabs: Needs): HostCheck {
 
 /** Whether the host's BusyBox is statically linked. The labs' images are built from it and have no libraries. */
 async function isBusyboxStatic(): Promise<boolean> {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-'));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-'));
   const trial = 'cp "$(command -v busybox)" "$1/busybox" && chroot "$1" /busybox true';
-  const { code } = await attempt(['sh', '-c', trial, 'sh', folder]);
-  rmSync(folder, { recursive: true });
+  const { code } = await attempt(['sh', '-c', trial, 'sh', folder.path]);
   return code === 0;
 }
 

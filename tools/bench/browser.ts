@@ -1,5 +1,5 @@
 /** The browser and the served production build that the page benchmarks use. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { chromium, type BrowserContext } from '@playwright/test';
@@ -16,8 +16,8 @@ export async function launchOptions(): Promise<{ args: string[]; executablePath?
 
 /** Runs `use` with a new browser profile that is stored on disk, like a real user's. */
 export async function withProfile<T>(use: (context: BrowserContext) => Promise<T>): Promise<T> {
-  const profile = mkdtempSync(join(tmpdir(), 'drydock-profile-'));
-  const context = await chromium.launchPersistentContext(profile, {
+  using profile = mkdtempDisposableSync(join(tmpdir(), 'drydock-profile-'));
+  const context = await chromium.launchPersistentContext(profile.path, {
     viewport: { width: 1440, height: 900 },
     ...(await launchOptions()),
   });
@@ -25,7 +25,6 @@ export async function withProfile<T>(use: (context: BrowserContext) => Promise<T
     return await use(context);
   } finally {
     await context.close();
-    rmSync(profile, { recursive: true, force: true });
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempDisposableSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -85,10 +85,6 @@ async function measureIn(state: string): Promise<Row[]> {
 }
 
 export const measureCachedLayer: Measurement = async () => {
-  const state = mkdtempSync(join(tmpdir(), 'cached-layer-'));
-  try {
-    return await measureIn(state);
-  } finally {
-    rmSync(state, { recursive: true, force: true });
-  }
+  using state = mkdtempDisposableSync(join(tmpdir(), 'cached-layer-'));
+  return await measureIn(state.path);
 };

@@ -4,7 +4,7 @@
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -48,20 +48,16 @@ async function withAssignment<T>(
   measure: (assignment: Assignment, file: string, folder: string) => Promise<T>,
   checkout = ROOT,
 ): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
-  try {
-    const labs = ids
-      .slice(0, effort(3))
-      // The baseline's folders are named after the IDs.
-      .map((id) => (checkout === ROOT ? ownLabFolder(id) : join(checkout, 'src/labs/content', id)))
-      .map((path) => findLabs(path)[0]!);
-    const assignment = assignmentOf(labs.map(({ beside }) => [...beside]));
-    const file = join(folder, 'assignment.json');
-    writeFileSync(file, writeAssignment(assignment));
-    return await measure(assignment, file, folder);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-bench-'));
+  const labs = ids
+    .slice(0, effort(3))
+    // The baseline's folders are named after the IDs.
+    .map((id) => (checkout === ROOT ? ownLabFolder(id) : join(checkout, 'src/labs/content', id)))
+    .map((path) => findLabs(path)[0]!);
+  const assignment = assignmentOf(labs.map(({ beside }) => [...beside]));
+  const file = join(folder.path, 'assignment.json');
+  writeFileSync(file, writeAssignment(assignment));
+  return await measure(assignment, file, folder.path);
 }
 
 export const CLASS_PARTS: Readonly<Record<string, Measurement>> = {

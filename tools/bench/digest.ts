@@ -4,7 +4,7 @@
  * load affects them differently: Node needs one core, and the browser needs two.
  */
 import { createHash } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
@@ -40,17 +40,17 @@ async function ratioOf(page: Page, shares: readonly number[]): Promise<string> {
 }
 
 export async function digestRows(): Promise<Row[]> {
-  const outDir = mkdtempSync(join(tmpdir(), 'drydock-digest-'));
+  using outDir = mkdtempDisposableSync(join(tmpdir(), 'drydock-digest-'));
   const options = {
     root: join(import.meta.dirname, 'digest-page'),
     configFile: false,
     worker: { format: 'es' },
     logLevel: 'error',
   } as const;
-  await build({ ...options, build: { outDir, emptyOutDir: true } });
+  await build({ ...options, build: { outDir: outDir.path, emptyOutDir: true } });
   const server = await preview({
     ...options,
-    build: { outDir },
+    build: { outDir: outDir.path },
     preview: { host: '127.0.0.1', port: 0 },
   });
   const browser = await chromium.launch(await launchOptions());
@@ -69,6 +69,5 @@ export async function digestRows(): Promise<Row[]> {
   } finally {
     await browser.close();
     await server.close();
-    rmSync(outDir, { recursive: true, force: true });
   }
 }

@@ -2,7 +2,7 @@
  * Benchmark of the course page in docs/embed.md: the time until its three clusters, started together, reach
  * their initial states, and the heap sizes of the page and of their shared worker.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type BrowserContext, type CDPSession } from '@playwright/test';
@@ -59,8 +59,8 @@ export const measureEmbed: Measurement = async () => {
   const server = await servePage();
   const course = readFileSync('docs/examples/course-page.html', 'utf8');
   writeFileSync(join(server.outDir, 'course.html'), course.replace('drydock/embed.js', 'embed.js'));
-  const profile = mkdtempSync(join(tmpdir(), 'drydock-profile-'));
-  const context = await chromium.launchPersistentContext(profile, await launchOptions());
+  using profile = mkdtempDisposableSync(join(tmpdir(), 'drydock-profile-'));
+  const context = await chromium.launchPersistentContext(profile.path, await launchOptions());
   try {
     const loads: Awaited<ReturnType<typeof load>>[] = [];
     for (let i = 0; i < TO_WARM_UP + LOADS; i++) loads.push(await load(context, server.address));
@@ -75,6 +75,5 @@ export const measureEmbed: Measurement = async () => {
   } finally {
     await context.close();
     await server.close();
-    rmSync(profile, { recursive: true, force: true });
   }
 };

@@ -1,6 +1,6 @@
 /** Debian's package index for a release, which apt downloads from the mirror that this computer uses. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -20,38 +20,33 @@ const run = (program: string, ...args: string[]) =>
 export function debianIndex(release: string): DebianIndex {
   const mirrors = run('apt-get', 'indextargets', '--format', '$(REPO_URI)', 'Label: Debian');
   if (mirrors === '') throw new Error('No Debian mirror is known. Run apt-get update first.');
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-index-'));
-  try {
-    mkdirSync(`${folder}/lists`);
-    writeFileSync(`${folder}/sources.list`, `deb ${mirrors.split('\n')[0]} ${release} main\n`);
-    const options = [
-      `Dir::Etc::sourcelist=${folder}/sources.list`,
-      'Dir::Etc::sourceparts=/dev/null',
-      `Dir::State::lists=${folder}/lists`,
-      'Dir::State::status=/dev/null',
-      `Dir::Cache=${folder}`,
-      'Dir::Cache::pkgcache=pkgcache.bin',
-      'APT::Architecture=amd64',
-      'APT::Architectures=amd64',
-      'Acquire::GzipIndexes=true',
-      'Acquire::Languages=none',
-    ].flatMap((option) => ['-o', option]);
-    run('apt-get', ...options, '--error-on=any', 'update');
-    const entries = run('apt-cache', ...options, 'dumpavail')
-      .trim()
-      .split('\n\n')
-      .map(fieldsOf);
-    const lists = readdirSync(`${folder}/lists`).filter((name) =>
-      /_(Packages|InRelease)/.test(name),
-    );
-    return {
-      packages: new Map(entries.map((fields) => [fields['Package']!, fields])),
-      listBytes: lists.reduce((sum, name) => sum + statSync(`${folder}/lists/${name}`).size, 0),
-      cacheBytes: statSync(`${folder}/pkgcache.bin`).size,
-    };
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'drydock-index-'));
+  const folder = temporary.path;
+  mkdirSync(`${folder}/lists`);
+  writeFileSync(`${folder}/sources.list`, `deb ${mirrors.split('\n')[0]} ${release} main\n`);
+  const options = [
+    `Dir::Etc::sourcelist=${folder}/sources.list`,
+    'Dir::Etc::sourceparts=/dev/null',
+    `Dir::State::lists=${folder}/lists`,
+    'Dir::State::status=/dev/null',
+    `Dir::Cache=${folder}`,
+    'Dir::Cache::pkgcache=pkgcache.bin',
+    'APT::Architecture=amd64',
+    'APT::Architectures=amd64',
+    'Acquire::GzipIndexes=true',
+    'Acquire::Languages=none',
+  ].flatMap((option) => ['-o', option]);
+  run('apt-get', ...options, '--error-on=any', 'update');
+  const entries = run('apt-cache', ...options, 'dumpavail')
+    .trim()
+    .split('\n\n')
+    .map(fieldsOf);
+  const lists = readdirSync(`${folder}/lists`).filter((name) => /_(Packages|InRelease)/.test(name));
+  return {
+    packages: new Map(entries.map((fields) => [fields['Package']!, fields])),
+    listBytes: lists.reduce((sum, name) => sum + statSync(`${folder}/lists/${name}`).size, 0),
+    cacheBytes: statSync(`${folder}/pkgcache.bin`).size,
+  };
 }
 
 const fieldsOf = (entry: string): Fields =>

@@ -4,9 +4,8 @@ import { createHash } from 'node:crypto';
 import {
   existsSync,
   mkdirSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
@@ -36,28 +35,24 @@ export const npmArchive = (): Uint8Array =>
 export function record({ name, settings, files, commands }: Example): Map<string, string> {
   if (settings.has('needs') && process.env['SERVERS'] === undefined)
     throw new Error(`${name} writes to databases: set SERVERS to the addresses of empty ones`);
-  const top = mkdtempSync(join(tmpdir(), 'drydock-example-'));
-  const cwd = join(top, 'app');
-  try {
-    for (const [path, text] of files) {
-      mkdirSync(dirname(join(cwd, path)), { recursive: true });
-      writeFileSync(join(cwd, path), text);
-    }
-    if (!settings.has('pip'))
-      symlinkSync(join(installed(), 'node_modules'), join(top, 'node_modules'));
-    const env = { ...process.env, PYTHONUNBUFFERED: '1' };
-    return new Map(
-      [...commands.keys()].map((line) => {
-        const { stdout, status } = spawnSync('sh', ['-c', `exec 2>&1; ${line}`], {
-          cwd,
-          env,
-          encoding: 'utf8',
-          timeout: 300_000,
-        });
-        return [line, steady(stdout.replaceAll(top, ''), status ?? 124)];
-      }),
-    );
-  } finally {
-    rmSync(top, { recursive: true, force: true });
+  using top = mkdtempDisposableSync(join(tmpdir(), 'drydock-example-'));
+  const cwd = join(top.path, 'app');
+  for (const [path, text] of files) {
+    mkdirSync(dirname(join(cwd, path)), { recursive: true });
+    writeFileSync(join(cwd, path), text);
   }
+  if (!settings.has('pip'))
+    symlinkSync(join(installed(), 'node_modules'), join(top.path, 'node_modules'));
+  const env = { ...process.env, PYTHONUNBUFFERED: '1' };
+  return new Map(
+    [...commands.keys()].map((line) => {
+      const { stdout, status } = spawnSync('sh', ['-c', `exec 2>&1; ${line}`], {
+        cwd,
+        env,
+        encoding: 'utf8',
+        timeout: 300_000,
+      });
+      return [line, steady(stdout.replaceAll(top.path, ''), status ?? 124)];
+    }),
+  );
 }

@@ -1,5 +1,5 @@
 /** Packing: turns published packages, unchanged and with their licenses, into reproducible archives. */
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipPack, packDigest } from '../../src/host/node/pack-archives.ts';
@@ -59,25 +59,21 @@ export function writePacks(
 ): ReadonlyMap<string, string> {
   const written = new Map<string, string>();
   if (recipes.size === 0) return written;
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-packs-'));
-  try {
-    const wanted = [...recipes.values()].flat();
-    const found = download(wanted, folder);
-    const lost = wanted.map(specOf).filter((spec) => !found.has(spec));
-    if (lost.length > 0)
-      console.error(
-        `npm could not download ${someOf(lost)}. To see why, run "npm cache add ${lost[0]}".`,
-      );
-    for (const [title, packages] of recipes) {
-      const folders = packages.flatMap((each) => found.get(specOf(each)) ?? []);
-      if (folders.length < packages.length) continue;
-      const bytes = gzipPack(writeTar(entriesOf(title, packages, folders)));
-      const name = `${title}-${packDigest(bytes)}`;
-      replaceFileSync(join(target, `${name}.pack`), bytes);
-      written.set(title, name);
-    }
-    return written;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-packs-'));
+  const wanted = [...recipes.values()].flat();
+  const found = download(wanted, folder.path);
+  const lost = wanted.map(specOf).filter((spec) => !found.has(spec));
+  if (lost.length > 0)
+    console.error(
+      `npm could not download ${someOf(lost)}. To see why, run "npm cache add ${lost[0]}".`,
+    );
+  for (const [title, packages] of recipes) {
+    const folders = packages.flatMap((each) => found.get(specOf(each)) ?? []);
+    if (folders.length < packages.length) continue;
+    const bytes = gzipPack(writeTar(entriesOf(title, packages, folders)));
+    const name = `${title}-${packDigest(bytes)}`;
+    replaceFileSync(join(target, `${name}.pack`), bytes);
+    written.set(title, name);
   }
+  return written;
 }

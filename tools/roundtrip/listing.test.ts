@@ -1,21 +1,17 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { differences, listArchive } from './listing.ts';
 
 function archiveOf(text: string): Buffer {
-  const dir = mkdtempSync(join(tmpdir(), 'drydock-listing-'));
-  try {
-    mkdirSync(join(dir, 'folder'), { mode: 0o755 });
-    writeFileSync(join(dir, 'folder/file'), text, { mode: 0o640 });
-    symlinkSync('file', join(dir, 'folder/link'));
-    const owner = ['--owner=7', '--group=8', '--sort=name'];
-    return spawnSync('tar', ['-C', dir, ...owner, '-cf', '-', 'folder']).stdout;
-  } finally {
-    rmSync(dir, { recursive: true });
-  }
+  using dir = mkdtempDisposableSync(join(tmpdir(), 'drydock-listing-'));
+  mkdirSync(join(dir.path, 'folder'), { mode: 0o755 });
+  writeFileSync(join(dir.path, 'folder/file'), text, { mode: 0o640 });
+  symlinkSync('file', join(dir.path, 'folder/link'));
+  const owner = ['--owner=7', '--group=8', '--sort=name'];
+  return spawnSync('tar', ['-C', dir.path, ...owner, '-cf', '-', 'folder']).stdout;
 }
 
 describe('archive listings', () => {

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { replaceFileSync } from '../../src/host/node/write-file.ts';
 import { readModules } from '../module-graph.ts';
 import { archiveBuild, buildsIn } from './archive-build.ts';
@@ -41,20 +41,19 @@ test('files outside the simulator build do not affect its name', () => {
 });
 
 test("archiving a build doesn't rename it", () => {
-  const root = mkdtempSync(join(tmpdir(), 'drydock-name-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  const releases = join(root, 'releases');
+  using root = mkdtempDisposableSync(join(tmpdir(), 'drydock-name-'));
+  const releases = join(root.path, 'releases');
   for (const file of [
     'package-lock.json',
     'tools/generate/guest-texts.ts',
     'workers/cluster.ts',
     'src/host/create.ts',
   ])
-    replaceFileSync(join(root, file), '');
+    replaceFileSync(join(root.path, file), '');
   replaceFileSync(join(releases, 'builds.json'), '{}');
-  const name = nameOfFiles(root);
+  const name = nameOfFiles(root.path);
   const listed = { commit: 'abc', entry: 'cluster.js', messages: 2 };
   const builds = new Map([['machines/cluster.js', Buffer.from('code')]]);
   archiveBuild(releases, name, listed, { builds, packing: new Map() });
-  expect(buildsIn(releases)).toEqual({ [nameOfFiles(root)]: listed });
+  expect(buildsIn(releases)).toEqual({ [nameOfFiles(root.path)]: listed });
 });

@@ -4,7 +4,7 @@
  * gzip code.
  */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { Archives } from '../../src/host/node/archives.ts';
@@ -43,20 +43,16 @@ export function packsOfRelease(name: string): readonly string[] {
  * packing script in a temporary folder, which needs access to the npm registry.
  */
 export function repack(name: string): Map<string, Uint8Array> {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-repack-'));
-  try {
-    for (const path of archives.paths(name))
-      replaceFileSync(join(folder, path), archives.file(name, path)!);
-    const packer = join(folder, pathsNamed(name, PACKER)[0]!);
-    // Override the flags that an outer `npm install --global` or `npm pack --dry-run` passes down to nested npm
-    // commands.
-    const env = { ...process.env, npm_config_global: 'false', npm_config_dry_run: 'false' };
-    execFileSync(process.execPath, [packer], { env, stdio: ['ignore', 'ignore', 'inherit'] });
-    const packs = join(folder, 'public/packs');
-    return new Map(
-      readdirSync(packs).map((file) => [basename(file, '.pack'), readFileSync(join(packs, file))]),
-    );
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-repack-'));
+  for (const path of archives.paths(name))
+    replaceFileSync(join(folder.path, path), archives.file(name, path)!);
+  const packer = join(folder.path, pathsNamed(name, PACKER)[0]!);
+  // Override the flags that an outer `npm install --global` or `npm pack --dry-run` passes down to nested npm
+  // commands.
+  const env = { ...process.env, npm_config_global: 'false', npm_config_dry_run: 'false' };
+  execFileSync(process.execPath, [packer], { env, stdio: ['ignore', 'ignore', 'inherit'] });
+  const packs = join(folder.path, 'public/packs');
+  return new Map(
+    readdirSync(packs).map((file) => [basename(file, '.pack'), readFileSync(join(packs, file))]),
+  );
 }

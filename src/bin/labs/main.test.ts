@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
@@ -7,21 +7,23 @@ import { sample } from '../../testing/sample.ts';
 import { verifyLabs } from './main.ts';
 
 async function run(files: Record<string, string | Uint8Array>, ...flags: string[]) {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-labs-'));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-labs-'));
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   const error = vi.spyOn(console, 'error').mockImplementation(() => undefined);
   try {
     for (const [name, text] of Object.entries(files)) {
-      mkdirSync(dirname(join(folder, name)), { recursive: true });
-      writeFileSync(join(folder, name), text);
+      mkdirSync(dirname(join(folder.path, name)), { recursive: true });
+      writeFileSync(join(folder.path, name), text);
     }
-    await verifyLabs([folder, ...flags.map((flag) => flag.replace('FOLDER', folder))], 'labs');
+    await verifyLabs(
+      [folder.path, ...flags.map((flag) => flag.replace('FOLDER', folder.path))],
+      'labs',
+    );
     return { output: log.mock.calls.join('\n'), code: process.exitCode };
   } finally {
     process.exitCode = undefined;
     log.mockRestore();
     error.mockRestore();
-    rmSync(folder, { recursive: true });
   }
 }
 

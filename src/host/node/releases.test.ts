@@ -1,7 +1,14 @@
-import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdtempDisposableSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import builds from '../../../releases/builds.json' with { type: 'json' };
 import labs from '../../../releases/labs.json' with { type: 'json' };
 import { Archives } from './archives.ts';
@@ -49,14 +56,13 @@ const DAMAGE: Readonly<Record<string, (bytes: Buffer) => Buffer | undefined>> = 
 test.each(Object.keys(DAMAGE))('an archive that is %s is named, and earlier ones work', (how) => {
   const [, second, third] = LAB_NAMES as [string, string, string];
   for (const extension of ['zst', 'json']) {
-    const folder = mkdtempSync(join(tmpdir(), 'drydock-damage-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    cpSync(join(RELEASES, 'labs'), join(folder, 'labs'), { recursive: true });
-    const file = join(folder, 'labs', `${second}.${extension}`);
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-damage-'));
+    cpSync(join(RELEASES, 'labs'), join(folder.path, 'labs'), { recursive: true });
+    const file = join(folder.path, 'labs', `${second}.${extension}`);
     const damaged = DAMAGE[how]!(readFileSync(file));
     if (damaged) writeFileSync(file, damaged);
     else rmSync(file);
-    const archives = new Archives(folder, 'labs');
+    const archives = new Archives(folder.path, 'labs');
     for (const name of [second, third])
       expect(() => archives.expand(name)).toThrow(`The archive ${file} is damaged`);
     expect(archives.find(LAB_NAMES, 'labs.json')).toBeDefined();

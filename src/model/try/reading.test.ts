@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -157,15 +157,12 @@ it.each(sample(['\n', '\r\n'], 2))(
       { path: ['services', 'web', 'deploy', 'update_config', 'order'], value: undefined },
       { path: ['volumes', 'more'], value: {} },
     ]);
-    const cwd = mkdtempSync(join(tmpdir(), 'drydock-patch-'));
-    try {
-      writeFileSync(join(cwd, 'stack.yml'), text);
-      const input = unifiedDiff(planOf(text), planOf(edited));
-      execFileSync('git', ['apply', '-p0', '--whitespace=nowarn'], { cwd, input });
-      expect(readFileSync(join(cwd, 'stack.yml'), 'utf8')).toBe(edited);
-    } finally {
-      rmSync(cwd, { recursive: true });
-    }
+    using temporary = mkdtempDisposableSync(join(tmpdir(), 'drydock-patch-'));
+    const cwd = temporary.path;
+    writeFileSync(join(cwd, 'stack.yml'), text);
+    const input = unifiedDiff(planOf(text), planOf(edited));
+    execFileSync('git', ['apply', '-p0', '--whitespace=nowarn'], { cwd, input });
+    expect(readFileSync(join(cwd, 'stack.yml'), 'utf8')).toBe(edited);
   },
 );
 

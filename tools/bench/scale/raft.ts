@@ -3,7 +3,7 @@
  * memory, and keep their logs in memory.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RaftGroup, entriesPerCpuSecond } from '../raft-loop.ts';
@@ -55,11 +55,7 @@ function compare(driver: string | undefined, members: number, batch: number): Ro
 }
 
 export const measureRaftCommits: Measurement = () => {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-etcd-'));
-  try {
-    const driver = buildDriver(folder);
-    return [3, 5].flatMap((members) => [1, 64].flatMap((batch) => compare(driver, members, batch)));
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-etcd-'));
+  const driver = buildDriver(folder.path);
+  return [3, 5].flatMap((members) => [1, 64].flatMap((batch) => compare(driver, members, batch)));
 };

@@ -2,7 +2,7 @@
  * The comparison with `@ngrok/webernetes`, a Kubernetes that runs in a tab, at the same node and replica counts.
  */
 import { execFile } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -20,27 +20,25 @@ type PeerRun = Pick<SwarmRun, 'deploy' | 'idle'>;
 
 /** Deploys three pods per node and idles for a minute of real time, in a child process. */
 export async function runWebernetes(nodes: number): Promise<PeerRun> {
-  const outDir = mkdtempSync(join(tmpdir(), 'drydock-webernetes-'));
-  try {
-    // Bundle the package first. Node.js can't load it directly, because its imports have no file extensions.
-    await build({
-      root: FOLDER,
-      configFile: false,
-      publicDir: false,
-      logLevel: 'error',
-      ssr: { noExternal: true },
-      build: {
-        ssr: true,
-        outDir,
-        rolldownOptions: { input: PACKAGE, output: { entryFileNames: 'peer.mjs' } },
-      },
-    });
-    const script = join(import.meta.dirname, 'peers/webernetes.mjs');
-    const args = [script, pathToFileURL(join(outDir, 'peer.mjs')), nodes, effort(60)].map(String);
-    return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout) as PeerRun;
-  } finally {
-    rmSync(outDir, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-webernetes-'));
+  // Bundle the package first. Node.js can't load it directly, because its imports have no file extensions.
+  await build({
+    root: FOLDER,
+    configFile: false,
+    publicDir: false,
+    logLevel: 'error',
+    ssr: { noExternal: true },
+    build: {
+      ssr: true,
+      outDir: folder.path,
+      rolldownOptions: { input: PACKAGE, output: { entryFileNames: 'peer.mjs' } },
+    },
+  });
+  const script = join(import.meta.dirname, 'peers/webernetes.mjs');
+  const args = [script, pathToFileURL(join(folder.path, 'peer.mjs')), nodes, effort(60)].map(
+    String,
+  );
+  return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout) as PeerRun;
 }
 
 const FIGURES = [

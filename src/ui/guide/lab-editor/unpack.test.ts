@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
@@ -46,27 +46,25 @@ test('a zip file from Windows PowerShell has backslashes and UTF-16', () => {
 });
 
 test('labs in a git bundle with deltas', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-bundle-'));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-bundle-'));
   const git = (...args: string[]) =>
-    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@b', ...args], { cwd: folder });
-  try {
-    git('init', '-q');
-    mkdirSync(join(folder, 'deep'));
-    for (const text of [LONG, `${LONG}more\n`, `first\n${LONG}`]) {
-      writeFileSync(join(folder, 'deep/lab.md'), text);
-      writeFileSync(join(folder, 'empty'), '');
-      git('add', '.');
-      git('commit', '-qm', 'a');
-    }
-    git('gc', '-q');
-    git('bundle', 'create', '-q', 'x.bundle', 'HEAD');
-    const texts = unpackTexts('x.bundle', readFileSync(join(folder, 'x.bundle')));
-    expect([...texts]).toEqual([
-      ['deep/lab.md', `first\n${LONG}`],
-      ['empty', ''],
-    ]);
-  } finally {
-    rmSync(folder, { recursive: true });
+    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@b', ...args], {
+      cwd: folder.path,
+    });
+  git('init', '-q');
+  mkdirSync(join(folder.path, 'deep'));
+  for (const text of [LONG, `${LONG}more\n`, `first\n${LONG}`]) {
+    writeFileSync(join(folder.path, 'deep/lab.md'), text);
+    writeFileSync(join(folder.path, 'empty'), '');
+    git('add', '.');
+    git('commit', '-qm', 'a');
   }
+  git('gc', '-q');
+  git('bundle', 'create', '-q', 'x.bundle', 'HEAD');
+  const texts = unpackTexts('x.bundle', readFileSync(join(folder.path, 'x.bundle')));
+  expect([...texts]).toEqual([
+    ['deep/lab.md', `first\n${LONG}`],
+    ['empty', ''],
+  ]);
   expect(() => unpackTexts('x.bundle', strToU8('nothing'))).toThrow('not a git bundle');
 });
