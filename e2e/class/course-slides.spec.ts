@@ -2,7 +2,7 @@
  * The slides of the built-in courses, on a projector and on a laptop. With `DRYDOCK_SHOTS=FOLDER`, every live slide
  * is also played, and every slide is saved as a picture.
  */
-import { readdirSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { isCluster, readTalk, type Piece } from '../../src/ui/embed/talk/read-talk.ts';
 import type { DrydockCluster } from '../../src/ui/embed/embed-api.ts';
@@ -13,9 +13,7 @@ const SCREENS = [
   { width: 1920, height: 1080, leastFont: 28 },
 ];
 const IS_PLAYED = process.env['DRYDOCK_SHOTS'] !== undefined;
-const DECKS = readdirSync('src/labs/courses', { recursive: true, encoding: 'utf8' })
-  .filter((path) => path.endsWith('slides.md'))
-  .sort();
+const DECKS = globSync('**/*slides.md', { cwd: 'src/labs/courses' }).sort();
 
 /** What is wrong with the layout of the slide that is shown. */
 const faultsOf = (page: Page, leastFont: number) =>

@@ -1,5 +1,5 @@
 /** Every documented command that needs no real engine runs briefly, prints what it should, and exits. */
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -154,10 +154,8 @@ test('every npm script is documented, and every documented one exists and is run
   const scripts = Object.keys(about.scripts).filter((name) => name !== 'prepare');
   const documented = scriptsIn(read('CONTRIBUTING.md') + read('docs/scripts.md'));
   expect(documented).toEqual(expect.arrayContaining(scripts));
-  const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' });
-  const named = [...readdirSync(root), ...pages.map((page) => `docs/${page}`)]
-    .filter((file) => file.endsWith('.md'))
-    .flatMap((file) => scriptsIn(read(file)));
+  const pages = globSync(['*.md', 'docs/**/*.md'], { cwd: root });
+  const named = pages.flatMap((file) => scriptsIn(read(file)));
   expect(named.filter((name) => !scripts.includes(name))).toEqual([]);
   const run = [...TOOLS, ...COMMANDS, ...SERVERS].flatMap(([line]) => scriptsIn(line));
   expect(scripts.filter((name) => !ELSEWHERE.test(name) && !run.includes(name))).toEqual([]);

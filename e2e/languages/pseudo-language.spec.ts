@@ -2,7 +2,7 @@
  * In a pseudo-language that is 40% longer, no view, dialog or class page has untranslated or clipped text.
  * `DRYDOCK_LANG=es` checks the layout in a real language, and `DRYDOCK_SHOTS=FOLDER` saves screenshots.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect } from '@playwright/test';
 import { pseudo } from '../../src/i18n/pseudo.ts';
@@ -24,10 +24,9 @@ for (const [name, take] of TOURS)
     take(new Tour(page), server));
 
 test('the tours cover every dialog and menu in the source', () => {
-  const read = (file: string) => readFileSync(`src/ui/${file}`, 'utf8');
-  const popups = readdirSync('src/ui', { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.tsx') && !file.includes('controls'))
-    .filter((file) => /<(Dialog|Menu|MenuButton)\s|popover=/.test(read(file)))
+  const popups = globSync('src/ui/**/*.tsx')
+    .filter((file) => !file.includes('controls'))
+    .filter((file) => /<(Dialog|Menu|MenuButton)\s|popover=/.test(readFileSync(file, 'utf8')))
     .map((file) => basename(file, '.tsx'));
   const stops = TOURS.join().match(/(?<=\.(popup|stop|load|check)\(['"])\w+/g)!;
   expect(popups).toContain('Help');

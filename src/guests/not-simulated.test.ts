@@ -1,5 +1,4 @@
-import { readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { jsonRequest, type Evidence } from '../api/index.ts';
 import { InlineCluster } from '../host/inline/index.ts';
@@ -99,11 +98,7 @@ it.each([
 it('no program prints a "not simulated" message without recording it', () => {
   const printed =
     /(?:write\(\s*2,|\b(?:say|err|stderr|log|warn)\()\s*(?:english)?(?:`[^`]*|'[^'\n]*)not simulated/;
-  const files = ['guests', 'linux'].flatMap((name) => {
-    const folder = join(import.meta.dirname, '..', name);
-    const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-    return paths.filter((path) => /(?<!\.test)\.ts$/.test(path)).map((path) => join(folder, path));
-  });
+  const files = globSync('src/{guests,linux}/**/*.ts', { exclude: ['**/*.test.ts'] });
   expect(files.length).toBeGreaterThan(500);
   expect(files.filter((file) => printed.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

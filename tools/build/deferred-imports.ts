@@ -6,7 +6,7 @@
  *
  * See docs/build.md#startup.
  */
-import { readFileSync, readdirSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build, normalizePath, transformWithOxc, type Plugin, type Rolldown } from 'vite';
 
@@ -47,9 +47,8 @@ type Marked = ReturnType<typeof markedIn>[number];
 
 function allMarked(): Marked[] {
   return GROUPS.flatMap((group) =>
-    readdirSync(join(SOURCE, group), { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts'))
-      .map((file) => normalizePath(join(SOURCE, group, file)))
+    globSync(`${group}/**/*.ts`, { cwd: SOURCE })
+      .map((file) => normalizePath(join(SOURCE, file)))
       .sort()
       .flatMap((file) => markedIn(file, readFileSync(file, 'utf8'))),
   );

@@ -3,8 +3,9 @@
  * test`, with other seeds.
  */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, readdirSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { tool } from '../run-tool.ts';
+import { UNIT_TESTS } from '../unit-tests/kinds.ts';
 
 /**
  * The import path that marks a test file as property-based. Such a test gets its seed from testing/properties.ts,
@@ -14,9 +15,7 @@ const SOURCE = "testing/properties'";
 
 /** Runs the tests once per seed and returns the exit code. */
 export function runPropertySeeds(from: number, to: number): number {
-  const tests = readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .map((file) => `src/${file}`)
-    .filter((file) => /[.]test[.]tsx?$/.test(file) && readFileSync(file, 'utf8').includes(SOURCE));
+  const tests = globSync(UNIT_TESTS).filter((file) => readFileSync(file, 'utf8').includes(SOURCE));
   let failed = 0;
   for (let seed = from; seed <= to; seed++) {
     const env = { ...process.env, DRYDOCK_SEED: String(seed) };

@@ -1,5 +1,5 @@
 /** Source files as syntax trees, for the message extractor and the lint. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { parseSync, visitorKeys, type Node } from 'oxc-parser';
 
 export interface Source {
@@ -9,13 +9,9 @@ export interface Source {
 
 /** The TypeScript files under some folders, without tests. */
 export function readSources(folders: readonly string[], wanted = /./): Source[] {
-  return folders
-    .flatMap((folder) =>
-      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
-        (name) => `${folder}/${name.replaceAll('\\', '/')}`,
-      ),
-    )
-    .filter((file) => /\.tsx?$/.test(file) && wanted.test(file))
+  return globSync(folders.map((folder) => `${folder}/**/*.{ts,tsx}`))
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => wanted.test(file))
     .filter((file) => !/\.(test|d)\.tsx?$|\/(testdata|node_modules)\//.test(file))
     .toSorted()
     .map((file) => ({ file, text: readFileSync(file, 'utf8') }));

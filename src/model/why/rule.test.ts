@@ -1,11 +1,11 @@
 /** Every rule has a name, a proof and an example. `whyCases` checks that the rule answers its example. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { because, cause, link } from './finding.ts';
 import { firstOf, rule } from './rule.ts';
 
-const files = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.ts') && !name.startsWith('rule.'))
+const files = globSync('**/*.ts', { cwd: import.meta.dirname })
+  .filter((name) => !name.startsWith('rule.'))
   .map((name) => ({ name, text: readFileSync(`${import.meta.dirname}/${name}`, 'utf8') }));
 const isTest = ({ name }: { name: string }) => name.endsWith('.test.ts');
 

@@ -2,7 +2,7 @@
  * When an element is added below any `:has()` ancestor, Chromium restyles the elements that all such rules
  * together end in. One rule that ends in `span` makes every update restyle the whole page.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 /** Splits a selector at the separators that are outside parentheses. */
@@ -40,12 +40,10 @@ test.each([
 });
 
 test('a rule that depends on an ancestor with :has() ends in a class', () => {
-  const files = readdirSync('src/ui', { recursive: true, encoding: 'utf8' }).filter((file) =>
-    file.endsWith('.css'),
-  );
+  const files = globSync('src/ui/**/*.css');
   expect(files).not.toEqual([]);
   const found = files.flatMap((file) =>
-    costlyIn(readFileSync(`src/ui/${file}`, 'utf8')).map((selector) => `${file}: ${selector}`),
+    costlyIn(readFileSync(file, 'utf8')).map((selector) => `${file}: ${selector}`),
   );
   expect(found).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** Style sheets use logical properties, so that the page mirrors itself in a right-to-left language. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const SIDE = /\b(left|right)\b/;
@@ -36,12 +36,10 @@ test.each([
 });
 
 test('no style sheet depends on left and right', () => {
-  const files = readdirSync('src/ui', { recursive: true, encoding: 'utf8' }).filter((file) =>
-    file.endsWith('.css'),
-  );
+  const files = globSync('src/ui/**/*.css');
   expect(files).not.toEqual([]);
   const found = files.flatMap((file) =>
-    physicalIn(readFileSync(`src/ui/${file}`, 'utf8')).map((line) => `${file}: ${line}`),
+    physicalIn(readFileSync(file, 'utf8')).map((line) => `${file}: ${line}`),
   );
   expect(found, 'Use inline-start and inline-end, as in margin-inline-start').toEqual([]);
 });
