@@ -299,8 +299,7 @@ test('a first visit shows a swarm that survives losing its leader, then turns in
   page,
 }) => {
   // The picture is complete before the simulator has loaded, and stays as it is when that takes over.
-  let release!: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/assets/cluster-*.js', (route) => released.then(() => route.continue()));
   await page.goto('/', { waitUntil: 'commit' });
   const tiles = page.locator('.opening-picture [data-object^="task:"]');

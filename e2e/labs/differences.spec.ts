@@ -41,8 +41,7 @@ function delayQuestions(): void {
 }
 
 test('a rewind undoes a command that was typed while the lab loaded', async ({ page }) => {
-  let release!: () => void;
-  const typed = new Promise<void>((resolve) => (release = resolve));
+  const { promise: typed, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/assets/lab-*.js', async (route) => {
     const response = await route.fetch();
     if ((await response.text()).includes('## Run a container')) await typed;

@@ -46,8 +46,8 @@ const heading = (page: Page, name: string) => page.getByRole('heading', { name, 
 const passed = (page: Page) => page.locator('.check[data-state="done"]');
 
 test('input waits for the setup, and Run offers to write a missing file', async ({ page }) => {
-  let sendText!: () => void;
-  await openLab(page, '', new Promise((resolve) => (sendText = resolve)));
+  const { promise: sent, resolve: sendText } = Promise.withResolvers<void>();
+  await openLab(page, '', sent);
   await prompt(page);
   await enter(page, 'cat setups');
   await expect(page.getByText('Your input will be sent afterward')).toBeVisible();

@@ -120,8 +120,7 @@ test('^C copies the selection, or else interrupts within two frames of output; ^
 });
 
 test('the command palette gets the first keystroke, wherever the focus is', async ({ page }) => {
-  let bring = () => {};
-  const wanted = new Promise<void>((resolve) => (bring = resolve));
+  const { promise: wanted, resolve: bring } = Promise.withResolvers<void>();
   await page.route(/\/PaletteList-.*\.js$/, async (route) => {
     await wanted;
     await route.continue();

@@ -31,8 +31,7 @@ const machine = {
   openTerminal: (cols: number, rows: number) => openPty(DEAF, cols, rows),
 };
 /** Set up a fake node whose shell exits without notifying the backend. `late` resolves when it exits. */
-let tellLate: () => void;
-const late = new Promise<void>((resolve) => (tellLate = resolve));
+const { promise: late, resolve: tellLate } = Promise.withResolvers<void>();
 const ended = {
   power: 'on',
   socket,

@@ -183,8 +183,8 @@ test('a slide that is flipped past stops starting, and still follows its script'
   await pressAll('Home');
   const problems = deck.problems.place.textContent;
   const element = deck.elements[0] as Cluster & DrydockCluster;
-  let reject: (error: Error) => void;
-  vi.spyOn(element, 'state').mockReturnValueOnce(new Promise((_, fail) => (reject = fail)));
+  const { promise, reject } = Promise.withResolvers<never>();
+  vi.spyOn(element, 'state').mockReturnValueOnce(promise);
   const cancel = vi.spyOn(element, 'cancelStart').mockImplementationOnce(() => {
     reject(new Error('the start was canceled'));
     return true;

@@ -24,8 +24,8 @@ test('a step has its commands and their checks, even if the page lags behind the
   const prompt = () => vi.waitFor(() => expect(screen).toMatch(/ # $/), PATIENCE);
   /** Runs a command and presses a button, while the cluster holds back its updates for a slow frame. */
   const runAndPress = async (line: string, press: () => void) => {
-    let endFrame!: () => void;
-    page.drawn = new Promise((resolve) => (endFrame = resolve));
+    const { promise: drawn, resolve: endFrame } = Promise.withResolvers<void>();
+    page.drawn = drawn;
     await simulated().refresh();
     screen = '';
     noteLine('node1', line);
