@@ -196,7 +196,7 @@ test('a whole lab can be done with a keyboard and a screen reader', async ({ pag
         await reach(page.getByRole('textbox', { name: 'Terminal input' }), 'F6');
       }
       await keyboard.type(line.command.text);
-      await shows(page, new RegExp(`${line.command.text.slice(-4).replace(/\W/g, '\\$&')}$`));
+      await shows(page, new RegExp(`${RegExp.escape(line.command.text.slice(-4))}$`));
       await keyboard.press('Enter');
       await prompt(page);
     }

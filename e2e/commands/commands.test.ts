@@ -92,7 +92,7 @@ const COMMANDS: readonly Command[] = [
   [`${DRYDOCK} labs ${COURSE}`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
   ['node tools/clients/main.ts dockerode', PASSED],
   [`${DRYDOCK} --help`, /^ {2}labs /m],
-  [`${DRYDOCK} --version`, new RegExp(`^${about.version.replaceAll('.', '\\.')}\n$`)],
+  [`${DRYDOCK} --version`, new RegExp(`^${RegExp.escape(about.version)}\n$`)],
   [`${DRYDOCK} try docs/stacks/no-restart.yml --nodes 1 --fail-on outage`, /never comes back/i, 1],
   [`${DRYDOCK} real --help`, /--sessions/],
   [`${DRYDOCK} compare no-such-lab`, /no such file, folder or built-in lab/, 2],

@@ -83,10 +83,7 @@ export class Site {
       const [, stem, ending] = /^assets\/(.+)(\.\w+)$/.exec(file) ?? [];
       if (stem) names.set(`${stem}${ending}`, `${stem}N${ending}`);
     }
-    const all = new RegExp(
-      [...names.keys()].map((each) => each.replaceAll('.', '\\.')).join('|'),
-      'g',
-    );
+    const all = new RegExp([...names.keys()].map((each) => RegExp.escape(each)).join('|'), 'g');
     const rename = (text: string) => text.replace(all, (name) => names.get(name)!);
     this.files = new Map(
       [...this.files].map(([file, content]) => {

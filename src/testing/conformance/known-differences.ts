@@ -43,7 +43,6 @@ interface Excused {
 const FIELD = /^(exit|status|body|\$[.[].+|std(out|err) placeholder \d+)$/;
 
 const linesOf = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
-const escaped = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 function parseRange(name: string, place: string): Excuse['range'] {
   if (FIELD.test(place)) return undefined;
@@ -59,7 +58,7 @@ function parseRange(name: string, place: string): Excuse['range'] {
 
 /** A regular expression for the recorded text after the replacements. Earlier replacements take precedence. */
 function replaced(text: string, [first, ...others]: readonly [string, string][]): string {
-  if (!first) return escaped(text);
+  if (!first) return RegExp.escape(text);
   return text
     .split(new RegExp(first[0]))
     .map((part) => replaced(part, others))
