@@ -53,6 +53,6 @@ for (const [file, names] of Object.entries(FILES)) {
   const text =
     `/** Versions of official images as of ${until}, written by tools/official-tables.ts. */\n` +
     `export const ${file.toUpperCase().replace('-', '_')} = {\n${tables.join('')}};\n`;
-  writeFileSync(new URL(`../docker/hub/official/${file}.ts`, import.meta.url), text);
+  writeFileSync(new URL(`../src/docker/hub/official/${file}.ts`, import.meta.url), text);
 }
 console.log(`${(gzipSync(all, { level: 9 }).length / 1000).toFixed(1)} kB gzip`);

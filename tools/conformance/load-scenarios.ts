@@ -12,7 +12,7 @@ type Engine = Pick<LabCluster, 'now' | 'exec' | 'chaos' | 'runFor' | 'requests'>
 export type Readings = Record<string, number>;
 
 export const recordingOf = (name: string) =>
-  new URL(`../../../e2e/recordings/load/${name}.json`, import.meta.url);
+  new URL(`../../e2e/recordings/load/${name}.json`, import.meta.url);
 
 const STATS_SAMPLES = 4;
 /** The time that a change is given to take effect before it is measured. */

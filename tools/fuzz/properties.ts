@@ -11,7 +11,7 @@ import { UNIT_TESTS } from '../unit-tests/kinds.ts';
  * The import path that marks a test file as property-based. Such a test gets its seed from testing/properties.ts,
  * so this fuzzer can change the seed.
  */
-const SOURCE = "testing/properties'";
+const SOURCE = "testing/properties.ts'";
 
 /** Runs the tests once per seed and returns the exit code. */
 export function runPropertySeeds(from: number, to: number): number {

@@ -18,7 +18,7 @@ export const readIfThere = (file: string): string =>
 
 let extracted: SourceMessage[] | undefined;
 export const sourceMessages = (): SourceMessage[] =>
-  (extracted ??= extract(readSources(['src', 'workers'], /^(?!src\/(scripts|testing)\/)/)));
+  (extracted ??= extract(readSources(['src', 'workers'], /^(?!src\/testing\/)/)));
 
 function keyOfEntry(entry: Entry): string {
   try {
