@@ -27,8 +27,8 @@ import { measureGradebook } from './gradebook.ts';
 import { effort, IS_QUICK, type Measurement, type Row } from './row.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-/** Node's arguments for the checkout in the working directory. */
-const DRYDOCK = ['src/bin/drydock.ts'];
+/** The command of the checkout in the working directory. */
+const DRYDOCK = 'src/bin/drydock.ts';
 /**
  * The labs of the graded assignment: volumes, image builds, and a new swarm. A student spends 15 minutes on
  * each.
@@ -100,8 +100,10 @@ async function measureGrading({ labs }: Assignment, file: string, folder: string
 }
 
 function gradingSeconds(cwd: string, file: string, folder: string): number {
+  // The baseline's source needs the loader that its checkout installs.
+  const loader = cwd === ROOT ? [] : ['--import', 'tsx'];
   const node = (...args: string[]) =>
-    execFileSync(process.execPath, args, {
+    execFileSync(process.execPath, [...loader, ...args], {
       cwd,
       stdio: ['ignore', 'pipe', 'inherit'],
       encoding: 'utf8',
@@ -109,7 +111,7 @@ function gradingSeconds(cwd: string, file: string, folder: string): number {
   const inputs = fileURLToPath(new URL('./grading-inputs.ts', import.meta.url));
   node(inputs, folder, String(SUBMISSIONS), String(MINUTES));
   const start = performance.now();
-  const output = node(...DRYDOCK, 'grade', file, join(folder, 'inbox'));
+  const output = node(DRYDOCK, 'grade', file, join(folder, 'inbox'));
   if (output.match(/^student-\d+ +(\d+)\/\1 /gm)?.length !== SUBMISSIONS) throw new Error(output);
   return Math.round((performance.now() - start) / 1000);
 }
@@ -119,7 +121,7 @@ async function startServer(file: string, state: string, port: string) {
   const report =
     'data:text/javascript,setInterval(()=>process.send(process.memoryUsage.rss()/1024),200)';
   const args = ['class', file, '--host', '127.0.0.1', '--port', port, '--state', state];
-  const child = spawn(process.execPath, ['--import', report, ...DRYDOCK, ...args], {
+  const child = spawn(process.execPath, ['--import', report, DRYDOCK, ...args], {
     cwd: ROOT,
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   });

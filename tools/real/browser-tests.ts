@@ -20,7 +20,8 @@ OPTIONS are passed to the server; see "npm run real -- --help".
 "online" tests both levels of --online instead, in a network namespace with no
 route out. It needs mmdebstrap, squid, and 10 GB of disk space. Set DRYDOCK_ENGINE
 to a folder with another Docker's programs to test that version. Set
-DRYDOCK_RELEASE to a built checkout of a release to test an upgrade from it.`);
+DRYDOCK_RELEASE to a checkout of a release, built with "npm run package", to
+test an upgrade from it.`);
   process.exit(0);
 }
 if (process.platform !== 'linux' || process.getuid?.() !== 0) {

@@ -11,8 +11,8 @@ import { endBackend, startProgram, type OwnBackend } from '../../../tools/real/o
 import { openPage, prompt, rows, type } from '../../helpers/terminal.ts';
 import { CERTIFICATE, FAULT, REQUESTS, STATE } from './places.ts';
 
-export const NODE = [process.execPath];
-export const BACKEND = [...NODE, 'src/backend/main.ts', '--state', STATE, '--sessions', '3'];
+export const BACKEND_FLAGS = ['--state', STATE, '--sessions', '3'];
+export const BACKEND = [process.execPath, 'src/backend/main.ts', ...BACKEND_FLAGS];
 export const TRUST = { SSL_CERT_FILE: CERTIFICATE };
 /** The prefix of a command that runs beside the servers. */
 export const ON_INTERNET = ['nsenter', '-t', process.env['DRYDOCK_INTERNET'] ?? '', '-n'];
@@ -28,7 +28,7 @@ export function withInternet(): void {
     expect(routes, 'Run: npm run real:test -- online').toMatch(
       /^198\.51\.100\.0\/24 dev uplink .*\n$/,
     );
-    const [program, ...words] = [...ON_INTERNET, ...NODE, 'e2e/real/online/internet.ts'];
+    const [program, ...words] = [...ON_INTERNET, process.execPath, 'e2e/real/online/internet.ts'];
     internet = spawn(program!, words, { stdio: ['pipe', 'pipe', 'inherit'] });
     const [first] = await Promise.race([once(internet.stdout!, 'data'), once(internet, 'exit')]);
     expect(String(first)).toBe('ready\n');

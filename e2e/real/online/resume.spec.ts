@@ -11,12 +11,22 @@ import { readRecords } from '../../../src/backend/cluster/handover.ts';
 import { NO_ROOM } from '../../../src/backend/server/sessions.ts';
 import { openPage, prompt, type } from '../../helpers/terminal.ts';
 import { publishSmall } from './content.ts';
-import { BACKEND, downloads, join, linkOf, run, start, stop, withInternet } from './harness.ts';
+import {
+  BACKEND,
+  BACKEND_FLAGS,
+  downloads,
+  join,
+  linkOf,
+  run,
+  start,
+  stop,
+  withInternet,
+} from './harness.ts';
 import { FAULT, REQUESTS, STATE } from './places.ts';
 import { newStudent, runAs } from './student.ts';
 
 const ONLINE = ['--online', 'images'];
-/** A built checkout of an earlier release. */
+/** A checkout of an earlier release, built with `npm run package`. */
 const RELEASE = process.env['DRYDOCK_RELEASE'];
 const IMAGE = 'library/node:22';
 const BALLAST = `${STATE}/ballast`;
@@ -59,7 +69,7 @@ test.afterEach(() => rmSync(BALLAST, { force: true }));
 test('the state folder and the cache of an earlier release resume', async () => {
   test.skip(!RELEASE, 'Set DRYDOCK_RELEASE to a built checkout of that release');
   publishSmall(IMAGE);
-  const earlier = BACKEND.map((word) => word.replace(/^src\//, `${RELEASE}/src/`));
+  const earlier = [process.execPath, `${RELEASE}/src/bin/command.js`, 'real', ...BACKEND_FLAGS];
   await start(ONLINE, earlier);
   const lastWeek = await newStudent();
   const work = `echo an essay >work; docker run --name mine ${IMAGE}; docker swarm init --advertise-addr eth0`;

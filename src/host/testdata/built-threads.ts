@@ -1,6 +1,6 @@
 /**
- * Prebuilt worker scripts for tests. Without them, every worker thread would read and transpile hundreds of
- * source files.
+ * Prebuilt worker scripts for tests. Without them, every worker thread would read hundreds of source files
+ * and remove their types.
  */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
