@@ -1,4 +1,4 @@
-/** A Stryker plugin that leaves out the text of each `assert` call. Stryker's workers can't load TypeScript. */
+/** A Stryker plugin that leaves out the text of each `assert` call. Stryker's types aren't installed. */
 const isAssertionText = ({ listKey, key, parent }) =>
   listKey === 'arguments' && key === 1 && parent.callee.name === 'assert';
 

@@ -9,7 +9,7 @@ export const placeInLibrary = (file: string): string | undefined => IN_LIBRARY.e
 export const minorFor = (file: string, minor: number): number =>
   /\/lib\/python3[\d.]*\//.test(file) ? Infinity : minor;
 
-/** Modules that are CPython's own files. Run `npm run gen:packs` after changing this list. */
+/** Modules that are CPython's own files. Run `node tools/packs/make.ts` after changing this list. */
 export const CPYTHON_MODULES: ReadonlySet<string> = new Set(
   `_markupbase argparse calendar cmd colorsys configparser difflib filecmp fileinput getopt
   gettext graphlib html.parser ipaddress optparse reprlib sched shlex statistics textwrap timeit

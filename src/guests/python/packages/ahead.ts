@@ -23,7 +23,7 @@ const SAME = new Set(
 export const programsByName = (key: string): string[] =>
   (PROGRAMS[key] ?? (SAME.has(key) ? key : '')).split(' ').filter(Boolean);
 
-/** Programs of the packages that run; `npm run gen:pip-names` writes the list. */
+/** Programs of the packages that run; `npm run gen -- pip-names` writes the list. */
 const RUNS: Readonly<Record<string, readonly string[]>> = wordTable(OWN);
 
 /** Whether pip would install it by its name only, and the programs that it brings. */
