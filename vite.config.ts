@@ -3,6 +3,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { sourceDigest, writeStamp } from './src/backend/page-build.ts';
 import { adoptedStyles } from './tools/build/adopted-styles.ts';
 import { article } from './tools/build/article.ts';
+import { BROWSER_TARGET } from './tools/build/browsers.ts';
 import { catalogs } from './tools/build/catalogs.ts';
 import { classicScripts } from './tools/build/classic-scripts.ts';
 import { nameConstant, sourceConstants } from './tools/build/constants.ts';
@@ -101,7 +102,7 @@ export default defineConfig({
     plugins: () => [...workerPlugins(), collectNotices(), collectWorkerChunks()],
   },
   build: {
-    target: 'es2022',
+    target: BROWSER_TARGET,
     chunkSizeWarningLimit: 10_000,
     manifest: true,
     reportCompressedSize: false,

@@ -27,3 +27,17 @@ export const page = document;
 export const env = process;
 // @ts-expect-error no network
 export const net = fetch;
+
+/** The pure layers run in browsers too. browser.canary.ts has a longer list. */
+export const tooNew = [
+  // @ts-expect-error ES2024
+  Object.groupBy([], String),
+  // @ts-expect-error ES2025
+  new Set().union(new Set()),
+  // @ts-expect-error ES2025
+  [].values().toArray(),
+  // @ts-expect-error ES2025
+  RegExp.escape(''),
+  // @ts-expect-error needed by `using`
+  Symbol.dispose,
+];

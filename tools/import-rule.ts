@@ -41,7 +41,7 @@ function orderViolation(from: string, to: string): string | undefined {
 
 /** Returns an error message if a source file belongs to no architecture layer, and undefined otherwise. */
 export function misplacement(file: string): string | undefined {
-  if (isTest(file) || file.startsWith('workers/') || file === 'src/pure.canary.ts')
+  if (isTest(file) || file.startsWith('workers/') || /^src\/\w+[.]canary[.]ts$/.test(file))
     return undefined;
   const module = moduleOf(file);
   const isUnlisted = orderedParents(file).some((parent) => rankIn(parent, file) < 0);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { build, preview, type Plugin, type PluginOption } from 'vite';
 import { serveReleases } from '../../src/host/node/serve-releases.ts';
+import { BROWSER_TARGET } from '../build/browsers.ts';
 import type { Report } from './page.ts';
 
 export interface Site {
@@ -35,7 +36,7 @@ export async function serveLink(
     ...config,
     define: { DRYDOCK_SIMULATOR_BUILD: JSON.stringify(buildName) },
     worker: { format: 'es', plugins: workerPlugins },
-    build: { outDir, target: 'es2022' },
+    build: { outDir, target: BROWSER_TARGET },
   });
   const target = JSON.stringify(`./${link}`);
   writeFileSync(join(outDir, 'open.html'), `<script>location.replace(${target})</script>`);

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { STATIC_SCRIPT } from '../../src/ui/kit/translation/static-texts.ts';
+import { BROWSER_TARGET } from './browsers.ts';
 import { loadCompiler } from './catalogs.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -23,7 +24,7 @@ async function buildScript(entry: string, texts = entry): Promise<string> {
     define: { HELD_MESSAGES: JSON.stringify(heldMessages(texts)) },
     build: {
       write: false,
-      target: 'es2022',
+      target: BROWSER_TARGET,
       rolldownOptions: { checks: { pluginTimings: false }, input: join(ROOT, entry), output },
     },
   });

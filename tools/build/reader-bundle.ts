@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { lookup } from 'mrmime';
 import { build, type Connect, type Plugin, type Rolldown } from 'vite';
+import { BROWSER_TARGET } from './browsers.ts';
 import { noSymbolFonts } from './no-symbol-fonts.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -28,7 +29,7 @@ export async function buildReader(
     define,
     build: {
       write: false,
-      target: 'es2022',
+      target: BROWSER_TARGET,
       assetsInlineLimit: 0,
       cssCodeSplit: false,
       modulePreload: false,

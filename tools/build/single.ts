@@ -9,6 +9,7 @@ import { deflateRawSync } from 'node:zlib';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
 import { LANGUAGES } from '../../src/i18n/languages.ts';
+import { BROWSER_TARGET } from './browsers.ts';
 import { catalogs } from './catalogs.ts';
 import { staticScript } from './classic-scripts.ts';
 import { buildConstants } from './constants.ts';
@@ -108,7 +109,7 @@ async function buildWorker(path: string): Promise<string> {
     plugins: [holdWorkers(), holdPacks, loadAtOnce, collectNotices()],
     build: {
       write: false,
-      target: 'es2022',
+      target: BROWSER_TARGET,
       chunkSizeWarningLimit: 10_000,
       rolldownOptions: {
         checks: { pluginTimings: false },
@@ -226,7 +227,7 @@ export default defineConfig({
   ],
   define,
   build: {
-    target: 'es2022',
+    target: BROWSER_TARGET,
     outDir: 'programs/single',
     assetsInlineLimit: Number.MAX_SAFE_INTEGER,
     cssCodeSplit: false,

@@ -50,6 +50,7 @@ export function lazyPart<P extends object>(load: () => Promise<ComponentType<P>>
 const IDLE_MS = 200;
 const idle = () =>
   new Promise<unknown>((resolve) => {
+    // oxlint-disable-next-line no-restricted-globals -- guarded
     if ('requestIdleCallback' in window) requestIdleCallback(resolve);
     else setTimeout(resolve, IDLE_MS);
   });

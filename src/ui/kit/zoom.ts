@@ -3,6 +3,7 @@
  */
 
 /** Browsers that do not tell it measure in the lens's own. */
+// oxlint-disable-next-line no-restricted-properties -- guarded
 export const zoomOf = (element: Element): number => element.currentCSSZoom || 1;
 
 export function boxOf(element: Element): DOMRect {

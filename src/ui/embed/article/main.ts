@@ -41,7 +41,7 @@ function loadPrintedImages(): void {
 }
 
 addEventListener('load', () =>
-  // Safari has no `requestIdleCallback`.
+  // oxlint-disable-next-line no-restricted-properties -- Safari, which lacks it, uses the timer
   setTimeout(() => (window.requestIdleCallback ?? setTimeout)(loadPrintedImages), PRINT_READY_MS),
 );
 
