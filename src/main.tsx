@@ -54,15 +54,19 @@ const begin = () => {
   else void start(run);
 };
 const query = new URLSearchParams(location.search);
-// These two pages show no student's work.
-if (!isEmbed && !query.has('teach')) followStudent();
-const isPuzzle = query.has('puzzle') || (query.has('puzzles') && !isEmbed);
-if ('earlier' in document.documentElement.dataset) void drawReturning(place);
-else if (isEmbed) void (isPuzzle ? drawPuzzles : drawEmbedded)(place);
-else if (isPuzzle) keepSiteAfter(drawPuzzles(place));
-else if (query.has('demos')) keepSiteAfter(drawGallery(place));
-else if (query.has('teach')) keepSiteAfter(drawTeach(place));
-else if (query.has('course')) keepSiteAfter(drawCourse(place));
-else if (query.has('stack')) keepSiteAfter(drawTry(place));
-else if (isHome()) keepSiteAfter(drawOpening(place));
-else begin();
+const openPage = () => {
+  // These two pages show no student's work.
+  if (!isEmbed && !query.has('teach')) followStudent();
+  const isPuzzle = query.has('puzzle') || (query.has('puzzles') && !isEmbed);
+  if ('earlier' in document.documentElement.dataset) void drawReturning(place);
+  else if (isEmbed) void (isPuzzle ? drawPuzzles : drawEmbedded)(place);
+  else if (isPuzzle) keepSiteAfter(drawPuzzles(place));
+  else if (query.has('demos')) keepSiteAfter(drawGallery(place));
+  else if (query.has('teach')) keepSiteAfter(drawTeach(place));
+  else if (query.has('course')) keepSiteAfter(drawCourse(place));
+  else if (query.has('stack')) keepSiteAfter(drawTry(place));
+  else if (isHome()) keepSiteAfter(drawOpening(place));
+  else begin();
+};
+// public/boot.js shows an old browser its message.
+if (!('tooOld' in document.documentElement.dataset)) openPage();

@@ -2,6 +2,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type WebSocketRoute } from '@playwright/test';
+import type { DrydockCluster } from '../../src/ui/embed/embed-api.ts';
+import { staticTexts } from '../../src/ui/kit/translation/static-texts.ts';
 import { siteLabFiles } from '../../tools/build/site-lab-files.ts';
 import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
 import { classTest as test, gridOf, shot } from '../helpers/class-steps.ts';
@@ -38,6 +40,24 @@ test('startup errors and an embed’s placeholder need no catalog', async ({ pag
   await expect(cluster.locator('p')).toHaveText(placeholder);
   await cluster.evaluate((element) => element.setAttribute('lang', 'auto'));
   await expect(cluster.locator('p')).toHaveText(say('es', placeholder));
+});
+
+test('an old browser gets its message in the page, a talk and an embed', async ({ page }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(URL, 'canParse'));
+  const message = say('es', staticTexts(([text]) => text!).tooOld);
+  for (const address of ['/stage.html', '/']) {
+    await page.goto(address);
+    await expect(page.getByRole('alert')).toContainText(message);
+  }
+  await page.addScriptTag({ url: 'embed.js' });
+  const refusal = await page.evaluate(() => {
+    document.body.innerHTML = `<drydock-cluster lang="es"></drydock-cluster>`;
+    return (document.body.firstChild as unknown as DrydockCluster).state().catch(String);
+  });
+  expect(refusal).toContain('too old');
+  await expect(page.locator('iframe')).toHaveCSS('opacity', '1');
+  await expect(page.frameLocator('iframe').getByRole('alert')).toContainText(message);
+  expect(page.workers()).toEqual([]);
 });
 
 test('a site’s list has the translated titles of its labs', async ({ page }, info) => {

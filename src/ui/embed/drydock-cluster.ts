@@ -320,10 +320,12 @@ class Cluster extends HTMLElement implements ClusterElement {
     return address;
   }
 
-  /** Handles the iframe's request for a port. Other messages are ignored. */
+  /** Handles the iframe's request for a port, or its refusal to start. Other messages are ignored. */
   private hear({ source, origin, data }: MessageEvent<unknown>): void {
     const { frame } = this;
-    if (!frame || source !== frame.contentWindow || data !== 'drydock: here') return;
+    if (!frame || source !== frame.contentWindow) return;
+    if (data === 'drydock: too old') return this.showRefusal(frame);
+    if (data !== 'drydock: here') return;
     const { protocol, origin: own } = new URL(frame.src);
     if (origin !== own && protocol !== 'file:') return;
     const { port1, port2 } = new MessageChannel();
@@ -333,6 +335,13 @@ class Cluster extends HTMLElement implements ClusterElement {
     for (const { call } of this.waiting.values()) port1.postMessage(call);
     frame.contentWindow!.postMessage('drydock: port', protocol === 'file:' ? '*' : own, [port2]);
     this.arrive?.(port1);
+  }
+
+  /** The iframe has the message for the reader (public/boot.js). Every call fails. */
+  private showRefusal(frame: HTMLIFrameElement): void {
+    this.abandon?.('this browser is too old to run Drydock');
+    this.showNote(() => '');
+    frame.className = 'here';
   }
 
   private take(told: FrameMessage): void {

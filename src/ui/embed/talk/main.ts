@@ -92,4 +92,5 @@ function loadClusters(): Promise<boolean> {
   });
 }
 
-void begin();
+// public/boot.js shows an old browser its message.
+if (!('tooOld' in document.documentElement.dataset)) void begin();
