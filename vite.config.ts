@@ -45,7 +45,7 @@ const fetchFirst: Plugin = {
   },
 };
 
-/** Generates the files that aren't committed: guest libraries and demos. */
+/** Generates the files that aren't committed: guest libraries, demos and the labs' tables. */
 const generate: Plugin = { name: 'drydock-generate', config: generateSources };
 
 /** Records which sources were built, so that `npm start` can reuse any build. */

@@ -28,7 +28,7 @@ const SOURCES = [
 ];
 /** Files that the page doesn't use, or that the build itself generates. */
 const SKIPPED =
-  /^src\/backend$|\.test\.tsx?$|\/(testdata|node_modules)$|^public\/packs$|^src\/guests\/.*texts\.json$|\/demos\/compiled\.json$/;
+  /^src\/backend$|\.test\.tsx?$|\/(testdata|node_modules)$|^public\/packs$|^src\/guests\/.*texts\.json$|\/demos\/compiled\.json$|\.generated\.ts$/;
 /** The file of a built site that records which sources were built. Every build writes it last (vite.config.ts). */
 const STAMP = '.vite/sources';
 

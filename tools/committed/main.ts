@@ -31,6 +31,10 @@ const GENERATORS: Readonly<Record<string, Generator>> = {
     description: "Update package sizes and dependencies from Debian's index. Needs Debian's apt.",
     generate: async () => (await import('./package-sizes.ts')).packageSizesFiles(),
   },
+  counts: {
+    description: "Update the README's counts of built-in labs.",
+    generate: async () => (await import('./counts.ts')).countsFiles(),
+  },
   rehearsals: {
     description: 'Play built-in labs (all by default), and update what their commands do.',
     operands: '[LAB...]',

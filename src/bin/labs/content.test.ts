@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { builtInFiles } from '../../labs/built-in/library.ts';
 import { LAB_CATALOG } from '../../labs/index.ts';
 import { builtInFolders, labFilesIn } from './content.ts';
 
@@ -29,6 +30,16 @@ test('numbers order the labs without changing IDs, and dot files are skipped', (
   );
   expect([...folders.keys()]).toEqual(['new', '04-volumes']);
   expect([...labFilesIn(folders.get('new')!).keys()]).toEqual(['lab.md']);
+});
+
+test("a lab's listing and translations are not among its files", () => {
+  const folder = contentWith('lab.md', 'listing.yml', 'es.po', 'app/listing.yml');
+  expect([...labFilesIn(folder).keys()]).toEqual(['app/listing.yml', 'lab.md']);
+});
+
+test('the page and the commands read the same files', async () => {
+  for (const [id, folder] of builtInFolders())
+    expect(await builtInFiles(id), id).toEqual(labFilesIn(folder));
 });
 
 test.each([

@@ -7,6 +7,9 @@ import { labAt } from '../../labs/built-in/lab-id.ts';
 // In a component test, Vite would turn `new URL(path, import.meta.url)` into a web address.
 export const CONTENT = join(fileURLToPath(import.meta.url), '../../../labs/content');
 
+/** The file next to `lab.md` that has a built-in lab's chapter, icon and so on (docs/extending.md). */
+export const LISTING_FILE = 'listing.yml';
+
 const entriesIn = (folder: string) =>
   readdirSync(folder, { withFileTypes: true })
     .filter(({ name }) => !name.startsWith('.'))
@@ -31,8 +34,8 @@ export function builtInFolders(content = CONTENT): Map<string, string> {
   return folders;
 }
 
-/** A lab's files without its translations, which would change its hash in short links. */
+/** A lab's files without its translations and listing, which would change its hash in short links. */
 export function labFilesIn(folder: string): Map<string, string> {
-  const paths = pathsIn(folder).filter((path) => !path.endsWith('.po'));
+  const paths = pathsIn(folder).filter((path) => !path.endsWith('.po') && path !== LISTING_FILE);
   return new Map(paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
 }

@@ -4,11 +4,14 @@ import { parseLab } from '../format/read-lab.ts';
 import type { Lab } from '../lab/lab.ts';
 import { entriesOfLab, labAt } from './lab-id.ts';
 
-const FILES = import.meta.glob<string>(['../content/*/**', '!**/*.po'], {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-});
+const FILES = import.meta.glob<string>(
+  ['../content/*/**', '!**/*.po', '!../content/*/*/listing.yml'],
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+);
 
 /** Returns all labs, in teaching order. Throws `LabError` if a lab is malformed. */
 export function allLabs(): readonly Lab[] {

@@ -13,7 +13,8 @@ test('the catalog has the card of every lab', () => {
 test('the README counts the built-in content correctly', () => {
   const count = (...paths: string[]) => LAB_INDEX.filter(({ path }) => paths.includes(path)).length;
   const readme = readFileSync('README.md', 'utf8');
-  expect(readme.match(/\d+ (labs|challenges|incidents|practice tasks|demos)/g)).toEqual([
+  const stated = readme.match(/\d+ (labs|challenges|incidents|practice tasks|demos)/g);
+  expect(stated, 'After adding a lab, run: npm run gen -- counts').toEqual([
     `${count('containers', 'swarm', 'inside')} labs`,
     `${count('challenges')} challenges`,
     `${count('incidents')} incidents`,

@@ -42,7 +42,7 @@ test("a sequel has the same nodes as its lab, and the steps saved under that lab
   const labs = new Map(allLabs().map((lab) => [lab.id, lab]));
   for (const [id, sequel] of SEQUELS) {
     const { nodes, seed, engine, steps, renumbered = steps } = labs.get(id)!;
-    expect(renumbered).toHaveLength(sequel.after);
+    if (sequel.after) expect(renumbered).toHaveLength(sequel.after);
     expect({ engine: undefined, ...labs.get(sequel.id) }).toMatchObject({ nodes, seed, engine });
   }
   expect(inSequel('01-swarm', 4, false)).toBeUndefined();

@@ -4,10 +4,13 @@ import { parseLab } from '../format/read-lab.ts';
 import type { Lab } from '../lab/lab.ts';
 import { entriesOfLab } from './lab-id.ts';
 
-const FILES = import.meta.glob<string>(['../content/*/**', '!**/*.po'], {
-  query: '?raw',
-  import: 'default',
-});
+const FILES = import.meta.glob<string>(
+  ['../content/*/**', '!**/*.po', '!../content/*/*/listing.yml'],
+  {
+    query: '?raw',
+    import: 'default',
+  },
+);
 
 /** Loads a built-in lab's files, by their paths in its folder. */
 export async function builtInFiles(id: string): Promise<Map<string, string>> {

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
-import { ownLab, ownVariation, pathLabIds } from '../../testing/own-labs.ts';
+import { ownLab, ownLabFolder, ownVariation, pathLabIds } from '../../testing/own-labs.ts';
 import { REAL_LIMITS, realLimit, realVariation } from './real-limits.ts';
 
 it.each([...REAL_LIMITS])('names a step that exists in %s', (id, { step }) => {
-  expect(ownLab(id).steps.map((each) => each.id)).toContain(step);
+  const ids = ownLab(id).steps.map((each) => each.id);
+  expect(ids, `${ownLabFolder(id)}/listing.yml`).toContain(step);
 });
 
 /** The search for failures and the App view need the simulator by design. */

@@ -243,7 +243,8 @@ it('every step of the first edition is mapped to a current step', () => {
   );
   const counts = Object.entries(firstEdition).map(([id, titles]) => [id, titles.length]);
   expect(Object.fromEntries(mapped)).toEqual(Object.fromEntries(counts));
-  for (const [id, { after }] of SEQUELS) expect(firstEdition[id], id).toHaveLength(after);
+  for (const [id, { after }] of SEQUELS)
+    if (after) expect(firstEdition[id], id).toHaveLength(after);
 });
 
 beforeAll(() => vi.stubGlobal('document', { documentElement: { dataset: {} } }));

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { searchLabs, similarQueries } from './search.ts';
-import { ERROR_MESSAGES, SYNONYMS } from './search-terms.ts';
+import { ERROR_MESSAGES } from './errors.generated.ts';
+import { SYNONYMS } from './synonyms.ts';
 
 const idsFor = (query: string) => searchLabs(query).map(({ lab }) => lab.id);
 

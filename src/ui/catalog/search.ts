@@ -6,7 +6,8 @@ import { labText } from '../../labs/index.ts';
 import { distance, nearest } from '../../lib/base/index.ts';
 import { LAB_INDEX, type LabCard } from '../../labs/built-in/catalog-index.ts';
 import { commandsIn } from '../../labs/built-in/lab-card.ts';
-import { ERROR_MESSAGES, SYNONYMS } from './search-terms.ts';
+import { ERROR_MESSAGES } from './errors.generated.ts';
+import { SYNONYMS } from './synonyms.ts';
 
 export interface LabMatch {
   readonly lab: LabCard;

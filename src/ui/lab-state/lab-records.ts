@@ -96,7 +96,7 @@ function renumberRecord(id: string, record: LabRecord): LabRecord {
 function withSequels(records: Record<string, LabRecord>): LabRecords {
   for (const [id, { id: sequel, after }] of SEQUELS) {
     const both = records[id];
-    if (!both || both.edition) continue;
+    if (!after || !both || both.edition) continue;
     if (!(both.steps > after || (both.steps === 0 && both.step >= after))) continue;
     const { step, steps, isDone, touched } = both;
     const rest = Math.max(0, steps - after);

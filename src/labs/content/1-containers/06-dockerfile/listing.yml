@@ -1,0 +1,5 @@
+chapter: Build images
+icon: FileCode
+errors:
+  - dockerfile parse error
+  - failed to read dockerfile

@@ -1,0 +1,3 @@
+icon: EyeOff
+errors:
+  - not found in build context

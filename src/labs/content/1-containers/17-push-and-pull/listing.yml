@@ -1,0 +1,4 @@
+icon: CloudUpload
+errors:
+  - pull access denied
+  - repository does not exist

@@ -1,0 +1,2 @@
+chapter: Look inside a container
+icon: Cpu

@@ -1,0 +1,4 @@
+icon: Cpu
+errors:
+  - OOMKilled
+  - out of memory

@@ -1,0 +1,1 @@
+chapter: Put it all together

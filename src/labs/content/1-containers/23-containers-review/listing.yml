@@ -1,0 +1,2 @@
+no-outline:
+  task-connect-two-containers: would give its answer away

@@ -1,0 +1,3 @@
+icon: RefreshCw
+sequel-of: 01-swarm
+split-after: 5

@@ -1,0 +1,4 @@
+icon: MapPin
+errors:
+  - no suitable node
+  - scheduling constraints not satisfied

@@ -1,0 +1,2 @@
+chapter: Run a whole app
+icon: Boxes

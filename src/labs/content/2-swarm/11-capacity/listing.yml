@@ -1,0 +1,3 @@
+icon: Gauge
+no-outline:
+  add-replicas: would give its answer away

@@ -1,0 +1,3 @@
+icon: Split
+errors:
+  - is already in use by service

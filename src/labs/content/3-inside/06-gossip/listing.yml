@@ -1,0 +1,2 @@
+chapter: How nodes communicate
+icon: Activity

@@ -1,0 +1,2 @@
+chapter: Beyond Docker
+icon: Cpu

@@ -1,0 +1,3 @@
+chapter: Put it all together
+no-outline:
+  place-the-managers: would give its answer away

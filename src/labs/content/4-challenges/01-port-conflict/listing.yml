@@ -1,0 +1,6 @@
+chapter: Containers
+icon: Plug
+errors:
+  - port is already allocated
+  - port already in use
+  - address already in use

@@ -1,0 +1,4 @@
+icon: RefreshCw
+errors:
+  - restarting (1)
+  - superuser password is not specified

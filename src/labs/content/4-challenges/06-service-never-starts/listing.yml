@@ -1,0 +1,2 @@
+chapter: Schedule tasks
+icon: Copy

@@ -1,0 +1,2 @@
+chapter: Fix services
+icon: KeyRound

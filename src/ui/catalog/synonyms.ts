@@ -1,0 +1,47 @@
+/**
+ * Abbreviations, flags and tools that people search for, with the words that the labs use.
+ * Untranslated: Docker prints these in English.
+ */
+
+export const SYNONYMS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    auth: 'login',
+    cert: 'tls',
+    cfg: 'config',
+    cow: 'copy on write',
+    db: 'database',
+    dr: 'disaster recovery',
+    env: 'environment',
+    envvar: 'environment variable',
+    gc: 'prune',
+    getent: 'dns',
+    ha: 'high availability',
+    https: 'tls',
+    img: 'image',
+    k8s: 'kubernetes',
+    lb: 'load balancer',
+    mtls: 'tls',
+    ns: 'namespace',
+    nslookup: 'dns',
+    oom: 'memory',
+    perm: 'permission',
+    rmi: 'image prune',
+    ssl: 'tls',
+    svc: 'service',
+    var: 'variable',
+    vol: 'volume',
+    yaml: 'compose',
+    yml: 'compose',
+    '--all': '-a',
+    '--detach': '-d',
+    '--env': '-e',
+    '--interactive': 'docker exec',
+    '--net': '--network',
+    '--publish': '-p',
+    '--tag': '-t',
+    '--volume': '-v',
+    '-it': 'docker exec',
+    '-m': '--memory',
+    '-u': '--user',
+  }),
+);
