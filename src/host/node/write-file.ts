@@ -5,9 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-// These two imports must stay in this order.
-import { removeLaterSignalListeners } from './signal-listeners.ts';
-import * as atomically from 'atomically';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 type Data = string | Uint8Array;
 
@@ -23,62 +21,96 @@ export const PRIVATE: Options = { mode: 0o600 };
 /** The name of a file that is still being written, with the ID of the process that writes it. */
 export const TEMPORARY_FILE = /^\.drydock-(\d+)-[0-9a-f]{8}\.tmp$/;
 
-// The library's signal handlers would delay Ctrl-C until a simulation ends, and send servers each signal twice.
-removeLaterSignalListeners();
+/** On Windows, a virus scanner may have a file open for a moment, which makes its rename fail. */
+const RETRY_MS = 100;
 
 /** A pipe or a device, such as `/dev/stdout`, is written to instead of replaced. */
 export function replaceFileSync(path: string, data: Data, options?: Options): void {
-  const draft = new Draft(path, data, options);
+  let draft: string | undefined;
   try {
     const stats = fs.statSync(path, { throwIfNoEntry: false, bigint: true });
-    if (stats && isStdout(stats)) process.stdout.write(data);
-    else if (stats && !stats.isFile()) fs.writeFileSync(path, data);
-    else atomically.writeFileSync(targetOf(path), undefined, draft.options);
+    if (stats && isStdout(stats)) return void process.stdout.write(data);
+    if (stats && !stats.isFile()) return fs.writeFileSync(path, data);
+    const target = targetOf(path);
+    draft = draftFor(target);
+    writeDraft(draft, target, data, options);
+    for (let retries = 10; !tryRename(draft, target, retries); retries--)
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
   } catch (error) {
-    throw draft.discard(error);
+    discard(draft);
+    throw writeError(path, error);
   }
 }
 
-/** For a server's own files. Calls for one path take turns. */
+/** For a server, which must answer while it waits for the disk. Calls for one path must not overlap. */
 export async function replaceFile(path: string, data: Data, options?: Options): Promise<void> {
-  const draft = new Draft(path, data, options);
+  let draft: string | undefined;
   try {
-    await atomically.writeFile(targetOf(path), undefined, draft.options);
+    const target = targetOf(path);
+    draft = draftFor(target);
+    writeDraft(draft, target, data, { ...options, fsync: false });
+    const file = await fs.promises.open(draft, 'r+');
+    await file.sync().finally(() => file.close());
+    for (let retries = 75; !tryRename(draft, target, retries); retries--) await sleep(RETRY_MS);
   } catch (error) {
-    throw draft.discard(error);
+    discard(draft);
+    throw writeError(path, error);
   }
 }
 
-/** The temporary file of one write. */
-class Draft {
-  private readonly path: string;
-  private file: string | undefined;
-  readonly options;
+/** The path of a new temporary file beside `target`. */
+function draftFor(target: string): string {
+  const folder = dirname(target);
+  // On Windows, even a recursive mkdir fails for the root of a drive.
+  if (!fs.existsSync(folder)) fs.mkdirSync(folder, { recursive: true });
+  removeLeftovers(folder);
+  return join(folder, `.drydock-${process.pid}-${randomUUID().slice(0, 8)}.tmp`);
+}
 
-  constructor(path: string, data: Data, options: Options | undefined) {
-    this.path = path;
-    this.options = {
-      ...options,
-      tmpCreate: (target: string) => {
-        removeLeftovers(dirname(target));
-        const name = `.drydock-${process.pid}-${randomUUID().slice(0, 8)}.tmp`;
-        return (this.file = join(dirname(target), name));
-      },
-      // The library would take a short write, as on a full disk, for a whole one.
-      tmpCreated: (file: string) => fs.writeFileSync(file, data),
-    };
-  }
+function writeDraft(draft: string, target: string, data: Data, options: Options = {}): void {
+  const old = fs.statSync(target, { throwIfNoEntry: false });
+  const { mode = old?.mode, fsync = true } = options;
+  fs.writeFileSync(draft, data, { mode, flush: fsync });
+  if (old) ifAllowed(() => fs.chownSync(draft, old.uid, old.gid));
+  // The umask may have cleared some bits.
+  if (mode !== undefined) ifAllowed(() => fs.chmodSync(draft, mode));
+}
 
-  discard(error: unknown): Error {
-    if (this.file !== undefined && fs.existsSync(this.file)) fs.rmSync(this.file, { force: true });
-    return writeError(this.path, error);
+function ifAllowed(change: () => void): void {
+  try {
+    change();
+  } catch {
+    // Only root may give a file away, and some file systems have no owners or modes.
   }
+}
+
+/** False if the rename is worth another try. */
+function tryRename(draft: string, target: string, retries: number): boolean {
+  try {
+    fs.renameSync(draft, target);
+    return true;
+  } catch (error) {
+    if (retries > 0 && isOpenElsewhere(error)) return false;
+    throw error;
+  }
+}
+
+function isOpenElsewhere(error: unknown): boolean {
+  const { code, syscall } = error as NodeJS.ErrnoException;
+  const isRefused = syscall === 'rename' && (code === 'EPERM' || code === 'EACCES');
+  return process.platform === 'win32' && (code === 'EBUSY' || isRefused);
+}
+
+function discard(draft: string | undefined): void {
+  if (draft !== undefined && fs.existsSync(draft)) fs.rmSync(draft, { force: true });
 }
 
 /** Node's own message would name a temporary file, or none. */
 export function writeError(path: string, error: unknown): Error {
   const { code, message } = error as NodeJS.ErrnoException;
-  const cause = /^E[A-Z]+: [^,]+/.exec(message)?.[0] ?? message;
+  const cause = isOpenElsewhere(error)
+    ? 'it seems to be open in another program. Close it there, and try again.'
+    : (/^E[A-Z]+: [^,]+/.exec(message)?.[0] ?? message);
   return Object.assign(new Error(`Can't write ${path}: ${cause}`), { code });
 }
 
