@@ -4,13 +4,22 @@ import { basename, join, resolve } from 'node:path';
 import { replaceFileSync, TEMPORARY_FILE } from '../host/node/write-file.ts';
 
 export const CLASS_FOLDER = 'drydock-class';
-/** Everything that the command writes into its folder. */
-const ENTRIES = ['class.json', '.class.json.lock', 'gradebook.jsonl', 'work'];
+const FILES = ['class.json', 'gradebook.jsonl'];
+/** The start of the names of a file's lock and of its note. Earlier releases may have left this very name. */
+const LOCKS = FILES.map((name) => `.${name}.lock`);
+/** Everything that the command writes into its folder, for git. A project may have its own "work" folder. */
+const PATTERNS = [
+  ...FILES.map((name) => `/${name}`),
+  ...LOCKS.map((start) => `/${start}*`),
+  '/work/student-*/',
+];
 const IGNORE_FILE = '.gitignore';
 const CLUTTER = [IGNORE_FILE, '.DS_Store', 'Thumbs.db', 'desktop.ini'];
 
 export const isClassEntry = (name: string): boolean =>
-  ENTRIES.includes(name) || TEMPORARY_FILE.test(name);
+  [...FILES, 'work'].includes(name) ||
+  LOCKS.some((start) => name.startsWith(start)) ||
+  TEMPORARY_FILE.test(name);
 
 /** Makes git ignore the whole folder. If the user keeps other things in it, git ignores only the class's files. */
 export function hideFromGit(folder: string): void {
@@ -21,9 +30,7 @@ export function hideFromGit(folder: string): void {
   // Latin-1 keeps the user's bytes as they are.
   const text = existsSync(file) ? readFileSync(file, 'latin1') : '';
   const lines = text.split(/\r?\n/);
-  // A project may have a folder named "work" of its own.
-  const patterns = ENTRIES.map((name) => (name === 'work' ? '/work/student-*/' : `/${name}`));
-  const missing = (isOwn ? ['*'] : patterns).filter((pattern) => !lines.includes(pattern));
+  const missing = (isOwn ? ['*'] : PATTERNS).filter((pattern) => !lines.includes(pattern));
   if (missing.length === 0 || lines.includes('*')) return;
   const added = [...(lines.at(-1) === '' ? [] : ['']), ...missing, ''];
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';

@@ -178,7 +178,7 @@ test('git decides what is ignored, in every checkout that a folder touches', () 
 
 /** A class's folder without a `.gitignore`, as 1.5.0 left it. */
 async function earlierClass(folder: string): Promise<void> {
-  write({ [`${folder}/work/student-1/a.json`]: '' });
+  write({ [`${folder}/work/student-1/a.json`]: '', [`${folder}/.class.json.lock`]: '' });
   await new ClassStore(join(root, folder)).save();
 }
 
@@ -206,9 +206,16 @@ test("git ignores a class's folder, but not a project that has a class in it", a
     hideFromGit(join(root, folder));
     hideFromGit(join(root, folder));
   }
-  await (await ClassStore.open(join(root, 'app/new'))).save();
+  const stores = await Promise.all(['app', 'app/new'].map((at) => ClassStore.open(join(root, at))));
+  for (const store of stores) {
+    await store.save();
+    await store.book.exchange('', [], { hash: [1, true] });
+  }
   for (const folder of ['monday', 'drydock-class', 'new'])
     expect(readFileSync(join(root, 'app', folder, '.gitignore'), 'utf8')).toBe('*\n');
   expect(git('app', 'ls-files --others --exclude-standard')).toBe('.gitignore\nwork/mine.txt\n');
   expect(readFileSync(join(root, 'app/.gitignore'), 'utf8')).toMatch(/^dist\n\/class.json\n/);
+  for (const name of ['.class.json.lock.db', '.class.json.lock.txt', '.gradebook.jsonl.lock.db'])
+    expect(readTree(join(root, 'app', name), [], () => {})!.size).toBe(0);
+  for (const store of stores) store.close();
 });

@@ -95,7 +95,6 @@ const OTHER_WRITERS = {
   'backend/page-build.ts': "a checkout's build stamp",
   'backend/server/audit.ts': 'appended records',
   'bin/class/book-on-disk.ts': 'appended records',
-  'bin/class/lock.ts': 'the lock',
   'bin/serve/local-files.ts': 'reads only, but imports the whole module',
 };
 

@@ -111,6 +111,11 @@ export class ClassStore {
     }
   }
 
+  /** Lets another server open the class. The end of the process does that too. */
+  close(): void {
+    this.lock?.release();
+  }
+
   /** Resolves when the current state is on disk. */
   save(): Promise<void> {
     if (this.next) return this.next;
