@@ -21,8 +21,8 @@ export default defineConfig({
   define,
   test: {
     setupFiles: [SETUP],
-    // Loading a test file starts the build of the tests. A cached file would skip that, and run an old build.
-    fsModuleCache: false,
+    // Loading a test file starts the prebuild. A cached file would skip that, and run an old build.
+    fsModuleCache: !run,
     server: { deps: { external: [BUILT_FILES] } },
     tags: [{ name: 'slow', description: 'Left out of the gate.' }],
     expect: { requireAssertions: true },
