@@ -19,11 +19,11 @@ it('announces the limit of each lab that needs the simulator by design', () => {
   expect(labs.filter((id) => !realLimit(id))).toEqual([]);
 });
 
-it('leaves at most eight other labs that real nodes may be unable to finish', () => {
+it('leaves real nodes unable to finish at most one in ten labs for other reasons', () => {
   const limited = pathLabIds().filter(
     (id) => !needsSimulator(id) && realLimit(id, realVariation(id)),
   );
-  expect(limited.length).toBeLessThanOrEqual(8);
+  expect(limited.length).toBeLessThanOrEqual(pathLabIds().length / 10);
 });
 
 it.each([
