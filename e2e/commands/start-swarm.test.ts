@@ -1,9 +1,17 @@
 /** Tests of `startSwarm`, with which a user's own test drives a cluster. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempDisposableSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startSwarm } from '../../src/bin/testing.ts';
+import { expectNoTokens } from '../../src/testing/leaks/random-project.ts';
 
 test('invalid options and commands are rejected with a message', async () => {
   await expect(startSwarm({ managers: 9 })).rejects.toThrow(
@@ -119,3 +127,23 @@ test("a test uses its project's images and files", async () => {
   expect(await output('ls', { cwd })).toBe('app\nout\nsite\nstack.yml\n');
   expect(readFileSync(at('stack.yml'), 'utf8')).toBe(files['stack.yml']);
 });
+
+test('random tokens stay out of an image', () =>
+  expectNoTokens(1, async (files) => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'drydock-tokens-'));
+    const project = { ...files, Dockerfile: 'FROM alpine\nCOPY . /app\n' };
+    for (const [path, text] of Object.entries(project)) {
+      mkdirSync(dirname(join(folder.path, path)), { recursive: true });
+      writeFileSync(join(folder.path, path), text);
+    }
+    const warn = vi.spyOn(console, 'warn').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    const images = { 'shop/web:1': folder.path };
+    const swarm = await startSwarm({ nodes: 1, managers: 1, speed: 0, images });
+    try {
+      const command = "docker run shop/web:1 find /app -type f -exec cat {} ';'";
+      return [(await swarm.exec(command)).stdout];
+    } finally {
+      await swarm.stop();
+    }
+  }));

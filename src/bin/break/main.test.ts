@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
@@ -9,6 +9,8 @@ import { put } from '../../testing/writing-commands.ts';
 import { readRun } from '../../ui/state/run/read-run.ts';
 import { runBreak } from './main.ts';
 import type { Outcome } from './output.ts';
+import { decoded } from '../../testing/leaks/decode.ts';
+import { expectNoTokens } from '../../testing/leaks/random-project.ts';
 import { Progress } from './progress.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'drydock-stores-'));
@@ -24,7 +26,10 @@ function folderWith(name: string, files: Record<string, string>): string {
 }
 
 async function run(...args: string[]) {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  const log = vi
+    .spyOn(console, 'log')
+    .mockImplementation(() => {})
+    .mockClear();
   vi.spyOn(console, 'error').mockImplementation(() => {});
   await runBreak(args, inlinePool());
   return { text: log.mock.calls.join('\n'), exitCode: process.exitCode };
@@ -148,4 +153,18 @@ it.each([
       exitCode: 2,
     });
   },
+);
+
+it('keeps random tokens out of its link and its saved file', { tags: ['slow'] }, () =>
+  expectNoTokens(1, async (files) => {
+    const store = (name: string) => readFileSync(`docs/store/${name}`, 'utf8');
+    const own = { Dockerfile: store('Dockerfile'), 'store.js': store('store.js') };
+    const folder = folderWith('random', { ...files, ...own });
+    const saved = join(root, 'random-runs');
+    const { text } = await run(folder, '-e', 'PEERS={peers}');
+    await run(folder, '-e', 'PEERS={peers}', '--save', saved);
+    const sent = [text, readFileSync(join(saved, readdirSync(saved)[0]!))];
+    for (const each of sent) expect(decoded(each)).toContain('seenProject');
+    return sent;
+  }),
 );

@@ -113,6 +113,9 @@ it("masks the stack's secrets in the JSON of --advise", async () => {
     environment:
       DB_PASSWORD: two words9
       DB_URL: postgres://app:urlsecret3@db/app
+      API_TOKEN: |
+        blocksecret4
+        blocksecret5
       MODE: fast
 `;
   writeFileSync(join(folder, 'stack.yml'), text);
@@ -121,7 +124,7 @@ it("masks the stack's secrets in the JSON of --advise", async () => {
   const report = { plan, findings: [], notes: [], total: 0, isComplete: true };
   const after = { ...report, plan: replanned(plan, edits)! };
   const json = reportJson(report, [], { changes: [], after, worse: [] });
-  expect(JSON.stringify(json)).not.toMatch(/flagsecret1|words9|urlsecret3/);
+  expect(JSON.stringify(json)).not.toMatch(/flagsecret1|words9|urlsecret3|blocksecret/);
   expect(parse(json.patch!.file).services.web).toMatchObject({
     environment: { DB_PASSWORD: 'masked', DB_URL: 'postgres://app:masked@db/app', MODE: 'fast' },
     deploy: { replicas: 2 },

@@ -30,7 +30,12 @@ export class Secrets {
     const values = references.flatMap((name) =>
       Object.hasOwn(variables, name) ? variables[name]! : [],
     );
-    const patterns = [...new Set([...this.found, ...others, ...values])]
+    const all = [...this.found, ...others, ...values];
+    // A file indents each line of a block. Short lines, such as braces, are no secret.
+    const lines = all.flatMap((value) =>
+      value.includes('\n') ? (value.match(/\S.{7,}/g) ?? []) : [],
+    );
+    const patterns = [...new Set([...all, ...lines])]
       .filter((value) => value.trim() !== '' && !this.readable.includes(value))
       .sort((a, b) => b.length - a.length)
       .map((value) => value.replace(/\W/g, (mark) => (mark < '\x80' ? `\\${mark}` : mark)));
@@ -62,7 +67,10 @@ export class Secrets {
   }
 
   maskText(text: string, isFile = false): string {
-    const masked = replaceSecrets(text, (value, name) => this.mask(value, name), isFile);
+    // A pattern would mask only a phrase's first word, and the rest would no longer be a repeat.
+    const maskPhrase = (repeat: string) => (/\s/.test(repeat) ? MASK : repeat);
+    const rest = this.repeats ? text.replace(this.repeats, maskPhrase) : text;
+    const masked = replaceSecrets(rest, (value, name) => this.mask(value, name), isFile);
     return this.repeats ? masked.replace(this.repeats, MASK) : masked;
   }
 
