@@ -1,6 +1,6 @@
 /**
- * Compiles the built-in labs' listings into tables. Each table is a module of its own, so that the page loads it only
- * with the code that uses it. Their texts have the usual tags, so they are translated with the interface.
+ * Compiles the built-in labs' listings into tables. Each table is a module of its own, so that the page loads it
+ * only with the code that uses it. Their texts have the usual tags, so they are translated with the interface.
  */
 import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
