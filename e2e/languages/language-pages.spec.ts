@@ -48,6 +48,7 @@ test('an old browser gets its message in the page, a talk and an embed', async (
   for (const address of ['/stage.html', '/']) {
     await page.goto(address);
     await expect(page.getByRole('alert')).toContainText(message);
+    await expect(page.getByRole('alert')).toBeInViewport();
   }
   await page.addScriptTag({ url: 'embed.js' });
   const refusal = await page.evaluate(() => {
@@ -57,6 +58,7 @@ test('an old browser gets its message in the page, a talk and an embed', async (
   expect(refusal).toContain('too old');
   await expect(page.locator('iframe')).toHaveCSS('opacity', '1');
   await expect(page.frameLocator('iframe').getByRole('alert')).toContainText(message);
+  await expect(page.frameLocator('iframe').getByRole('alert')).toBeInViewport();
   expect(page.workers()).toEqual([]);
 });
 
