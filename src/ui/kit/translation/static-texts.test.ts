@@ -8,7 +8,7 @@ test('index.html has the same English as the translators get', () => {
     .replace(/<\/?code>/g, '`')
     .replace(/\s+/g, ' ');
   const texts = [...html.matchAll(/data-text="(\w+)">([^<]+)/g)];
-  expect(texts).toHaveLength(4);
+  expect(texts).toHaveLength(5);
   for (const [, name, text] of texts)
     expect(staticTexts(english)).toHaveProperty(name!, text!.trim());
 });
