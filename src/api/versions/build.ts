@@ -10,7 +10,7 @@ export const DOCKERFILE_FRONTEND: ByRelease<{
    */
   readonly words: string;
   readonly definitionWords: string;
-  /** Whether heredocs, `COPY --link` and similar features work without a `# syntax=` line. */
+  /** Whether the engine's BuildKit is newer than 0.8, which differs in many small ways. */
   readonly isModern: boolean;
   /** .dockerignore is read after the images are resolved, not together with the Dockerfile. */
   readonly ignoresLate: boolean;
@@ -47,6 +47,8 @@ export const DOCKERFILE_ERRORS: ByRelease<readonly (readonly [was: RegExp, is: s
     [/^Invalid proto: /, 'invalid proto: '],
     [/^unterminated heredoc .*/, 'unterminated heredoc'],
     [/(: |^)Unknown flag: /, '$1unknown flag: --'],
+    [/: Duplicate flag specified: /, ': duplicate flag specified: --'],
+    [/: Missing a value on flag: /, ': missing a value on flag: --'],
     [/^Invalid signal: /, 'invalid signal: '],
   ],
 };
@@ -183,8 +185,12 @@ export const TEMPORARY_CACHE_FILTERS: ByRelease<readonly string[]> = {
   '29': TEMPORARY,
 };
 
-/** Whether the Dockerfile frontend has `COPY --parents`. */
-export const COPIES_PARENTS: ByRelease<boolean> = { '20.10': false, '29': true };
+/** The version of the Dockerfile language that the engine reads without a `# syntax=` line: 1.2, 1.19 or 1.26. */
+export const DOCKERFILE_LANGUAGE: ByRelease<{ readonly minor: number }> = {
+  '20.10': { minor: 2 },
+  '28': { minor: 19 },
+  '29': { minor: 26 },
+};
 
 /** Whether an image's history shows the flags of COPY, and the field names of HEALTHCHECK. */
 export const DETAILED_HISTORY: ByRelease<boolean> = { '20.10': false, '29': true };

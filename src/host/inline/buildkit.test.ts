@@ -75,7 +75,7 @@ test('the 1.4 frontend supports files inlined in the Dockerfile', () => {
   cluster.writeFile('node1', '/root/h/Dockerfile', `${text.join('\n')}\n`, 0o644);
   const build = 'cd /root/h && DOCKER_BUILDKIT=1 docker build --progress=plain -t h:1 .';
   const { stderr, exitCode } = cluster.exec('node1', build);
-  expect(stderr).toContain(' hello you, \\$who "quoted"\n');
+  expect(stderr).toContain(' hello you, $who "quoted"\n');
   expect(stderr).toContain(' $who stays\n');
   expect(stderr).toContain(' from a script\n');
   expect(exitCode).toBe(0);

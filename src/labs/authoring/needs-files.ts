@@ -20,7 +20,7 @@ export interface Stage {
 function instructionsOf({ path, text }: Source): readonly Line[] {
   if (path !== undefined && !/Dockerfile|Containerfile/i.test(path)) return [];
   try {
-    const { lines } = parseDockerfile(text, { heredocs: true });
+    const { lines } = parseDockerfile(text);
     if (path !== undefined) return lines;
     // Python's imports also start with `from`.
     return lines.filter(({ original, command }) => original.startsWith(command.toUpperCase()));

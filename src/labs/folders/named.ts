@@ -39,7 +39,7 @@ function resolved(base: string, written: string): string[] {
 
 function instructionsOf(text: string) {
   try {
-    return parseDockerfile(text, { heredocs: true }).lines;
+    return parseDockerfile(text).lines;
   } catch {
     return [];
   }

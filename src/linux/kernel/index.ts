@@ -29,6 +29,7 @@ export { Disk } from './files/disk.ts';
 export type { Attributes, FileSystem, Inode, NewInode } from './files/filesystem.ts';
 export type { PageCache } from './files/page-cache.ts';
 export { MemoryFileSystem, type SharedFiles } from './files/memory.ts';
+export { applyMode, newFolderMode } from './files/mode-change.ts';
 export { Mount, MountNamespace, type VfsPath } from './files/mounts.ts';
 export { InputPipe, type OutputListener } from './files/outside-pipe.ts';
 export { askRemote } from './files/remote-calls.ts';

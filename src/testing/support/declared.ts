@@ -42,10 +42,30 @@ const COMMANDS = [
   'swarm update',
 ].map((words) => `docker ${words}`);
 
+const MOUNT_KEYS =
+  'type from source src target dst destination readonly ro readwrite rw required size id sharing mode uid gid env';
+const BUILD_ARGS =
+  'BUILDKIT_BUILD_NAME BUILDKIT_CACHE_MOUNT_NS BUILDKIT_CONTEXT_KEEP_GIT_DIR BUILDKIT_INLINE_CACHE ' +
+  'BUILDKIT_MULTI_PLATFORM BUILDKIT_SANDBOX_HOSTNAME BUILDKIT_SYNTAX SOURCE_DATE_EPOCH';
+const named = (prefix: string, names: string) => names.split(' ').map((name) => prefix + name);
+
+/** The flags in `frontend/dockerfile/instructions` of BuildKit 0.32.2, and its reference's built-in arguments. */
+const DOCKERFILE: Readonly<Record<string, readonly string[]>> = {
+  FROM: ['--platform'],
+  RUN: [...named('--', 'mount network security device'), ...named('--mount ', MOUNT_KEYS)],
+  COPY: named('--', 'from chown chmod link exclude parents'),
+  ADD: named('--', 'chown chmod link exclude keep-git-dir checksum unpack'),
+  HEALTHCHECK: named('--', 'interval timeout start-period start-interval retries'),
+  'build arguments': ['--build-arg', ...named('--build-arg ', BUILD_ARGS)],
+};
+
 /** The options of each command and file format. */
 export const DECLARED = new Map([
   ['docker run', flagsOf('docker run', 'docker create')],
   ...COMMANDS.map((command) => [command, flagsOf(command)] as const),
+  ...Object.entries(DOCKERFILE).map(
+    ([name, flags]) => [`Dockerfile ${name}`, new Set(flags)] as const,
+  ),
   ['Compose file', new Set(keysOf(COMPOSE_SPEC))],
   ['Stack file', new Set(keysOf(COMPOSE))],
 ]);

@@ -43,6 +43,7 @@ export function missingFrom(entries: readonly Entry[]): string[] {
   const covers = ({ name, status }: Entry, option: string) =>
     name === option ||
     name.startsWith(`${option}.`) ||
+    name.startsWith(`${option} `) ||
     (option.startsWith(`${name}.`) && !['simulated', 'passed', 'stored'].includes(status));
   return [...DECLARED].flatMap(([scope, options]) => {
     const own = entries.filter((entry) => entry.scope === scope);

@@ -39,10 +39,10 @@ export function stagesAhead(
   target: string,
 ): readonly StageAhead[] | BuildFailure {
   try {
-    const parsed = parseDockerfile(text, { heredocs: true, knowsParents: true });
+    const parsed = parseDockerfile(text);
     const stages = parseStages(parsed.lines);
-    const { escape } = parsed;
-    const plan = planStages(stages, { buildArgs, target, noCache: false, escape });
+    const { dialect } = parsed;
+    const plan = planStages(stages, { buildArgs, target, noCache: false, dialect });
     const own = plan.reachable.filter(({ index }) => index !== undefined);
     return own.map((state) => ahead(core, state, own));
   } catch (error) {

@@ -37,7 +37,7 @@ export function changedConfig(
     for (const line of parsed.lines) {
       if (!CHANGES.has(line.command)) throw refuse(line);
       const instruction = parseInstruction(line);
-      const expander = new Expander(state.environment, parsed.escape);
+      const expander = new Expander(state.environment, parsed.dialect);
       switch (instruction.kind) {
         case 'cmd':
         case 'entrypoint':

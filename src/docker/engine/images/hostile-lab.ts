@@ -33,6 +33,7 @@ import { importImage } from './import.ts';
 import { ArchiveFiles } from './archive-files.ts';
 import { readImages } from './load.ts';
 import { saveArchive } from './save.ts';
+import { NEWEST } from '../build/dockerfile/dialect.ts';
 
 function accepted(work: () => void): boolean {
   try {
@@ -68,9 +69,9 @@ export const hostileLab = {
   /** Parses a Dockerfile and converts it to a BuildKit build graph (LLB), without running the build. */
   dockerfile(text: string, buildArgs: ReadonlyMap<string, string>, heredocs: boolean): boolean {
     return accepted(() => {
-      const { lines, escape } = parseDockerfile(text, { heredocs });
+      const { lines, dialect } = parseDockerfile(text, heredocs ? NEWEST : { minor: 2 });
       const parsed = parseStages(lines);
-      const options = { buildArgs, target: '', noCache: false, escape };
+      const options = { buildArgs, target: '', noCache: false, dialect };
       const plan = planStages(parsed, options);
       if (plan.badName) throw plan.badName;
       const empty: LayerNode = { type: 'dir', mode: 0o755, uid: 0, gid: 0, mtimeUs: 0 };
@@ -83,7 +84,7 @@ export const hostileLab = {
         buildArgs,
         labels: new Map(),
         platform: '',
-        escape,
+        dialect,
         forcePull: false,
         canMerge: true,
         network: '',

@@ -307,6 +307,16 @@ CMD ["/etc/docker/registry/config.yml"]`,
 `,
 };
 
+/** The frontend's other tags share one image here, because only the tag decides what a Dockerfile may contain. */
+const MORE_FRONTENDS = [
+  ...Array.from({ length: 25 }, (_, i) => [`1.${i + 2}`, `1.${i + 2}.0`]).flat(),
+  ...'1.2.1 1.3.1 1.4.1 1.4.2 1.4.3 1.5.1 1.7.1 1.8.1 1.11.1 1.12.1 1.14.1 1.15.1 1.17.1'.split(
+    ' ',
+  ),
+]
+  .flatMap((tag) => (/^1\.[2-5]$/.test(tag) ? `${tag}-labs` : [tag, `${tag}-labs`]))
+  .join(' ');
+
 /**
  * The Dockerfile frontend: the image that a `# syntax` line names. It is meant to be run by BuildKit, and
  * doesn't work as an ordinary container.
@@ -323,7 +333,7 @@ COPY /dockerfile-frontend /bin/dockerfile-frontend
 ENTRYPOINT ["/bin/dockerfile-frontend"]`,
     },
   },
-  releases: `1.5.2 1.5 1.4 1.3 1.2 1.1 1.0 1 labs 1-labs latest; 2023-01-31T19:54:51Z; on: 31.137792/11.542637`,
+  releases: `1.5.2 1.5 1.4 1.3 1.2 1.1 1.0 1 labs 1-labs latest ${MORE_FRONTENDS}; 2023-01-31T19:54:51Z; on: 31.137792/11.542637`,
 };
 
 export const SERVERS: readonly Family[] = [httpd, redis, memcached, haproxy, registry, frontend];

@@ -1,7 +1,13 @@
 /** mkdir, ln, readlink, realpath, mktemp and mkfifo. Models coreutils and BusyBox. */
-import { type Sys, SysError, errnoText, sys } from '../../kernel/index.ts';
+import {
+  applyMode,
+  newFolderMode,
+  type Sys,
+  SysError,
+  errnoText,
+  sys,
+} from '../../kernel/index.ts';
 import { normalizePath } from '../../shell/index.ts';
-import { applyMode, newFolderMode } from './mode.ts';
 import { attempt, baseName, joinPath, relativePath, resolvePath, statOrNone } from './paths.ts';
 import type { Context, Tool } from '../tool.ts';
 

@@ -1,6 +1,14 @@
 /** Parses a find expression into a predicate. Models findutils `parser.c` and BusyBox `find.c`. */
 import { wordTable, shownSize } from '../../../lib/base/index.ts';
-import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel/index.ts';
+import {
+  applyMode,
+  deeper,
+  errnoText,
+  sys,
+  SysError,
+  type FileStat,
+  type Sys,
+} from '../../kernel/index.ts';
 import {
   RegexFault,
   compilePattern,
@@ -10,7 +18,6 @@ import {
 } from '../../shell/index.ts';
 import { statOrNone } from './paths.ts';
 import { longLine } from './find-list.ts';
-import { applyMode } from './mode.ts';
 import { runCommand } from '../system/run-command.ts';
 import { ToolExit, type Context } from '../tool.ts';
 import { readTable } from './owners.ts';

@@ -1,9 +1,8 @@
 /** install, link, unlink. Models coreutils and BusyBox. */
 import { english } from '../../../lib/base/index.ts';
-import { errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
+import { applyMode, errnoText, sys, SysError, type Sys } from '../../kernel/index.ts';
 import { ByteInput, ByteOutput } from './byte-streams.ts';
 import { attempt, baseName, joinPath, statOrNone } from './paths.ts';
-import { applyMode } from './mode.ts';
 import { idOf } from './owners.ts';
 import type { Context, Tool } from '../tool.ts';
 

@@ -1,6 +1,6 @@
 /** chmod, chown and chgrp. Models coreutils and BusyBox. */
-import { deeper, type FileStat, type Sys, sys } from '../../kernel/index.ts';
-import { applyMode, permissionText } from './mode.ts';
+import { applyMode, deeper, type FileStat, type Sys, sys } from '../../kernel/index.ts';
+import { permissionText } from './mode.ts';
 import { idOf } from './owners.ts';
 import { attempt, joinPath, statOrNone } from './paths.ts';
 import type { Context, Tool } from '../tool.ts';

@@ -1,7 +1,6 @@
 /** mountpoint, mknod, whereis, hostid and getconf. Models util-linux, coreutils, glibc and BusyBox. */
 import { wordTable } from '../../../lib/base/index.ts';
-import { errnoText, onlineCpus, sys, SysError, type Sys } from '../../kernel/index.ts';
-import { applyMode } from './mode.ts';
+import { applyMode, errnoText, onlineCpus, sys, SysError, type Sys } from '../../kernel/index.ts';
 import { mounts } from './mounts.ts';
 import { resolvePath } from './paths.ts';
 import { type Context, type Tool } from '../tool.ts';

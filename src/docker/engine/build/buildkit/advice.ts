@@ -45,14 +45,14 @@ export class Advice {
     if (this.linter) checkFile(this.linter, parsed, stages);
   }
 
-  checkBases({ escape }: ParsedDockerfile, stages: Stages): void {
+  checkBases({ dialect }: ParsedDockerfile, stages: Stages): void {
     if (!this.linter) return;
     const own = stages.metaArgs.flatMap(({ args }) => args.map(({ key }) => key));
-    const presets = environmentOf(metaArgsOf(stages, { buildArgs: new Map(), escape }));
-    const values = environmentOf(metaArgsOf(stages, { buildArgs: this.buildArgs, escape }));
+    const presets = environmentOf(metaArgsOf(stages, { buildArgs: new Map(), dialect }));
+    const values = environmentOf(metaArgsOf(stages, { buildArgs: this.buildArgs, dialect }));
     const names = values.map((entry) => entry.slice(0, entry.indexOf('=')));
     const declared = [...own, ...names];
-    checkBases(this.linter, stages.stages, { escape, presets, values, declared });
+    checkBases(this.linter, stages.stages, { dialect, presets, values, declared });
   }
 
   /** Rewrites an error message to match the wording of this Docker release's Dockerfile frontend. */

@@ -2,7 +2,13 @@
  * Content digests of the files a step takes from another step's result (moby/buildkit `cache/contenthash`).
  * They cover content, mode, owner and links, but never timestamps or the selected file's own name.
  */
-import { rejection, shellPattern } from '../../../../api/index.ts';
+import {
+  ignoreRules,
+  isPatternFailure,
+  rejection,
+  shellPattern,
+  type IgnoreRules,
+} from '../../../../api/index.ts';
 import { descend, down, encodeUtf8, type Descent } from '../../../../lib/base/index.ts';
 import type { FileSystem } from '../../../../linux/kernel/index.ts';
 import type { HashedFile } from '../dockerfile/cache-cause.ts';
@@ -22,6 +28,7 @@ export interface HashedFiles {
   readonly modes: ReadonlyMap<string, number>;
   /** The release's `SHOWS_BUILD_MOUNT`. */
   readonly showsMount?: boolean;
+  readonly excluded?: IgnoreRules;
 }
 
 export const BUILD_MOUNT = '/var/lib/docker/tmp/buildkit-mount000000000';
@@ -30,6 +37,8 @@ export interface Selector {
   readonly path: string;
   readonly wildcard: boolean;
   readonly follow: boolean;
+  /** Patterns for the files below the path that don't count. */
+  readonly excludes?: readonly string[];
 }
 
 /** Digest of everything the selectors match. Throws if the cache key cannot be computed. */
@@ -38,7 +47,12 @@ export function contentDigest(files: HashedFiles, selectors: readonly Selector[]
   return parts.length === 1 ? parts[0]! : digestOf(parts.join('\0'));
 }
 
-function selectorDigest(files: HashedFiles, { path, wildcard, follow }: Selector): string {
+function selectorDigest(
+  all: HashedFiles,
+  { path, wildcard, follow, excludes = [] }: Selector,
+): string {
+  const rules = excludes.length === 0 ? undefined : ignoreRules(excludes);
+  const files = rules && !isPatternFailure(rules) ? { ...all, excluded: rules } : all;
   if (!wildcard || !hasWildcards(path)) return fileDigest(files, path, follow);
   const found = wildcardMatches(files.fs, path);
   if (found.length === 0) return digestOf('');
@@ -104,9 +118,10 @@ function missing({ fs, showsMount }: HashedFiles, path: string): BuildFailure {
 }
 
 /** For a directory, the digest covers its metadata and all its contents. */
-function* entryDigest(files: HashedFiles, found: Found, name: string): Descent<string> {
+function* entryDigest(files: HashedFiles, found: Found, relative: string): Descent<string> {
   const { fs, modes } = files;
   const { inode, path } = found;
+  const name = relative.slice(relative.lastIndexOf('/') + 1);
   const { type, mode, uid, gid, size, rdev } = fs.stat(inode);
   const content = type === 'file' ? digestOf(readAll(fs, inode)) : '';
   const link = type === 'symlink' ? fs.readlink(inode) : '';
@@ -123,9 +138,10 @@ function* entryDigest(files: HashedFiles, found: Found, name: string): Descent<s
     .sort();
   for (const child of names) {
     const next = fs.lookup(inode, child);
-    if (!next) continue;
+    const inner = relative === '' ? child : `${relative}/${child}`;
+    if (!next || files.excluded?.matches(inner)) continue;
     const below = { inode: next, path: path === '' ? child : `${path}/${child}` };
-    parts.push(yield* down(entryDigest(files, below, child)));
+    parts.push(yield* down(entryDigest(files, below, inner)));
   }
   return `sha256:${sha256Hex(encodeUtf8(parts.join('\0')))}`;
 }

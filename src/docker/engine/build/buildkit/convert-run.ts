@@ -4,19 +4,29 @@ import { cleanPath, joinPath } from '../../../../lib/go-compat/index.ts';
 import type { Instruction } from '../dockerfile/instructions.ts';
 import { normalised } from '../dockerfile/platform.ts';
 import type { Heredoc } from '../dockerfile/heredocs.ts';
-import type { MountSpec } from '../dockerfile/mount-flags.ts';
-import { commandWords, commit, stepOf, type ConvertOptions } from './convert-state.ts';
+import { parseMount, type MountSpec } from '../dockerfile/mount-flags.ts';
+import { commandWords, commit, stepOf, type ConvertOptions, type Words } from './convert-state.ts';
 import { llbNode, type ExecMount, type LlbNode } from './llb.ts';
 import { shownName } from './shown-name.ts';
 import type { StagePlan } from './stages.ts';
+import { has, type Language } from '../dockerfile/dialect.ts';
 
 type Run = Extract<Instruction, { kind: 'run' }>;
 
-/** Proxy variables, matched case-insensitively. `all_proxy` is not one of them. */
+/** Proxy variables, matched case-insensitively. */
 const PROXIES = ['http_proxy', 'https_proxy', 'ftp_proxy', 'no_proxy'];
 
-export function dispatchRun(state: StagePlan, instruction: Run, options: ConvertOptions): void {
+export function dispatchRun(
+  state: StagePlan,
+  instruction: Run,
+  options: ConvertOptions,
+  words: Words,
+): void {
   const { document } = instruction;
+  const { dialect } = options;
+  if (instruction.flags.includes('device')) throw deviceRefusal(dialect);
+  const expand = has(dialect, 'mount variables') ? (text: string) => words.one(text) : undefined;
+  const specs = instruction.mountFlags.map((flag) => parseMount(flag, dialect, expand));
   const inputs: (LlbNode | undefined)[] = [state.node];
   const hasOwnShell = document?.content.startsWith('#!') ?? false;
   const args = hasOwnShell
@@ -24,7 +34,7 @@ export function dispatchRun(state: StagePlan, instruction: Run, options: Convert
     : commandWords(state, instruction.command);
   if (instruction.security === 'insecure')
     throw new BuildFailure('security.insecure is not allowed');
-  const mounts = instruction.mounts.map((mount, i) => {
+  const mounts = specs.map((mount, i) => {
     const source = state.sources.get(instruction)?.[i];
     return makeMount(state, mount, source, inputs, options);
   });
@@ -33,6 +43,7 @@ export function dispatchRun(state: StagePlan, instruction: Run, options: Convert
   const shown = document
     ? `${instruction.original} (${summaryOf(document.content)})`
     : instruction.original;
+  const masked = mounts.flatMap((mount) => (mount.env === undefined ? [] : `${mount.env}=****`));
   const node = llbNode(
     {
       kind: 'exec',
@@ -45,11 +56,11 @@ export function dispatchRun(state: StagePlan, instruction: Run, options: Convert
       ...(options.resources && { resources: options.resources }),
       mounts,
       ...foreignPlatform(state.runsOn || options.platform),
-      proxy: proxyVariables(options.buildArgs),
+      proxy: proxyVariables(options),
     },
     inputs,
     {
-      name: shownName(state, shown, { env, escape: options.escape, raw: true }),
+      name: shownName(state, shown, { env: [...masked, ...env], dialect, raw: true }),
       ignoreCache: state.ignoreCache,
       step: stepOf(state, instruction),
       lines: instruction.lines,
@@ -58,6 +69,13 @@ export function dispatchRun(state: StagePlan, instruction: Run, options: Convert
   state.node = node;
   commit(state, `RUN ${historyWords(state, args).join(' ')} # buildkit`, true);
 }
+
+const deviceRefusal = ({ isLabs }: Language) =>
+  isLabs
+    ? new BuildFailure('not simulated: RUN --device')
+    : new BuildFailure(
+        'device feature is only supported in Dockerfile frontend 1.14.0-labs or later',
+      );
 
 /**
  * Returns the platform if it isn't the node's own, so that the same command for another platform counts as a
@@ -111,9 +129,9 @@ function historyWords({ buildArgs, env }: StagePlan, args: readonly string[]): s
   return [`|${shown.length}`, ...shown, ...args];
 }
 
-function proxyVariables(buildArgs: ReadonlyMap<string, string>): string[] {
+function proxyVariables({ buildArgs, dialect }: ConvertOptions): string[] {
   const out: string[] = [];
-  for (const name of PROXIES) {
+  for (const name of has(dialect, 'all_proxy') ? [...PROXIES, 'all_proxy'] : PROXIES) {
     const given = [...buildArgs].findLast(([key]) => key.toLowerCase() === name)?.[1];
     if (given !== undefined && given !== '')
       out.push(`${name.toUpperCase()}=${given}`, `${name}=${given}`);
@@ -128,7 +146,7 @@ function makeMount(
   inputs: (LlbNode | undefined)[],
   options: ConvertOptions,
 ): ExecMount {
-  if (spec.type === 'secret' || spec.type === 'ssh') return secretMount(spec);
+  if (spec.type === 'secret' || spec.type === 'ssh') return secretMount(spec, state.dir);
   const clean = cleanPath(spec.target);
   const target = clean.startsWith('/') ? spec.target : joinPath('/', state.dir, spec.target);
   if (target === '/') throw new BuildFailure(`invalid mount target ${JSON.stringify(target)}`);
@@ -147,13 +165,19 @@ function makeMount(
     from: node ? inputs.push(node) - 1 : -1,
     source: path,
     readOnly: spec.readOnly,
-    id: spec.type === 'cache' ? spec.id || cleanPath(spec.target) : '',
+    id: spec.type === 'cache' ? cacheId(spec, options) : '',
+    ...(spec.size ? { size: spec.size } : {}),
     sharing: spec.sharing,
     required: false,
     uid: 0,
     gid: 0,
     mode: 0o755,
   };
+}
+
+function cacheId({ id, target }: MountSpec, { buildArgs }: ConvertOptions): string {
+  const namespace = buildArgs.get('BUILDKIT_CACHE_MOUNT_NS');
+  return (namespace ? `${namespace}/` : '') + (id || cleanPath(target));
 }
 
 const OWNED_FOLDER = '/cache';
@@ -169,13 +193,13 @@ function ownedFolder(below: LlbNode | undefined, spec: MountSpec): LlbNode {
   return llbNode({ kind: 'file', actions: [folder] }, [below], { name });
 }
 
-function secretMount(spec: MountSpec): ExecMount {
+function secretMount(spec: MountSpec, dir: string): ExecMount {
   const secret = spec.type === 'secret';
   let { id, target } = spec;
   if (secret) {
-    if (id === '' && spec.source !== '') id = baseName(spec.source);
-    if (target === '') target = `/run/secrets/${baseName(id)}`;
-    if (id === '') id = baseName(target);
+    id ||= spec.source || baseName(target);
+    if (target === '' && spec.env === undefined) target = `/run/secrets/${baseName(id)}`;
+    if (/^[^/]/.test(target)) target = joinPath('/', dir, target);
   }
   return {
     kind: secret ? 'secret' : 'ssh',
@@ -189,6 +213,7 @@ function secretMount(spec: MountSpec): ExecMount {
     uid: spec.uid ?? 0,
     gid: spec.gid ?? 0,
     mode: spec.mode ?? (secret ? 0o400 : 0o600),
+    ...(secret && spec.env !== undefined && { env: spec.env }),
   };
 }
 

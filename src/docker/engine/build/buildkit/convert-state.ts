@@ -6,6 +6,7 @@ import type { ByRelease } from '../../../../api/versions/index.ts';
 import type { Linter } from '../lint/linter.ts';
 import type { LlbNode, StepResources } from './llb.ts';
 import type { NamedContext, StagePlan, StagesPlan } from './stages.ts';
+import type { Dialect } from '../dockerfile/dialect.ts';
 
 const DEFAULT_SHELL: readonly string[] = Object.freeze(['/bin/sh', '-c']);
 const HISTORY_COMMENT = 'buildkit.dockerfile.v0';
@@ -15,7 +16,7 @@ export interface ConvertOptions {
   readonly labels: ReadonlyMap<string, string>;
   /** The target platform; '' for the host's platform. */
   readonly platform: string;
-  readonly escape: string;
+  readonly dialect: Dialect;
   readonly forcePull: boolean;
   /** Docker enables merges, which `--link` needs, only with the containerd image store. */
   readonly canMerge: boolean;
@@ -61,17 +62,17 @@ export function commandWords({ image }: StagePlan, command: CommandLine): string
 
 export class Words {
   readonly env: readonly string[];
-  readonly escape: string;
+  readonly dialect: Dialect;
 
-  constructor(env: readonly string[], escape: string) {
+  constructor(env: readonly string[], dialect: Dialect) {
     this.env = env;
-    this.escape = escape;
+    this.dialect = dialect;
   }
   one(text: string): string {
-    return expandWord(text, this.env, this.escape);
+    return expandWord(text, this.env, this.dialect);
   }
   many(text: string): string[] {
-    return expandWords(text, this.env, this.escape);
+    return expandWords(text, this.env, this.dialect);
   }
 }
 

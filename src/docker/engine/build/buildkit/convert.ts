@@ -45,8 +45,8 @@ export function convert(options: ConvertOptions): void {
     if (state.index === undefined) continue;
     initialize(state, options);
     runTriggers(state, options);
-    const { linter, escape, ignored } = options;
-    const checks = linter && new StepChecks(linter, escape, ignored);
+    const { linter, dialect, ignored } = options;
+    const checks = linter && new StepChecks(linter, dialect, ignored);
     for (const instruction of state.stage.instructions) {
       checks?.check(instruction, stageNow(state));
       placeFailure(instruction.lines, () => dispatch(state, instruction, options));
@@ -134,7 +134,7 @@ function runTriggers(state: StagePlan, options: ConvertOptions): void {
   if (named) state.total += triggers.length;
   state.isTriggered = named;
   const run = (trigger: string) => {
-    const { lines } = parseDockerfile(trigger);
+    const { lines } = parseDockerfile(trigger, options.dialect);
     if (lines.length !== 1) throw new BuildFailure('onbuild trigger should be a single expression');
     const instruction = parseInstruction(lines[0]!);
     addSources(state, instruction, [...states], byName);
@@ -172,12 +172,12 @@ function refuseLaterStages(state: StagePlan, instruction: Instruction): void {
 }
 
 function dispatch(state: StagePlan, instruction: Instruction, options: ConvertOptions): void {
-  const words = new Words(state.env, options.escape);
+  const words = new Words(state.env, options.dialect);
   const { config } = state.image;
   if (options.inRelease(DOCKERFILE_FRONTEND).isModern) refuseLaterStages(state, instruction);
   switch (instruction.kind) {
     case 'run':
-      return dispatchRun(state, instruction, options);
+      return dispatchRun(state, instruction, options, words);
     case 'add':
     case 'copy':
       return dispatchCopy(state, instruction, options, words);
@@ -336,7 +336,7 @@ function dispatchWorkdir(
     { kind: 'file', actions: [{ kind: 'mkdir', path: made, mode: 0o755, owner }] },
     [state.node],
     {
-      name: shownName(state, instruction.original, { env: words.env, escape: options.escape }),
+      name: shownName(state, instruction.original, { env: words.env, dialect: options.dialect }),
       step: stepOf(state, instruction),
       lines: instruction.lines,
     },

@@ -1,11 +1,15 @@
 /**
  * Execution of RUN: a process with its own namespaces, but not a container that `docker ps` would show
  * (moby/buildkit `executor/runcexecutor`, `solver/llbsolver/ops/exec.go`).
- *
- * Known difference: a locked or private cache mount is shared like any other.
  */
-import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base/index.ts';
-import { recordEvidence, rejection, isApiError } from '../../../../api/index.ts';
+import {
+  MILLISECOND_US,
+  NO_BYTES,
+  decodeUtf8,
+  encodeUtf8,
+  type Wakeable,
+} from '../../../../lib/base/index.ts';
+import { NOTICES, recordEvidence, rejection, isApiError } from '../../../../api/index.ts';
 import { RUN_FAILED } from '../../../../api/versions/index.ts';
 import {
   describeExec,
@@ -39,6 +43,8 @@ import { RunNotes } from '../../placeholders/build-steps.ts';
 const START_US = 260 * MILLISECOND_US;
 /** Time from process exit until its layer is committed. */
 const COMMIT_US = 60 * MILLISECOND_US;
+/** How often a step that waits for a locked cache mount tries again. */
+const LOCK_RETRY_US = 100 * MILLISECOND_US;
 const HOSTNAME = 'buildkitsandbox';
 
 /** Generates /etc/hosts for a RUN step (`makeHostsFile`). The contents are the same in every network mode. */
@@ -76,6 +82,12 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
     this.cgroup.container = this.id;
   }
 
+  /** The IDs of the cache mounts that the step's process is using. */
+  get heldCaches(): string[] {
+    if (this.pid === undefined) return [];
+    return this.op.mounts.flatMap(({ kind, id }) => (kind === 'cache' ? id : []));
+  }
+
   begin(): void {
     this.vertex.work = this;
     new SecretFetch(this).begin();
@@ -100,6 +112,14 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
 
   private start(): void {
     const { solver, op } = this;
+    const held = solver.heldCaches();
+    const busy = op.mounts.filter(({ kind, id }) => kind === 'cache' && held.includes(id));
+    if (busy.some(({ sharing }) => sharing === 'locked')) {
+      solver.core.runtime.setTimer(LOCK_RETRY_US, this, 'start');
+      return;
+    }
+    if (busy.some(({ sharing }) => sharing === 'private'))
+      solver.core.runtime.notice('RUN --mount sharing=private', NOTICES.privateCache);
     const fs = solver.open(this.vertex.inputs[0]?.result ?? EMPTY_RESULT, BUILD_INIT_LAYER);
     this.fs = fs;
     const user = execUser(fs, op.user);
@@ -192,7 +212,12 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
   }
 
   private environment(home: string): Record<string, string> {
-    const env = environmentOf([...this.op.env, ...this.op.proxy]);
+    // An optional secret that is missing still sets its variable.
+    const secrets = this.op.mounts.flatMap((mount) => {
+      const data = this.secrets.find((secret) => secret.mount === mount)?.data ?? NO_BYTES;
+      return mount.env === undefined ? [] : `${mount.env}=${decodeUtf8(data)}`;
+    });
+    const env = environmentOf([...this.op.env, ...this.op.proxy, ...secrets]);
     return { ...env, HOME: env['HOME'] ?? home };
   }
 

@@ -1,7 +1,7 @@
 /** Execution of COPY, ADD and WORKDIR (moby/buildkit `solver/llbsolver/file`, fsutil `copy`). */
 import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base/index.ts';
 import { ignoreRules, isPatternFailure, rejection } from '../../../../api/index.ts';
-import { SHOWS_BUILD_MOUNT } from '../../../../api/versions/index.ts';
+import { DOCKERFILE_FRONTEND, SHOWS_BUILD_MOUNT } from '../../../../api/versions/index.ts';
 import {
   attempt,
   removeTree,
@@ -79,12 +79,11 @@ export class FileWork implements StepWork, Wakeable {
     const owner = ownerNamed(fs, action.owner);
     const excludes = action.kind === 'copy' ? (action.excludes ?? []) : [];
     const rules = excludes.length === 0 ? undefined : ignoreRules(excludes);
-    const target = new Target(
-      fs,
-      root,
-      owner,
-      rules && isPatternFailure(rules) ? undefined : rules,
-    );
+    if (rules && isPatternFailure(rules))
+      throw new BuildFailure(
+        `invalid excludepatterns: [${excludes.join(' ')}]: syntax error in pattern`,
+      );
+    const target = new Target(fs, root, owner, rules);
     const failed = attempt(() => {
       if (action.kind === 'mkdir') makeFolder(target, action);
       else if (action.kind === 'mkfile') makeFile(fs, action);
@@ -142,7 +141,8 @@ export class FileWork implements StepWork, Wakeable {
     if (!packed) return false;
     const archive = this.solver.open({ ...EMPTY_RESULT, tree: readTree(packed) });
     const into = target.makeFolder(action.dest);
-    target.fillFolder(archive, archive.root, into, undefined, undefined);
+    const isOwned = action.owner !== '' && this.solver.core.inRelease(DOCKERFILE_FRONTEND).isModern;
+    target.fillFolder(archive, archive.root, into, isOwned ? target.owner : undefined, undefined);
     return true;
   }
 }
@@ -196,7 +196,7 @@ function copyFile(
   dest: string,
   name: string,
   owner: FileOwner | undefined,
-  mode: number | undefined,
+  mode: CopyAction['mode'],
 ): void {
   const place = resolveIn(target.fs, dest);
   const isDir = place.rest.length === 0 && place.known.inode.type === 'dir';

@@ -1,15 +1,22 @@
 /** A copy destination: a filesystem, and the owner of anything created in it. */
 import { rejection, type IgnoreRules } from '../../../../api/index.ts';
 import { descend, down, type Descent } from '../../../../lib/base/index.ts';
-import type { FileSystem, Inode } from '../../../../linux/kernel/index.ts';
+import { applyMode, type FileSystem, type Inode } from '../../../../linux/kernel/index.ts';
 import { BuildFailure } from '../dockerfile/failure.ts';
 import { joinPath } from '../../../../lib/go-compat/index.ts';
 import { readAll, resolveIn } from '../dockerfile/source.ts';
 import type { UnionFs } from '../../files/union-fs.ts';
+import type { CopyAction } from './llb.ts';
 
 export interface FileOwner {
   readonly uid: number;
   readonly gid: number;
+}
+
+function changedMode(given: CopyAction['mode'], mode: number, isDirectory: boolean): number {
+  return typeof given === 'string'
+    ? applyMode(given, { mode, isDirectory, umask: 0 })!
+    : (given ?? mode);
 }
 
 export class Target {
@@ -57,7 +64,7 @@ export class Target {
     source: Inode,
     into: Inode,
     owner: FileOwner | undefined,
-    mode: number | undefined,
+    mode: CopyAction['mode'],
   ): void {
     descend(this.fill(from, source, into, owner, mode, ''));
   }
@@ -67,7 +74,7 @@ export class Target {
     source: Inode,
     into: Inode,
     owner: FileOwner | undefined,
-    mode: number | undefined,
+    mode: CopyAction['mode'],
     below: string,
   ): Descent<void> {
     for (const { name } of from.entries(source)) {
@@ -81,7 +88,7 @@ export class Target {
           );
         const stat = from.stat(child);
         const who = owner ?? { uid: stat.uid, gid: stat.gid };
-        const own = { type: 'dir', mode: mode ?? stat.mode, ...who } as const;
+        const own = { type: 'dir', mode: changedMode(mode, stat.mode, true), ...who } as const;
         const made = old ?? this.fs.create(into, name, own);
         yield* down(this.fill(from, child, made, owner, mode, `${below}${name}/`));
         this.fs.setAttributes(made, { mode: own.mode, ...who, mtimeUs: stat.mtimeUs });
@@ -107,12 +114,12 @@ export class Target {
     parent: Inode,
     name: string,
     owner: FileOwner | undefined,
-    given: number | undefined,
+    given: CopyAction['mode'],
   ): void {
     const { type, mode, uid, gid, rdev, mtimeUs } = from.stat(source);
     const who = owner ?? { uid, gid };
     const link = type === 'symlink' ? { target: from.readlink(source) } : {};
-    const bits = type === 'symlink' ? mode : (given ?? mode);
+    const bits = type === 'symlink' ? mode : changedMode(given, mode, false);
     const made = this.fs.create(parent, name, { type, mode: bits, rdev, ...who, ...link });
     if (type === 'file') {
       const data = readAll(from, source);

@@ -11,7 +11,7 @@ import {
   type IgnoreRules,
   type SourceLocation,
 } from '../../../../api/index.ts';
-import { COPIES_PARENTS, DOCKERFILE_FRONTEND } from '../../../../api/versions/index.ts';
+import { DOCKERFILE_FRONTEND, DOCKERFILE_LANGUAGE } from '../../../../api/versions/index.ts';
 import { archiveIn } from '../dockerfile/context-tar.ts';
 import { parseDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile.ts';
 import { BuildFailure, type LineRange } from '../dockerfile/failure.ts';
@@ -23,13 +23,7 @@ import { Advice } from './advice.ts';
 import { BaseLookup, type BaseWaiter } from './base-lookup.ts';
 import { convert } from './convert.ts';
 import { CacheImport, type ImportWaiter } from './cache-import.ts';
-import {
-  detectSyntax,
-  fetchFrontend,
-  knownFrontend,
-  type FrontendWaiter,
-  type SyntaxFrontend,
-} from './syntax.ts';
+import { detectSyntax, fetchFrontend, type FrontendWaiter } from './syntax.ts';
 import type { EngineCore } from '../../core.ts';
 import type { FoundImage } from './image-source.ts';
 import { specOf } from './image-spec.ts';
@@ -47,6 +41,8 @@ import { CLIENT_SESSION, stepResources } from './request.ts';
 import type { Definition, RunningBuild } from './running-build.ts';
 import type { Vertex } from './vertex.ts';
 import { normalised } from '../dockerfile/platform.ts';
+import { languageOf, type Language } from '../dockerfile/dialect.ts';
+import { isGitUrl } from './convert-copy.ts';
 
 export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private readonly job: RunningBuild;
@@ -66,7 +62,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private excludes: readonly string[] = [];
   private images: ReadonlyMap<string, FoundImage> = new Map();
   /** The Dockerfile frontend that a `# syntax=` directive selects, once it has been resolved. */
-  private frontend: SyntaxFrontend | undefined;
+  private frontend: Language | undefined;
   private finished = false;
   private readonly ways;
   private advice: Advice | undefined;
@@ -252,8 +248,8 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private afterFetch(): void {
     if (!this.dockerfile || this.parsed) return;
     if (!this.ignoreDone && !this.ways.ignoresLate) return;
-    const syntax = this.frontend ? undefined : detectSyntax(this.dockerfile);
-    if (syntax !== undefined) {
+    const syntax = this.buildArgs.get('BUILDKIT_SYNTAX') ?? detectSyntax(this.dockerfile);
+    if (!this.frontend && syntax !== undefined && syntax !== 'dockerfile.v0') {
       fetchFrontend(this.job, syntax, this);
       return;
     }
@@ -272,13 +268,13 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
 
   private syntaxSolved(): void {
     this.syntaxVertex = undefined;
-    const known = knownFrontend(this.syntaxText);
+    const known = languageOf(this.syntaxText);
     const words = `not simulated: the frontend ${this.syntaxText}`;
     this.frontendFetched(known ?? new BuildFailure(words));
   }
 
   /** Called when the frontend of a `# syntax=` directive has been loaded or has failed to load. */
-  frontendFetched(result: SyntaxFrontend | BuildFailure): void {
+  frontendFetched(result: Language | BuildFailure): void {
     if (result instanceof BuildFailure) {
       const words = `${this.ways.words}${this.gatewayWords}`;
       return this.failWith(new BuildFailure(`${words}${result.message}`));
@@ -300,13 +296,14 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     const data = this.dockerfile!;
     this.inDefinition(() => {
       if (data.length === 0) throw new BuildFailure('the Dockerfile cannot be empty');
-      const { isModern, advises } = this.ways;
-      const heredocs = this.frontend?.heredocs ?? isModern;
+      const { advises } = this.ways;
       const text = decodeUtf8(data);
       const advice = new Advice(this.job, this.filename, text, this.buildArgs);
       this.advice = advice;
-      const knowsParents = this.job.core.inRelease(COPIES_PARENTS);
-      this.parsed = parseDockerfile(text, { heredocs, knowsParents });
+      this.parsed = parseDockerfile(
+        text,
+        this.frontend ?? this.job.core.inRelease(DOCKERFILE_LANGUAGE),
+      );
       if (!advises && !this.parsed.lines.some(({ command }) => command === 'from'))
         if (this.parsed.lines.every(({ command }) => command === 'arg')) throw new DaemonDied();
       const stages = parseStages(this.parsed.lines);
@@ -372,7 +369,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
       noCache: options.noCache,
       uncached: options.frontend?.uncached ?? [],
       contexts: options.frontend?.contexts ?? new Map(),
-      escape: this.parsed!.escape,
+      dialect: this.parsed!.dialect,
     });
     if (this.platforms.length > 1)
       for (const state of plan.states)
@@ -470,7 +467,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
       buildArgs: this.buildArgs,
       labels: options.labels,
       platform,
-      escape: this.parsed!.escape,
+      dialect: this.parsed!.dialect,
       forcePull: options.pull,
       canMerge: this.job.core.disk.usesSnapshots,
       network: ['', 'default'].includes(options.networkMode) ? '' : options.networkMode,
@@ -515,10 +512,7 @@ function narrowed(paths: readonly string[]): string[] {
   return names.filter((name) => !names.some((other) => name.startsWith(`${other}/`)));
 }
 
-function isGitContext(text: string): boolean {
-  if (/^(git:\/\/|github\.com\/|git@)/.test(text)) return true;
-  return /^https?:\/\/.*\.git(#.*)?$/.test(text);
-}
+const isGitContext = (text: string) => text.startsWith('github.com/') || isGitUrl(text);
 
 /** Returns a local image's digest, which only the containerd image store knows; otherwise ''. */
 function storedDigest({ disk }: EngineCore, found: FoundImage | undefined): string {

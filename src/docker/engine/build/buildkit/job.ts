@@ -2,7 +2,12 @@
  * One BuildKit build, from request to final response (moby `builder/builder-next/builder.go`, buildkit
  * `solver/llbsolver/solver.go`): the frontend's definition, the solver's work, and the exporter.
  */
-import { recordEvidence, type SourceLocation, type VertexWarning } from '../../../../api/index.ts';
+import {
+  NOTICES,
+  recordEvidence,
+  type SourceLocation,
+  type VertexWarning,
+} from '../../../../api/index.ts';
 import { REPORTS_CACHED_LATE } from '../../../../api/versions/index.ts';
 import {
   toBase64Trace,
@@ -26,6 +31,14 @@ import type { BuildSession } from './client-sessions.ts';
 import type { Solver } from './solver.ts';
 import { EMPTY_RESULT, type Vertex } from './vertex.ts';
 import { BuildXray } from './xray.ts';
+
+const IGNORED_BUILD_ARGS = [
+  'BUILDKIT_BUILD_NAME',
+  'BUILDKIT_CONTEXT_KEEP_GIT_DIR',
+  'BUILDKIT_MULTI_PLATFORM',
+  'BUILDKIT_SANDBOX_HOSTNAME',
+  'SOURCE_DATE_EPOCH',
+];
 
 export class BuildJob implements RunningBuild, ApiReceiver {
   readonly core: EngineCore;
@@ -73,6 +86,9 @@ export class BuildJob implements RunningBuild, ApiReceiver {
 
   begin(uploaded: Uint8Array | undefined): void {
     this.uploaded = uploaded;
+    for (const name of IGNORED_BUILD_ARGS)
+      if (this.options.buildArgs.get(name))
+        this.core.runtime.notice(`--build-arg ${name}`, NOTICES.builtInArg);
     this.call.begin(200, { 'Content-Type': 'application/json' });
     this.frontend = new Frontend(this);
     this.frontend.begin();

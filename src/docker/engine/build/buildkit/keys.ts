@@ -12,10 +12,14 @@ export function operationKey({ op }: LlbNode): string {
   if (op.kind === 'exec') {
     const { args, env, cwd, user, network, mounts } = op;
     const hosts = op.extraHosts.map((host) => host.split(':')[0]!);
-    const counted = mounts.map(({ kind, target, from, source, readOnly, id }) => {
-      const named = kind === 'cache' ? id : '';
-      return [kind, target, from, kind === 'bind' ? source : '', readOnly, named];
-    });
+    const counted = mounts.map(
+      ({ kind, target, from, source, readOnly, id, env, size, mode, uid, gid }) => {
+        const named = kind === 'cache' ? id : '';
+        const own = [kind, target, from, kind === 'bind' ? source : '', readOnly, named];
+        if (kind === 'secret') return [...own, id, env, mode, uid, gid];
+        return size === undefined ? own : [...own, size];
+      },
+    );
     const machine = op.platform === undefined ? [] : [op.platform];
     return digestOf(
       JSON.stringify([
@@ -53,7 +57,12 @@ export function slowInputs({ op }: LlbNode): ReadonlyMap<number, readonly Select
   if (op.kind === 'file') {
     for (const action of op.actions)
       if (action.kind === 'copy')
-        add(action.from, { path: action.src, wildcard: action.wildcard, follow: true });
+        add(action.from, {
+          path: action.src,
+          wildcard: action.wildcard,
+          follow: true,
+          excludes: action.excludes ?? [],
+        });
   } else if (op.kind === 'exec') {
     for (const mount of op.mounts)
       if (mount.kind === 'bind')

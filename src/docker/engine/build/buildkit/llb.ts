@@ -15,7 +15,8 @@ export interface CopyAction {
   readonly dest: string;
   /** The `--chown` value; '' means root. */
   readonly owner: string;
-  readonly mode: number | undefined;
+  /** Permission bits, or a symbolic mode such as `a+x`. */
+  readonly mode: number | string | undefined;
   /** Whether `src` may contain wildcards. False for a file downloaded from a URL. */
   readonly wildcard: boolean;
   readonly unpack: boolean;
@@ -55,6 +56,10 @@ export interface ExecMount {
   readonly uid: number;
   readonly gid: number;
   readonly mode: number;
+  /** The variable that gets a secret. Such a secret is also a file only if it has a target. */
+  readonly env?: string;
+  /** The size of a tmpfs, in bytes. */
+  readonly size?: number;
 }
 
 export type Operation =

@@ -68,6 +68,7 @@ export class Mounter {
     for (const mount of this.exec.op.mounts)
       if (mount.kind !== 'secret' && mount.kind !== 'ssh') this.mountOne(namespace, mount);
     for (const { mount, data } of this.secrets) {
+      if (mount.target === '') continue;
       const { mode, uid, gid } = mount;
       this.mountData(namespace, mount.target, data, { mode, uid, gid, readOnly: true });
     }
@@ -99,8 +100,8 @@ export class Mounter {
     const { kernel } = this.exec.solver.core;
     if (mount.kind === 'tmpfs') {
       makeMountPoint(this.fs, mount.target, 'dir');
-      const options = { source: 'tmpfs', options: 'nosuid,relatime' };
-      kernel.mount(namespace, mount.target, kernel.newTmpfs(), options);
+      const options = { source: 'tmpfs', options: 'nosuid,relatime', readOnly: mount.readOnly };
+      kernel.mount(namespace, mount.target, kernel.newTmpfs(undefined, mount.size), options);
       return;
     }
     const source = mount.kind === 'cache' ? this.cacheFiles(mount) : this.inputFiles(mount);

@@ -12,6 +12,8 @@ import { NO_BYTES } from '../../../../lib/base/index.ts';
 import type { ExecMount, ExecOperation } from './llb.ts';
 import type { BuildSession, SessionCaller } from './client-sessions.ts';
 import type { Vertex } from './vertex.ts';
+import type { StepHost } from './step-host.ts';
+import { DOCKERFILE_FRONTEND } from '../../../../api/versions/index.ts';
 
 export interface FetchedSecret {
   readonly mount: ExecMount;
@@ -22,6 +24,7 @@ export interface FetchedSecret {
 export interface SecretTaker {
   readonly op: ExecOperation;
   readonly vertex: Vertex;
+  readonly solver: StepHost;
   /** Receives all the secrets, or the error for a required one that is missing. */
   secretsFetched(secrets: readonly FetchedSecret[] | string): void;
 }
@@ -62,9 +65,12 @@ export class SecretFetch implements SessionCaller {
   private absent(mount: ExecMount): void {
     if (mount.required) {
       const id = JSON.stringify(mount.id);
+      const { isModern } = this.exec.solver.core.inRelease(DOCKERFILE_FRONTEND);
       const noKey = `no SSH key ${id} forwarded from the client`;
       return this.exec.secretsFetched(
-        mount.kind === 'ssh' ? noKey : `secret ${mount.id} not found: not found`,
+        mount.kind === 'ssh'
+          ? noKey
+          : `secret ${mount.id}${isModern ? '' : ' not found'}: not found`,
       );
     }
     this.at++;

@@ -1,10 +1,11 @@
 /** Display names of build steps (buildkit `prefixCommand`, `uppercaseCmd`, `processCmdEnv`). */
 import { showWord } from '../dockerfile/expansion.ts';
 import type { StagePlan } from './stages.ts';
+import type { Dialect } from '../dockerfile/dialect.ts';
 
 export interface NameWords {
   readonly env: readonly string[];
-  readonly escape: string;
+  readonly dialect: Dialect;
   /** If true, quotes and unset variables are shown as written. Set for RUN. */
   readonly raw?: boolean;
 }
@@ -12,7 +13,7 @@ export interface NameWords {
 /** Returns a step's display name, such as `[stage 2/3] RUN ...`, and increments the step counter. */
 export function shownName(state: StagePlan, original: string, words?: NameWords): string {
   const text = words
-    ? upperFirst(showWord(original, words.env, words.escape, words.raw ?? false))
+    ? upperFirst(showWord(original, words.env, words.dialect, words.raw ?? false))
     : original;
   if (state.total === 0) return text;
   const trigger = state.isTriggered ? 'ONBUILD ' : '';

@@ -49,6 +49,12 @@ export class Solver implements StepHost {
     return this.core.disk.buildCache;
   }
 
+  heldCaches(): readonly string[] {
+    return [...this.active.values()].flatMap(({ work }) =>
+      work instanceof ExecWork ? work.heldCaches : [],
+    );
+  }
+
   /** Starts solving a definition for a build, which is notified of every change. */
   request(job: BuildWatcher, top: LlbNode): Vertex {
     for (const node of nodesOf(top)) {

@@ -16,6 +16,7 @@ import { expandWord } from '../dockerfile/expansion.ts';
 import { normalised, refusePlatform } from '../dockerfile/platform.ts';
 import { emptySpec, type ImageSpec } from './image-spec.ts';
 import type { LlbNode } from './llb.ts';
+import type { Dialect } from '../dockerfile/dialect.ts';
 
 /** A build argument's name and value. The value is undefined if the argument is unset. */
 export type BuildArg = readonly [name: string, value: string | undefined];
@@ -138,7 +139,7 @@ export interface PlanOptions {
   /** Stages that are built without the cache. */
   readonly uncached?: readonly string[];
   readonly contexts?: ReadonlyMap<string, string>;
-  readonly escape: string;
+  readonly dialect: Dialect;
 }
 
 export interface StagesPlan {
@@ -222,7 +223,7 @@ function firstBadName(states: readonly StagePlan[]): BuildFailure | undefined {
 /** The arguments before the first FROM, plus the predefined ones. */
 export function metaArgsOf(
   parsed: Stages,
-  { buildArgs, escape, platform = '' }: Pick<PlanOptions, 'buildArgs' | 'escape' | 'platform'>,
+  { buildArgs, dialect, platform = '' }: Pick<PlanOptions, 'buildArgs' | 'dialect' | 'platform'>,
 ): BuildArg[] {
   const out: BuildArg[] = [...PLATFORM_ARGS, ...targetArgs(platform)].map(([name, value]) => [
     name,
@@ -230,7 +231,8 @@ export function metaArgsOf(
   ]);
   for (const { args } of parsed.metaArgs) {
     for (const { key, value } of args) {
-      const preset = value === undefined ? undefined : tryExpand(value, environmentOf(out), escape);
+      const preset =
+        value === undefined ? undefined : tryExpand(value, environmentOf(out), dialect);
       out.push([key, buildArgs.get(key) ?? preset]);
     }
   }
@@ -241,9 +243,9 @@ export function metaArgsOf(
  * Expands the variables in an ARG's default value. If that fails, BuildKit ignores the error and the value is
  * empty.
  */
-function tryExpand(value: string, env: readonly string[], escape: string): string {
+function tryExpand(value: string, env: readonly string[], dialect: Dialect): string {
   try {
-    return expandWord(value, env, escape);
+    return expandWord(value, env, dialect);
   } catch (error) {
     if (error instanceof BuildFailure) return '';
     throw error;
@@ -261,9 +263,9 @@ function planStage(
   stage: Stage,
   index: number,
   env: readonly string[],
-  { escape, noCache, uncached = [] }: PlanOptions,
+  { dialect, noCache, uncached = [] }: PlanOptions,
 ): StagePlan {
-  const baseName = expandWord(stage.base, env, escape);
+  const baseName = expandWord(stage.base, env, dialect);
   if (baseName === '')
     throw new BuildFailure(`base name (${stage.base}) should not be blank`).because(
       rejection('blank-base', stage.base),
@@ -271,7 +273,7 @@ function planStage(
   const isUncached = noCache || uncached.some((name) => name.toLowerCase() === stage.name);
   let platform = '';
   if (stage.platform !== '') {
-    platform = expandWord(stage.platform, env, escape);
+    platform = expandWord(stage.platform, env, dialect);
     const refused = refusePlatform(platform);
     if (refused !== undefined)
       throw new BuildFailure(`failed to parse platform ${platform}: ${refused}`);

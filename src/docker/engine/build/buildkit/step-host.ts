@@ -13,6 +13,9 @@ export interface StepHost {
   readonly sessions: Sessions;
   readonly cache: BuildCache;
 
+  /** The IDs of the cache mounts that running steps are using. */
+  heldCaches(): readonly string[];
+
   // --- progress
   started(vertex: Vertex): void;
   log(vertex: Vertex, stream: 1 | 2, data: Uint8Array): void;

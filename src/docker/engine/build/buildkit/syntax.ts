@@ -16,10 +16,7 @@ import { findImage, type FoundImage } from './image-source.ts';
 import type { Pseudo, RunningBuild } from './running-build.ts';
 import { llbNode } from './llb.ts';
 import type { Vertex } from './vertex.ts';
-
-export interface SyntaxFrontend {
-  readonly heredocs: boolean;
-}
+import type { Language } from '../dockerfile/dialect.ts';
 
 /**
  * A listener that waits for the frontend named by `# syntax=`, and reads the Dockerfile once that frontend is
@@ -28,7 +25,7 @@ export interface SyntaxFrontend {
 export interface FrontendWaiter {
   /** Called when the Dockerfile frontend's image has to be pulled before the Dockerfile can be read. */
   awaitFrontend(vertex: Vertex, text: string): void;
-  frontendFetched(result: SyntaxFrontend | BuildFailure): void;
+  frontendFetched(result: Language | BuildFailure): void;
 }
 
 const RESOLVE_US = 560 * MILLISECOND_US;
@@ -93,18 +90,4 @@ class SyntaxFetch implements Wakeable {
     });
     this.frontend.awaitFrontend(job.solver.request(job, node), this.text);
   }
-}
-
-/**
- * Returns the features of the frontend image named by `# syntax=`, if it is one of Docker's own; undefined
- * for any other image.
- */
-export function knownFrontend(text: string): SyntaxFrontend | undefined {
-  const match = /^(?:docker\.io\/)?docker\/dockerfile(?:-upstream)?(?::([\w.-]+))?/.exec(text);
-  if (!match) return undefined;
-  const tag = match[1] ?? 'latest';
-  const version = /^(\d+)(?:\.(\d+))?/.exec(tag);
-  if (!version) return { heredocs: true };
-  const minor = version[2] === undefined ? Infinity : Number(version[2]);
-  return { heredocs: Number(version[1]) > 1 || (Number(version[1]) === 1 && minor >= 4) };
 }

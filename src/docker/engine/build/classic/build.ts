@@ -48,6 +48,7 @@ import { FinishedStages, imageById, StageState } from '../dockerfile/state.ts';
 import { StepRunner, type StepBuild, type StepNeed, type StepResult } from './steps.ts';
 import { expandWord } from '../dockerfile/expansion.ts';
 import { announceNotes } from '../../placeholders/build-steps.ts';
+import type { Dialect } from '../dockerfile/dialect.ts';
 
 /**
  * Simulated delay between two build steps. It covers writing the layer and its records, and dockerd's
@@ -128,8 +129,8 @@ export class Build
     this.story = new ClassicStory(core, options, this.stages);
   }
 
-  get escape(): string {
-    return this.dockerfile.escape;
+  get dialect(): Dialect {
+    return this.dockerfile.dialect;
   }
 
   /** The stages up to the target, with the command-line labels added to the last one. */
@@ -168,8 +169,8 @@ export class Build
     const { args } = this;
     const env = [...args.allMeta()].map(([key, value]) => `${key}=${value}`);
     for (const { key, value } of meta.args) {
-      const name = expandWord(key, env, this.escape);
-      const preset = value === undefined ? undefined : expandWord(value, env, this.escape);
+      const name = expandWord(key, env, this.dialect);
+      const preset = value === undefined ? undefined : expandWord(value, env, this.dialect);
       args.add(name, preset);
       args.addMeta(name, preset);
     }
@@ -250,7 +251,7 @@ export class Build
   }
 
   private runTrigger(): void {
-    const line = parseDockerfile(this.state.triggers.shift()!).lines;
+    const line = parseDockerfile(this.state.triggers.shift()!, this.dialect).lines;
     if (line.length !== 1) throw new BuildFailure('onbuild trigger should be a single expression');
     this.state.config.Image = this.state.imageId;
     this.perform(parseInstruction(line[0]!));
@@ -269,7 +270,7 @@ export class Build
     this.cache.reset();
     const env = [...this.args.allMeta()].map(([key, value]) => `${key}=${value}`);
     const platform = stage.platform === '' ? '' : this.platformOf(stage.platform, env);
-    const name = expandWord(stage.base, env, this.escape);
+    const name = expandWord(stage.base, env, this.dialect);
     if (name === '')
       throw new BuildFailure(`base name (${stage.base}) should not be blank`).because(
         rejection('blank-base', stage.base),
@@ -298,7 +299,7 @@ export class Build
   /** Expands the variables in the value of `FROM --platform`. Throws if the platform is invalid. */
   private platformOf(text: string, env: readonly string[]): string {
     const platform = wrapFailure(`failed to process arguments for platform ${text}`, () =>
-      expandWord(text, env, this.escape),
+      expandWord(text, env, this.dialect),
     );
     const refused = refusePlatform(platform);
     if (refused !== undefined)

@@ -25,6 +25,8 @@ import { BuildFailure } from '../dockerfile/failure.ts';
 import { readBuildOptions, type BuildOptions } from '../dockerfile/options.ts';
 import { BuildOutput } from './output.ts';
 import { findIn, readAll } from '../dockerfile/source.ts';
+import { DOCKERFILE_LANGUAGE } from '../../../../api/versions/index.ts';
+import type { Language } from '../dockerfile/dialect.ts';
 
 function build(engine: EngineParts, call: ApiCall): void {
   const options = readBuildOptions(call);
@@ -35,7 +37,11 @@ function build(engine: EngineParts, call: ApiCall): void {
     checkTags(options, call);
     const owners = new Map<string, string>();
     const context = openContext(engine.core, call, options, owners);
-    const dockerfile = takeDockerfile(context, options.dockerfile);
+    const dockerfile = takeDockerfile(
+      context,
+      options.dockerfile,
+      engine.core.inRelease(DOCKERFILE_LANGUAGE),
+    );
     const started = new Build(
       engine.core,
       engine.lifecycle,
@@ -89,7 +95,7 @@ function unreachableContext(remote: string): BuildFailure {
 }
 
 /** Reads and parses the Dockerfile in the build context, like moby's `withDockerfileFromContext`. */
-function takeDockerfile(context: UnionFs, path: string): ParsedDockerfile {
+function takeDockerfile(context: UnionFs, path: string, language: Language): ParsedDockerfile {
   if (/^\.\.(?:\/|$)/.test(cleanPath(path)))
     throw new BuildFailure(`forbidden path outside the build context: ${path} ()`);
   let found = findIn(context, path);
@@ -106,7 +112,7 @@ function takeDockerfile(context: UnionFs, path: string): ParsedDockerfile {
     const where = `/var/lib/docker/tmp/docker-builder000000000/${found.path}`;
     throw new BuildFailure(`unexpected error reading Dockerfile: read ${where}: is a directory`);
   }
-  const parsed = readDockerfile(path, readAll(context, found.inode));
+  const parsed = readDockerfile(path, readAll(context, found.inode), language);
   removeIgnored(context, name);
   return parsed;
 }

@@ -64,6 +64,7 @@ import {
   type StageState,
 } from '../dockerfile/state.ts';
 import { RunNotes, skipDownload, skipStep } from '../../placeholders/build-steps.ts';
+import type { Dialect } from '../dockerfile/dialect.ts';
 
 /** An image that is waiting to be committed, because its layer is not ready yet. */
 interface Commit {
@@ -98,7 +99,7 @@ export interface StepBuild {
   readonly cache: CacheProbe;
   readonly finished: FinishedStages;
   readonly state: StageState;
-  readonly escape: string;
+  readonly dialect: Dialect;
   /**
    * Looks up an image made by this build. Such an image always has the host's platform, so this throws if
    * another platform was requested.
@@ -177,7 +178,7 @@ export class StepRunner {
   }
 
   private expander(): Expander {
-    return new Expander(this.build.state.environment, this.build.escape);
+    return new Expander(this.build.state.environment, this.build.dialect);
   }
 
   private get image(): Image | undefined {
@@ -223,7 +224,7 @@ export class StepRunner {
     const { state } = this.build;
     if (instruction.flags.length > 0)
       throw new BuildFailure(`the --${instruction.flags[0]!} ${NEEDS_BUILDKIT}`);
-    const command = resolveCommand(instruction.command, state);
+    const command = resolveCommand(instruction.head, state);
     const env = state.config.Env ?? [];
     const args = state.buildArgs.filterAllowed(env);
     const saved = args.length > 0 ? [...this.argumentPrefix(args), ...command] : command;

@@ -10,23 +10,24 @@ import type { CommandLine, Instruction, Pair } from './instructions.ts';
 import { parsePortSpecs } from './ports.ts';
 import type { StageState } from './state.ts';
 import { expandWord, expandWords } from './expansion.ts';
+import type { Dialect } from './dialect.ts';
 
 export type ConfigInstruction = Exclude<Instruction, { kind: 'add' | 'copy' | 'run' | 'workdir' }>;
 
 /** Expands variables in an instruction's words. */
 export class Expander {
   readonly env: readonly string[];
-  readonly escape: string;
+  readonly dialect: Dialect;
 
-  constructor(env: readonly string[], escape: string) {
+  constructor(env: readonly string[], dialect: Dialect) {
     this.env = env;
-    this.escape = escape;
+    this.dialect = dialect;
   }
   word(text: string): string {
-    return expandWord(text, this.env, this.escape);
+    return expandWord(text, this.env, this.dialect);
   }
   words(text: string): string[] {
-    return expandWords(text, this.env, this.escape);
+    return expandWords(text, this.env, this.dialect);
   }
 }
 

@@ -16,6 +16,7 @@ const piece = fc.oneof(
     ...'FROM a,RUN ,COPY --from=x ,ADD ,ENV a=,ARG ,LABEL ,CMD [",",],EXPOSE ,VOLUME ,USER ,ONBUILD '.split(
       ',',
     ),
+    ...'${a# ${a%% ${a/ * <<E --mount=type=$a'.split(' '),
     'WORKDIR ',
     'SHELL ["',
     'HEALTHCHECK --interval=',
@@ -67,7 +68,7 @@ it('parses or rejects any text', async () => {
         parseStages(parsed.lines);
         for (const line of parsed.lines)
           for (const word of line.args)
-            tolerate(() => expandWords(word, ['a=b c', 'x='], parsed.escape));
+            tolerate(() => expandWords(word, ['a=b c', 'x='], parsed.dialect));
       });
       tolerate(() => parseDockerfile(dockerfile));
     }),

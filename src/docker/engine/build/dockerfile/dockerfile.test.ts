@@ -15,7 +15,18 @@ function problem(work: () => unknown): string {
   return '';
 }
 
-const parse = (text: string) => parseStages(parseDockerfile(text).lines);
+const OLD = { minor: 2, escape: '\\' };
+const parse = (text: string) => parseStages(parseDockerfile(text, OLD).lines);
+
+it("knows every instruction of BuildKit's reference", () => {
+  const lines =
+    'ADD a b,ARG a,CMD a,COPY a b,ENTRYPOINT a,ENV a=b,EXPOSE 1,HEALTHCHECK NONE,LABEL a=b,MAINTAINER a,' +
+    'ONBUILD RUN a,RUN a,SHELL ["a"],STOPSIGNAL 1,USER a,VOLUME a,WORKDIR a';
+  const [stage] = parse(`FROM a\n${lines.replaceAll(',', '\n')}`).stages;
+  expect(stage!.instructions.map(({ kind }) => kind.toUpperCase())).toEqual(
+    lines.match(/(?<=^|,)\w+/g),
+  );
+});
 
 describe('Dockerfile errors', () => {
   it.each([
@@ -79,7 +90,7 @@ describe('expansion', () => {
     ['$.', '$.'],
     ['$12', ''],
   ])('%s', (word, value) => {
-    expect(expandWord(word, env, '\\')).toBe(value);
+    expect(expandWord(word, env, OLD)).toBe(value);
   });
   it.each([
     ['${x-d}', "missing ':' in substitution"],
@@ -88,11 +99,11 @@ describe('expansion', () => {
     ['"b', 'unexpected end of statement while looking for matching double-quote'],
   ])('%s fails', (word, reason) => {
     const quoted = JSON.stringify(word);
-    expect(problem(() => expandWord(word, env, '\\'))).toBe(
+    expect(problem(() => expandWord(word, env, OLD))).toBe(
       `failed to process ${quoted}: ${reason}`,
     );
   });
   it('splits multiword values', () => {
-    expect(expandWords('$s $e', env, '\\')).toEqual(['a', 'b', 'c']);
+    expect(expandWords('$s $e', env, OLD)).toEqual(['a', 'b', 'c']);
   });
 });

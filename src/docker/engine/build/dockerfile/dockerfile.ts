@@ -1,12 +1,13 @@
 /**
- * Dockerfile parser, from bytes to instruction lines (buildkit `frontend/dockerfile/parser` as vendored in
- * Docker 20.10): directives, comments, continuation lines, flags, and the words of each instruction. Heredocs
- * are parsed only for frontends that support them.
+ * Dockerfile parser, from bytes to instruction lines (buildkit `frontend/dockerfile/parser`): directives,
+ * comments, continuation lines, flags, heredocs, and the words of each instruction.
  */
 import { decodeUtf8 } from '../../../../lib/base/index.ts';
 import { BuildFailure, placeFailure, type LineRange } from './failure.ts';
-import { readHeredocs, type Heredoc } from './heredocs.ts';
+import { readHeredocs, withoutReturn, type Heredoc } from './heredocs.ts';
 import { goQuote, isSpace, trimLeft, trimSpace } from '../../../../lib/go-compat/index.ts';
+import { NEWEST, has, type Dialect, type Language } from './dialect.ts';
+import { splitWords } from './split-words.ts';
 
 /** One parsed instruction, like BuildKit's `parser.Node`. */
 export interface Line {
@@ -20,19 +21,18 @@ export interface Line {
   readonly original: string;
   readonly startLine: number;
   readonly endLine: number;
-  /** Whether flags added by newer frontends are accepted. */
-  readonly isModern?: boolean;
-  readonly knowsParents?: boolean;
+  readonly language: Language;
   /** The comments directly above the instruction, without their comment markers. */
   readonly comments?: readonly string[];
   readonly heredocs?: readonly Heredoc[];
 }
 
-const TAKES_HEREDOCS = new Set(['run', 'copy', 'add']);
+const takesHeredocs = ({ command, args }: Pick<Line, 'command' | 'args'>) =>
+  ['run', 'copy', 'add'].includes(command === 'onbuild' ? (args[0] ?? '') : command);
 
 export interface ParsedDockerfile {
   readonly lines: readonly Line[];
-  readonly escape: string;
+  readonly dialect: Dialect;
   readonly warnings: readonly string[];
   /** The last line number of each instruction that contains an empty continuation line. */
   readonly emptyContinuations: readonly number[];
@@ -54,22 +54,12 @@ interface Directives {
   looking: boolean;
 }
 
-export interface ParseOptions {
-  /** Whether to parse heredocs. The frontends built into Docker 20.10 don't support them, but newer ones do. */
-  readonly heredocs: boolean;
-  /** Whether COPY has `--parents`. */
-  readonly knowsParents?: boolean;
-}
-
 /** Parses a Dockerfile, like BuildKit's `parser.Parse`. Throws errors that reject the Dockerfile as a whole. */
-export function parseDockerfile(
-  text: string,
-  options: ParseOptions = { heredocs: false },
-): ParsedDockerfile {
+export function parseDockerfile(text: string, language = NEWEST): ParsedDockerfile {
   const directives: Directives = {
     escape: '\\',
     seen: new Set(),
-    knowsCheck: options.heredocs,
+    knowsCheck: has(language, 'check directive'),
     looking: true,
   };
   const { raw, tooLong } = splitLines(text);
@@ -81,12 +71,12 @@ export function parseDockerfile(
   while (at < raw.length) {
     const startLine = at + 1;
     comments = withComment(comments, raw[at]!);
-    const first = processLine(directives, trimLeft(raw[at++]!));
+    const first = processLine(directives, trimLeft(withoutReturn(raw[at++]!)));
     let { line, ended } = trimContinuation(first, directives.escape);
     if (ended && line === '') continue;
     let hasEmpty = false;
     while (!ended && at < raw.length) {
-      const source = raw[at++]!;
+      const source = withoutReturn(raw[at++]!);
       const next = processLine(directives, source);
       if (isComment(source)) continue;
       if (trimComment(trimLeft(next)) === '') {
@@ -103,16 +93,11 @@ export function parseDockerfile(
     }
     const place = [startLine, at] as const;
     const parsed = placeFailure(place, () => parseLine(line, place, directives.escape));
-    const above = {
-      ...(comments.length === 0 ? {} : { comments }),
-      ...(options.heredocs ? { isModern: true } : {}),
-      ...(options.knowsParents ? { knowsParents: true } : {}),
-    };
+    const above = { language, ...(comments.length > 0 && { comments }) };
     comments = [];
-    if (!options.heredocs || !TAKES_HEREDOCS.has(parsed.command))
-      lines.push({ ...parsed, ...above });
+    if (!has(language, 'heredocs') || !takesHeredocs(parsed)) lines.push({ ...parsed, ...above });
     else {
-      const read = placeFailure(place, () => readHeredocs(parsed, raw, place[1]));
+      const read = placeFailure(place, () => readHeredocs({ ...parsed, language }, raw, place[1]));
       at = read.end;
       lines.push({ ...parsed, ...above, endLine: at, heredocs: read.heredocs });
     }
@@ -122,18 +107,20 @@ export function parseDockerfile(
   if (tooLong && lines.length > 0)
     throw new BuildFailure('dockerfile line greater than max allowed size of 65535');
   if (lines.length === 0) throw new BuildFailure('file with no instructions');
-  return { lines, escape: directives.escape, warnings, emptyContinuations };
+  return {
+    lines,
+    dialect: { ...language, escape: directives.escape },
+    warnings,
+    emptyContinuations,
+  };
 }
 
-/**
- * Splits text into lines, like Go's `bufio.ScanLines`: strips a trailing CR and stops at a line that is too long.
- */
+/** Splits text into lines, and stops at one that is too long. Carriage returns stay, because heredocs keep them. */
 function splitLines(text: string): { raw: string[]; tooLong: boolean } {
   const parts = text.replace(/^\ufeff/, '').split('\n');
   if (parts.at(-1) === '') parts.pop();
   const long = parts.findIndex((part) => part.length >= LINE_BYTES_MAX);
-  const raw = (long < 0 ? parts : parts.slice(0, long)).map((part) => part.replace(/\r$/, ''));
-  return { raw, tooLong: long >= 0 };
+  return { raw: long < 0 ? parts : parts.slice(0, long), tooLong: long >= 0 };
 }
 
 /** Adds a comment line to the comments collected so far. An empty comment line discards those comments. */
@@ -184,7 +171,11 @@ function trimContinuation(line: string, escape: string): { line: string; ended: 
 // --- one instruction
 
 /** Parses one line into its instruction, flags and arguments, like BuildKit's `newNodeFromLine`. */
-export function parseLine(line: string, [startLine, endLine]: LineRange, escape: string): Line {
+function parseLine(
+  line: string,
+  [startLine, endLine]: LineRange,
+  escape: string,
+): Omit<Line, 'language'> {
   const text = trimSpace(line);
   const space = WHITESPACE.exec(text);
   const command = (space ? text.slice(0, space.index) : text).toLowerCase();
@@ -320,33 +311,6 @@ function parsePairs(rest: string, key: string, escape: string): string[] {
   return out;
 }
 
-/** Splits text into words, keeping their quotes and escapes, like BuildKit's `parseWords`. */
-export function splitWords(rest: string, escape: string): string[] {
-  const words: string[] = [];
-  let word: string | undefined;
-  let quote = '';
-  const chars = [...rest];
-  for (let i = 0; i < chars.length; i++) {
-    const ch = chars[i]!;
-    if (quote === '' && isSpace(ch)) {
-      if (word !== undefined && word !== '') words.push(word);
-      word = undefined;
-      continue;
-    }
-    word ??= '';
-    if (ch === escape && quote !== "'") {
-      // A trailing escape character is dropped.
-      if (i + 1 < chars.length) word += ch + chars[++i]!;
-      continue;
-    }
-    if (quote === '' && (ch === '"' || ch === "'")) quote = ch;
-    else if (ch === quote) quote = '';
-    word += ch;
-  }
-  if (word !== undefined && word !== '') words.push(word);
-  return words;
-}
-
 /** Separates the words that begin with `--` from the remaining text, like BuildKit's `extractBuilderFlags`. */
 function takeFlags(text: string): { rest: string; flags: string[] } {
   const flags: string[] = [];
@@ -381,11 +345,15 @@ function takeFlag(text: string, from: number): { word: string; quoted: boolean; 
 }
 
 /** Parses a Dockerfile and rejects an empty one, like moby's `readAndParseDockerfile`. */
-export function readDockerfile(name: string, data: Uint8Array): ParsedDockerfile {
+export function readDockerfile(
+  name: string,
+  data: Uint8Array,
+  language: Language,
+): ParsedDockerfile {
   if (data.length === 0)
     throw new BuildFailure(`the Dockerfile (${name}) cannot be empty`, undefined, 400);
   try {
-    return parseDockerfile(decodeUtf8(data));
+    return parseDockerfile(decodeUtf8(data), language);
   } catch (error) {
     if (!(error instanceof BuildFailure)) throw error;
     throw new BuildFailure(`failed to parse ${name}: ${error.message}`, undefined, 400);

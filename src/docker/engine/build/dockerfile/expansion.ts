@@ -1,21 +1,20 @@
-/**
- * Variable expansion and quote removal (buildkit `frontend/dockerfile/shell/lex.go`, 20.10). Supports only
- * `$x`, `${x}`, `${x:-d}`, `${x:+d}`, `${x:?m}` and `${x?m}`.
- */
+/** Variable expansion and quote removal (buildkit `frontend/dockerfile/shell/lex.go`). */
 import { Nesting } from '../../../../lib/base/index.ts';
 import { BuildFailure } from './failure.ts';
 import { goQuote, isSpace } from '../../../../lib/go-compat/index.ts';
+import { has, type Dialect } from './dialect.ts';
+import { replaceMatches, trimMatch } from './variable-patterns.ts';
 
 /**
  * Expands a word, like BuildKit's `Lex.ProcessWord`. `env` holds `NAME=value` entries; the first for a name wins.
  */
-export function expandWord(word: string, env: readonly string[], escape: string): string {
-  return process(word, env, escape).text;
+export function expandWord(word: string, env: readonly string[], dialect: Dialect): string {
+  return process(word, env, dialect).text;
 }
 
 /** Expands a word and splits it at whitespace, even inside variable values, like BuildKit's `Lex.ProcessWords`. */
-export function expandWords(word: string, env: readonly string[], escape: string): string[] {
-  return process(word, env, escape).words;
+export function expandWords(word: string, env: readonly string[], dialect: Dialect): string[] {
+  return process(word, env, dialect).words;
 }
 
 /**
@@ -25,10 +24,10 @@ export function expandWords(word: string, env: readonly string[], escape: string
 export function showWord(
   word: string,
   env: readonly string[],
-  escape: string,
+  dialect: Dialect,
   quotes: boolean,
 ): string {
-  const lexer = new WordLexer(word, env, escape, quotes);
+  const lexer = new WordLexer(word, env, dialect, quotes);
   try {
     return lexer.processStopOn('').text;
   } catch (error) {
@@ -44,8 +43,8 @@ export interface NamesInWord {
 }
 
 /** The variables that a word references; none if it cannot be expanded. */
-export function namesIn(word: string, env: readonly string[], escape: string): NamesInWord {
-  const lexer = new WordLexer(word, env, escape);
+export function namesIn(word: string, env: readonly string[], dialect: Dialect): NamesInWord {
+  const lexer = new WordLexer(word, env, dialect);
   try {
     lexer.processStopOn('');
   } catch (error) {
@@ -55,8 +54,8 @@ export function namesIn(word: string, env: readonly string[], escape: string): N
   return { known: [...lexer.known], unknown: [...lexer.unknown] };
 }
 
-function process(word: string, env: readonly string[], escape: string) {
-  const lexer = new WordLexer(word, env, escape);
+function process(word: string, env: readonly string[], dialect: Dialect) {
+  const lexer = new WordLexer(word, env, dialect);
   try {
     return lexer.processStopOn('');
   } catch (error) {
@@ -66,9 +65,9 @@ function process(word: string, env: readonly string[], escape: string) {
   }
 }
 
-/** Expands variables in a heredoc's text, leaving quotes and escaped characters unchanged. */
-export function expandDocument(text: string, env: readonly string[], escape: string): string {
-  return new WordLexer(text, env, escape).processDocument();
+/** Expands variables in a heredoc's text, and removes backslashes, but not quotes. */
+export function expandDocument(text: string, env: readonly string[], dialect: Dialect): string {
+  return new WordLexer(text, env, { ...dialect, escape: '\\' }).processDocument();
 }
 
 const SPECIAL = '@*#?-$!0';
@@ -110,7 +109,7 @@ class Words {
 
 class WordLexer {
   private readonly env: readonly string[];
-  private readonly escape: string;
+  private readonly dialect: Dialect;
   /** Whether to keep quotes and unset variables, like BuildKit's `RawQuotes` and `SkipUnsetEnv`. */
   private readonly raw: boolean;
   private readonly chars: readonly string[];
@@ -119,9 +118,9 @@ class WordLexer {
   readonly unknown = new Set<string>();
   private readonly nesting = new Nesting(WORDS_NESTED, () => new BuildFailure(TOO_NESTED));
 
-  constructor(word: string, env: readonly string[], escape: string, raw = false) {
+  constructor(word: string, env: readonly string[], dialect: Dialect, raw = false) {
     this.env = env;
-    this.escape = escape;
+    this.dialect = dialect;
     this.raw = raw;
     this.chars = [...word];
   }
@@ -134,7 +133,7 @@ class WordLexer {
     return this.chars[this.at++];
   }
 
-  processStopOn(stop: string): { text: string; words: string[] } {
+  processStopOn(stop: string, keepsEscapes = false): { text: string; words: string[] } {
     let text = '';
     const words = new Words();
     for (let ch = this.peek(); ch !== undefined; ch = this.peek()) {
@@ -152,7 +151,8 @@ class WordLexer {
         words.addRaw(value);
       } else {
         this.next();
-        if (ch === this.escape) {
+        if (ch === this.dialect.escape) {
+          if (keepsEscapes) text += ch;
           ch = this.next();
           if (ch === undefined) break;
           words.addRaw(ch);
@@ -170,8 +170,8 @@ class WordLexer {
     for (let ch = this.peek(); ch !== undefined; ch = this.peek()) {
       if (ch === '$') text += this.processDollar();
       else {
-        text += this.next()!;
-        if (ch === this.escape) text += this.next() ?? '';
+        this.next();
+        text += ch === this.dialect.escape ? (this.next() ?? '') : ch;
       }
     }
     return text;
@@ -199,10 +199,10 @@ class WordLexer {
       }
       this.next();
       if (ch === '"') return this.raw ? `${text}"` : text;
-      if (ch === this.escape) {
+      if (ch === this.dialect.escape) {
         const after = this.peek();
         if (after === undefined) continue;
-        if (after === '"' || after === '$' || after === this.escape) ch = this.next()!;
+        if (after === '"' || after === '$' || after === this.dialect.escape) ch = this.next()!;
       }
       text += ch;
     }
@@ -222,40 +222,56 @@ class WordLexer {
     const name = this.processName();
     const ch = this.next();
     if (ch === '}') return this.lookUp(name) ?? (this.raw ? `\${${name}}` : '');
-    if (ch === '?') {
-      const word = this.processModifierWord();
-      if (this.raw && this.lookUp(name) === undefined) return `\${${name}?${word}}`;
-      return this.lookUp(name) ?? refuse(name, word, 'is not allowed to be unset');
-    }
-    if (ch === ':') return this.processModifier(name);
-    throw new BuildFailure("missing ':' in substitution");
+    if (ch === ':') return this.processModifier(name, this.next(), ':');
+    const hasDefaults = has(this.dialect, 'defaults without a colon');
+    if (ch === '?' || (hasDefaults && (ch === '-' || ch === '+')))
+      return this.processModifier(name, ch, '');
+    if (has(this.dialect, 'patterns in variables') && (ch === '#' || ch === '%' || ch === '/'))
+      return this.processPattern(name, ch);
+    throw hasDefaults ? unsupported(ch) : new BuildFailure("missing ':' in substitution");
   }
 
-  private processModifier(name: string): string {
-    const modifier = this.next();
-    const word = this.processModifierWord();
+  /** After a colon, an empty variable counts as unset. */
+  private processModifier(name: string, modifier: string | undefined, colon: string): string {
+    const word = this.processModifierWord('}');
     const value = this.lookUp(name);
     if (this.raw && value === undefined && modifier !== undefined && '+-?'.includes(modifier))
-      return `\${${name}:${modifier}${word}}`;
+      return `\${${name}${colon}${modifier}${word}}`;
+    const isUnset = value === undefined || (colon !== '' && value === '');
     switch (modifier) {
       case '+':
-        return value === undefined || value === '' ? '' : word;
+        return isUnset ? '' : word;
       case '-':
-        return value === undefined || value === '' ? word : value;
+        return isUnset ? word : value;
       case '?':
         if (value === undefined) return refuse(name, word, 'is not allowed to be unset');
-        return value === '' ? refuse(name, word, 'is not allowed to be empty') : value;
+        return isUnset ? refuse(name, word, 'is not allowed to be empty') : value;
       default:
-        throw new BuildFailure(`unsupported modifier (${modifier ?? '\ufffd'}) in substitution`);
+        throw unsupported(modifier, has(this.dialect, 'defaults without a colon') ? colon : '');
     }
   }
 
-  private processModifierWord(): string {
+  private processPattern(name: string, modifier: '#' | '%' | '/'): string {
+    const isDoubled = this.peek() === modifier;
+    if (isDoubled) this.next();
+    const pattern = this.processModifierWord(modifier === '/' ? '/' : '}', true);
+    const replacement = modifier === '/' ? this.processModifierWord('}', true) : undefined;
+    const value = this.lookUp(name);
+    if (this.raw && value === undefined) {
+      const rest = replacement === undefined ? '' : `/${replacement}`;
+      return `\${${name}${modifier.repeat(isDoubled ? 2 : 1)}${pattern}${rest}}`;
+    }
+    return replacement === undefined
+      ? trimMatch(value ?? '', pattern, modifier === '%', isDoubled)
+      : replaceMatches(value ?? '', pattern, replacement, isDoubled);
+  }
+
+  private processModifierWord(stop: '}' | '/', keepsEscapes = false): string {
     try {
-      return this.nesting.within(() => this.processStopOn('}').text);
+      return this.nesting.within(() => this.processStopOn(stop, keepsEscapes).text);
     } catch (error) {
       if (error instanceof BuildFailure && this.peek() === undefined)
-        throw new BuildFailure("syntax error: missing '}'");
+        throw new BuildFailure(`syntax error: missing '${stop}'${stop === '/' ? ' in ${}' : ''}`);
       throw error;
     }
   }
@@ -293,6 +309,10 @@ class WordLexer {
 
 function isDigit(ch: string): boolean {
   return /\p{Nd}/u.test(ch);
+}
+
+function unsupported(modifier = '\ufffd', colon = ''): BuildFailure {
+  return new BuildFailure(`unsupported modifier (${colon}${modifier}) in substitution`);
 }
 
 function unclosed(kind: string): BuildFailure {

@@ -1,13 +1,14 @@
 /** Flags of instructions (buildkit `instructions/bflag.go`). */
 import { BuildFailure } from './failure.ts';
 import type { Line } from './dockerfile.ts';
+import { hasFlag } from './dialect.ts';
 
 export interface FlagNames {
   readonly text?: readonly string[];
   /** Flags that may be given more than once. */
   readonly list?: readonly string[];
-  /** Flags that only newer frontends support. */
-  readonly modern?: Pick<FlagNames, 'text' | 'list'> & { readonly switches?: readonly string[] };
+  /** Boolean flags. Their text is 'true' or 'false'. */
+  readonly switches?: readonly string[];
 }
 
 export interface ParsedFlags {
@@ -21,23 +22,22 @@ export function parseFlags(line: Line, names: FlagNames = {}): ParsedFlags {
   const text = new Map<string, string>();
   const list = new Map<string, string[]>();
   const used: string[] = [];
-  const modern = line.isModern ? names.modern : undefined;
-  const lists = [...(names.list ?? []), ...(modern?.list ?? [])];
-  const texts = [...(names.text ?? []), ...(modern?.text ?? [])];
-  const switches = modern?.switches ?? [];
+  const { text: texts = [], list: lists = [], switches = [] } = names;
   for (const flag of line.flags) {
     const mark = flag.indexOf('=');
     const name = flag.slice(2, mark < 0 ? undefined : mark);
     const many = lists.includes(name);
-    if (switches.includes(name)) {
-      text.set(name, mark < 0 ? 'true' : flag.slice(mark + 1));
-      continue;
-    }
-    if (!many && !texts.includes(name)) throw new BuildFailure(`Unknown flag: ${name}`);
+    if (![...texts, ...lists, ...switches].includes(name) || !hasFlag(line.language, name))
+      throw new BuildFailure(`Unknown flag: ${name}`);
     if (!many && text.has(name)) throw new BuildFailure(`Duplicate flag specified: ${name}`);
-    if (mark < 0) throw new BuildFailure(`Missing a value on flag: ${name}`);
+    const isSwitch = switches.includes(name);
+    if (isSwitch ? mark === flag.length - 1 : mark < 0)
+      throw new BuildFailure(`Missing a value on flag: ${name}`);
     used.push(name);
-    const value = flag.slice(mark + 1);
+    const given = mark < 0 ? 'true' : flag.slice(mark + 1);
+    const value = isSwitch ? given.toLowerCase() : given;
+    if (isSwitch && value !== 'true' && value !== 'false')
+      throw new BuildFailure(`expecting boolean value for flag --${name}, not: ${given}`);
     if (many) list.set(name, [...(list.get(name) ?? []), value]);
     else text.set(name, value);
   }

@@ -1,6 +1,6 @@
 /**
  * Dockerfile instructions as data, each validated as far as possible without running it (buildkit
- * `frontend/dockerfile/instructions/parse.go`, 20.10). Nothing is expanded yet.
+ * `frontend/dockerfile/instructions/parse.go`). Nothing is expanded yet.
  */
 import { rejection, type HealthConfig } from '../../../../api/index.ts';
 import { BuildFailure, type LineRange } from './failure.ts';
@@ -8,8 +8,8 @@ import { parseFlags } from './flags.ts';
 import type { Line } from './dockerfile.ts';
 import { goQuote, trimSpace } from '../../../../lib/go-compat/index.ts';
 import { parseHealthcheck } from './healthcheck.ts';
-import type { Heredoc } from './heredocs.ts';
-import { parseMount, type MountSpec } from './mount-flags.ts';
+import { isMarker, withHeredocs, type Heredoc } from './heredocs.ts';
+import { previewMount, type MountSpec } from './mount-flags.ts';
 
 export interface Pair {
   readonly key: string;
@@ -42,6 +42,7 @@ export type Instruction = { readonly original: string; readonly lines?: LineRang
       readonly checksum: string;
       readonly parents?: true;
       readonly link?: true;
+      readonly unpack?: boolean;
       /** Exclude patterns. */
       readonly excludes: readonly string[];
       /** Inline files (`COPY <<EOF /file`), which are copied after the other sources. */
@@ -54,7 +55,11 @@ export type Instruction = { readonly original: string; readonly lines?: LineRang
       readonly kind: 'run';
       readonly command: CommandLine;
       readonly flags: readonly string[];
+      /** The command without its heredocs, which is all that the classic builder runs. */
+      readonly head: CommandLine;
       /** Values of `--mount`, which only BuildKit supports. */
+      readonly mountFlags: readonly string[];
+      /** The same values, as far as they can be read before variables are expanded. */
       readonly mounts: readonly MountSpec[];
       /** The value of `RUN --network`; '' to use the build's network. */
       readonly network: string;
@@ -231,18 +236,14 @@ function parseCopy(line: Line, kind: 'add' | 'copy', original: string): Instruct
     const what = 'requires at least two arguments, but only one was provided';
     throw new BuildFailure(`${kind.toUpperCase()} ${what}. Destination could not be determined`);
   }
-  const names = kind === 'add' ? ['chown', 'chmod'] : ['chown', 'from', 'chmod'];
   const { text, list } = parseFlags(line, {
-    text: names,
-    modern: {
-      text: kind === 'add' ? ['checksum'] : [],
-      list: ['exclude'],
-      switches:
-        kind === 'add'
-          ? ['link', 'keep-git-dir', 'unpack']
-          : ['link', ...(line.knowsParents ? ['parents'] : [])],
-    },
+    text: ['chown', 'chmod', kind === 'add' ? 'checksum' : 'from'],
+    list: ['exclude'],
+    // `--keep-git-dir` only affects Git sources, which are refused.
+    switches: kind === 'add' ? ['link', 'keep-git-dir', 'unpack'] : ['link', 'parents'],
   });
+  if (documents.some(({ word }) => word === args.at(-1)))
+    throw new BuildFailure(`${kind.toUpperCase()} cannot accept a heredoc as a destination`);
   return {
     original,
     kind,
@@ -254,7 +255,8 @@ function parseCopy(line: Line, kind: 'add' | 'copy', original: string): Instruct
     checksum: text.get('checksum') ?? '',
     excludes: list.get('exclude') ?? [],
     ...(text.get('parents') === 'true' && { parents: true }),
-    ...(text.get('link')?.toLowerCase() === 'true' && { link: true }),
+    ...(text.get('link') === 'true' && { link: true }),
+    ...(text.has('unpack') && { unpack: text.get('unpack') === 'true' }),
   };
 }
 
@@ -266,41 +268,36 @@ function parseOnbuild(line: Line, original: string): Instruction {
     throw new BuildFailure("Chaining ONBUILD via `ONBUILD ONBUILD` isn't allowed");
   if (trigger === 'MAINTAINER' || trigger === 'FROM')
     throw new BuildFailure(`${trigger} isn't allowed as an ONBUILD trigger`);
-  const expression = line.original.replace(/^\s*ONBUILD\s*/i, '');
+  const expression = withHeredocs(line.original.replace(/^\s*ONBUILD\s*/i, ''), line.heredocs);
   return { original, kind: 'onbuild', expression };
 }
 
 function commandOf(line: Line): CommandLine {
-  const heredocs = line.heredocs ?? [];
-  if (heredocs.length > 0) {
-    const text = line.args.join(' ');
-    const [first] = heredocs;
-    // A heredoc on its own is the script to run. A heredoc that follows a command is left for the shell to
-    // read.
-    if (heredocs.length === 1 && text === first!.word)
-      return { words: [first!.content], shell: true };
-    const bodies = heredocs.map(({ content, name }) => `${content}${name}\n`).join('');
-    return { words: [`${text}\n${bodies}`], shell: true };
-  }
   if (line.json) return { words: line.args, shell: false };
   return { words: line.args.length === 0 ? [] : [line.args.join(' ')], shell: true };
 }
 
 function parseRun(line: Line, original: string): Instruction {
-  const modern = { text: ['network', 'security'] };
-  const { list, text, used } = parseFlags(line, { list: ['mount'], modern });
-  const mounts = (list.get('mount') ?? []).map(parseMount);
-  const [document, ...others] = line.heredocs ?? [];
-  const isScript = document && others.length === 0 && line.args.join(' ') === document.word;
+  const names = { list: ['mount', 'device'], text: ['network', 'security'] };
+  const { list, text, used } = parseFlags(line, names);
+  const { heredocs = [], language } = line;
+  const mountFlags = list.get('mount') ?? [];
+  const head = commandOf(line);
+  const [first = ''] = head.words;
+  // A heredoc on its own is the script to run. One that follows a command is left for the shell to read.
+  const document = isMarker(first) ? heredocs[0] : undefined;
+  const script = document?.content ?? withHeredocs(first, heredocs);
   return {
     original,
     kind: 'run',
-    command: commandOf(line),
+    command: heredocs.length > 0 ? { words: [script], shell: true } : head,
+    head,
     flags: used,
-    mounts,
+    mountFlags,
+    mounts: mountFlags.map((flag) => previewMount(flag, language)),
     network: runNetwork(text.get('network') ?? ''),
     security: runSecurity(text.get('security') ?? ''),
-    ...(isScript ? { document } : {}),
+    ...(document && { document }),
   };
 }
 

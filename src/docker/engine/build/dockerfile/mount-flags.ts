@@ -1,7 +1,8 @@
-/** `RUN --mount` (buildkit `instructions/commands_runmount.go: parseMount`), read while parsing. */
+/** `RUN --mount` (buildkit `instructions/commands_runmount.go: parseMount`). */
 import { fromRadix } from '../../../../lib/base/index.ts';
-import { splitCsv } from '../../../../lib/go-compat/index.ts';
+import { parseRamSize, splitCsv } from '../../../../lib/go-compat/index.ts';
 import { BuildFailure } from './failure.ts';
+import { has, type Language } from './dialect.ts';
 
 const TYPES = ['bind', 'cache', 'tmpfs', 'secret', 'ssh'] as const;
 const SHARINGS = ['shared', 'private', 'locked'] as const;
@@ -21,6 +22,10 @@ export interface MountSpec {
   readonly uid: number | undefined;
   readonly gid: number | undefined;
   readonly mode: number | undefined;
+  /** The variable that gets a secret. */
+  readonly env: string | undefined;
+  /** The size of a tmpfs, in bytes. */
+  readonly size: number | undefined;
 }
 
 /** A mount being parsed. Options that were not given are undefined. */
@@ -28,7 +33,7 @@ type Draft = { -readonly [K in keyof MountSpec]: MountSpec[K] | undefined } & {
   type: MountType;
 };
 
-const NAMES: ReadonlyMap<string, 'from' | 'source' | 'target' | 'id'> = new Map([
+const NAMES: ReadonlyMap<string, 'from' | 'source' | 'target' | 'id' | 'env'> = new Map([
   ['from', 'from'],
   ['source', 'source'],
   ['src', 'source'],
@@ -36,12 +41,38 @@ const NAMES: ReadonlyMap<string, 'from' | 'source' | 'target' | 'id'> = new Map(
   ['dst', 'target'],
   ['destination', 'target'],
   ['id', 'id'],
+  ['env', 'env'],
 ]);
 const SWITCHES = ['readonly', 'ro', 'readwrite', 'rw', 'required'];
 
-export function parseMount(value: string): MountSpec {
+function fieldsOf(value: string): readonly string[] {
   const fields = splitCsv(value);
   if (typeof fields === 'string') throw new BuildFailure(`failed to parse csv mounts: ${fields}`);
+  return fields;
+}
+
+/** Reads a mount while the Dockerfile is parsed. With variables, only `from` has to be valid at that point. */
+export function previewMount(value: string, language: Language): MountSpec {
+  if (!has(language, 'mount variables')) return parseMount(value, language);
+  const from =
+    fieldsOf(value)
+      .findLast((field) => /^from=/i.test(field))
+      ?.slice('from='.length) ?? '';
+  if (/\$./.test(from))
+    throw new BuildFailure("'from' doesn't support variable expansion, define alias stage instead");
+  try {
+    return parseMount(value, language);
+  } catch (error) {
+    if (!(error instanceof BuildFailure)) throw error;
+    return { ...parseMount('type=bind', language), from };
+  }
+}
+
+export function parseMount(
+  value: string,
+  language: Language,
+  expand = (text: string) => text,
+): MountSpec {
   const draft: Draft = {
     type: 'bind',
     from: undefined,
@@ -54,19 +85,23 @@ export function parseMount(value: string): MountSpec {
     uid: undefined,
     gid: undefined,
     mode: undefined,
+    env: undefined,
+    size: undefined,
   };
-  for (const field of fields) {
+  for (const field of fieldsOf(value)) {
     const mark = field.indexOf('=');
     const key = field.slice(0, mark < 0 ? undefined : mark).toLowerCase();
     if (mark < 0 && !SWITCHES.includes(key))
       throw new BuildFailure(`invalid field '${field}' must be a key=value pair`);
-    setField(draft, key, mark < 0 ? 'true' : field.slice(mark + 1), field);
+    if ((key === 'env' || key === 'size') && !has(language, `mount ${key}`))
+      throw new BuildFailure(`unexpected key '${key}' in '${field}'`);
+    setField(draft, key, mark < 0 ? 'true' : expand(field.slice(mark + 1)), field);
   }
   refuse(draft);
   const { type, from = '', source = '', target = '', id = '' } = draft;
-  const { sharing = 'shared', required = false, uid, gid, mode } = draft;
+  const { sharing = 'shared', required = false, uid, gid, mode, env, size } = draft;
   const { readOnly = type !== 'cache' && type !== 'tmpfs' } = draft;
-  return { type, from, source, target, id, readOnly, sharing, required, uid, gid, mode };
+  return { type, from, source, target, id, readOnly, sharing, required, uid, gid, mode, env, size };
 }
 
 function setField(draft: Draft, key: string, text: string, field: string): void {
@@ -82,6 +117,11 @@ function setField(draft: Draft, key: string, text: string, field: string): void 
     if (draft.type !== 'secret' && draft.type !== 'ssh')
       throw new BuildFailure(`unexpected key '${key}' for mount type '${draft.type}'`);
     draft.required = parseBool(text, key);
+  } else if (key === 'size') {
+    if (draft.type !== 'tmpfs')
+      throw new BuildFailure(`unexpected key '${key}' for mount type '${draft.type}'`);
+    draft.size = parseRamSize(text);
+    if (draft.size === undefined) throw new BuildFailure(`invalid value for ${key}: ${text}`);
   } else if (key === 'sharing') {
     draft.sharing = SHARINGS.find((one) => one === text.toLowerCase());
     if (!draft.sharing) throw new BuildFailure(`unsupported sharing value ${JSON.stringify(text)}`);

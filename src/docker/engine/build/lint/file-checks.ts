@@ -9,6 +9,7 @@ import { BuildFailure, type LineRange } from '../dockerfile/failure.ts';
 import type { Stage, Stages } from '../dockerfile/instructions.ts';
 import { nearestName } from '../dockerfile/suggest.ts';
 import type { Linter } from './linter.ts';
+import type { Dialect } from '../dockerfile/dialect.ts';
 
 const RESERVED = ['context', 'scratch'];
 
@@ -62,7 +63,7 @@ function checkCasing(linter: Linter, stages: readonly Stage[]): void {
 }
 
 export interface BaseWords {
-  readonly escape: string;
+  readonly dialect: Dialect;
   /**
    * The ARGs declared before the first FROM: `presets` has their defaults, and `values` has `--build-arg`
    * overrides applied.
@@ -75,9 +76,9 @@ export interface BaseWords {
 
 /** Checks the arguments of FROM. */
 export function checkBases(linter: Linter, stages: readonly Stage[], words: BaseWords): void {
-  const { escape, presets, values } = words;
+  const { dialect, presets, values } = words;
   for (const { base, lines } of stages) {
-    const name = expandedOrNone(base, presets, escape);
+    const name = expandedOrNone(base, presets, dialect);
     if (name === undefined) break;
     if (name === '' || isReferenceError(parseReference(name)))
       linter.warn('InvalidDefaultArgInFrom', lines, base);
@@ -87,7 +88,7 @@ export function checkBases(linter: Linter, stages: readonly Stage[], words: Base
     warnUndeclared(linter, base, words, lines);
     if (platform === '') continue;
     warnUndeclared(linter, platform, words, lines);
-    const { known, unknown } = namesIn(platform, values, escape);
+    const { known, unknown } = namesIn(platform, values, dialect);
     if (known.length === 1 && unknown.length === 0 && known[0] === 'TARGETPLATFORM')
       linter.warn('RedundantTargetPlatform', lines, platform);
     if (known.length > 0 || unknown.length > 0) continue;
@@ -100,17 +101,21 @@ export function checkBases(linter: Linter, stages: readonly Stage[], words: Base
 function warnUndeclared(
   linter: Linter,
   word: string,
-  { values, declared, escape }: BaseWords,
+  { values, declared, dialect }: BaseWords,
   lines: LineRange | undefined,
 ): void {
-  for (const name of namesIn(word, values, escape).unknown)
+  for (const name of namesIn(word, values, dialect).unknown)
     if (!declared.includes(name))
       linter.warn('UndefinedArgInFrom', lines, name, nearestName(name, declared, true) ?? '');
 }
 
-function expandedOrNone(word: string, env: readonly string[], escape: string): string | undefined {
+function expandedOrNone(
+  word: string,
+  env: readonly string[],
+  dialect: Dialect,
+): string | undefined {
   try {
-    return expandWord(word, env, escape);
+    return expandWord(word, env, dialect);
   } catch (error) {
     if (error instanceof BuildFailure) return undefined;
     throw error;

@@ -1,12 +1,13 @@
 /** Lint checks that run as each instruction is processed, with the variables in scope at that point. */
 import type { IgnoreRules } from '../../../../api/index.ts';
 import { cleanPath, trimSpace } from '../../../../lib/go-compat/index.ts';
-import { splitWords } from '../dockerfile/dockerfile.ts';
+import { splitWords } from '../dockerfile/split-words.ts';
 import { expandWord, namesIn } from '../dockerfile/expansion.ts';
 import type { LineRange } from '../dockerfile/failure.ts';
 import type { Instruction } from '../dockerfile/instructions.ts';
 import { nearestName } from '../dockerfile/suggest.ts';
 import type { Linter } from './linter.ts';
+import type { Dialect } from '../dockerfile/dialect.ts';
 
 /** The state of the current build stage that the lint checks need. */
 interface StageNow {
@@ -26,13 +27,13 @@ const PUBLIC = /(?:_|^)(?:public|file|version)(?:_|$)/i;
 /** The checks for one stage. Tracks the instructions that may appear only once. */
 export class StepChecks {
   private readonly linter: Linter;
-  private readonly escape: string;
+  private readonly dialect: Dialect;
   private readonly ignored: IgnoreRules | undefined;
   private readonly last = new Map<string, LineRange | undefined>();
 
-  constructor(linter: Linter, escape: string, ignored: IgnoreRules | undefined) {
+  constructor(linter: Linter, dialect: Dialect, ignored: IgnoreRules | undefined) {
     this.linter = linter;
-    this.escape = escape;
+    this.dialect = dialect;
     this.ignored = ignored;
   }
 
@@ -62,7 +63,7 @@ export class StepChecks {
       case 'healthcheck':
         return this.checkOnce(kind, command, lines);
       case 'workdir': {
-        const path = expandWord(instruction.text, stage.env, this.escape);
+        const path = expandWord(instruction.text, stage.env, this.dialect);
         if (!stage.hasWorkdir && !path.startsWith('/'))
           linter.warn('WorkdirRelativePath', lines, path);
         return;
@@ -78,7 +79,7 @@ export class StepChecks {
 
   private isLegacy(original: string): boolean {
     const rest = trimSpace(original.replace(/^\S+/, ''));
-    return !(splitWords(rest, this.escape)[0] ?? '=').includes('=');
+    return !(splitWords(rest, this.dialect.escape)[0] ?? '=').includes('=');
   }
 
   private checkSecret(command: string, name: string, lines: LineRange | undefined): void {
@@ -107,7 +108,7 @@ export class StepChecks {
     if (!ignored || instruction.from !== '') return;
     const command = instruction.kind === 'add' ? 'Add' : 'Copy';
     for (const path of instruction.paths.slice(0, -1)) {
-      const source = expandWord(path, env, this.escape);
+      const source = expandWord(path, env, this.dialect);
       if (ignored.matches(cleanPath(source).replace(/^\/+/, '')) === true)
         linter.warn('CopyIgnoredFile', instruction.lines, command, source);
     }
@@ -116,7 +117,7 @@ export class StepChecks {
   private checkVariables(instruction: Instruction, { env, args }: StageNow): void {
     const names = env.map((entry) => entry.slice(0, entry.indexOf('=')));
     for (const word of expandedWords(instruction))
-      for (const name of namesIn(word, env, this.escape).unknown)
+      for (const name of namesIn(word, env, this.dialect).unknown)
         if (!args.includes(name)) {
           const near = nearestName(name, names, true) ?? '';
           this.linter.warn('UndefinedVar', instruction.lines, name, near);
@@ -132,7 +133,7 @@ function expandedWords(instruction: Instruction): readonly string[] {
       return instruction.pairs.flatMap(({ key, value }) => [key, value]);
     case 'add':
     case 'copy':
-      return [instruction.chown, instruction.chmod, ...instruction.paths];
+      return [instruction.chown, instruction.chmod, instruction.checksum, ...instruction.paths];
     case 'workdir':
     case 'user':
     case 'stopsignal':
