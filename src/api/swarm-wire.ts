@@ -82,7 +82,7 @@ export interface Mount {
     Subpath?: string;
     DriverConfig?: { Name?: string; Options?: Labels };
   };
-  TmpfsOptions?: { SizeBytes?: number; Mode?: number };
+  TmpfsOptions?: { SizeBytes?: number; Mode?: number; Options?: string[][] };
   ImageOptions?: { Subpath?: string };
 }
 export interface HealthConfig {

@@ -129,6 +129,9 @@ export const INSPECTS_CONFIGS: ByRelease<boolean> = { '20.10': false, '28': true
 /** Whether `deploy.mode` in a stack file can be `replicated-job` or `global-job`. */
 export const STACKS_HAVE_JOBS: ByRelease<boolean> = { '20.10': false, '28': true };
 
+/** Whether a later stack file replaces a command, a volume with the same target, and a count with 0. */
+export const STACK_MERGE_REPLACES: ByRelease<boolean> = { '20.10': false, '28': true };
+
 /** Whether `--mount` supports `bind-recursive`, and a subpath of a volume or an image. */
 export const MOUNTS_PARTS: ByRelease<boolean> = { '20.10': false, '28': true };
 

@@ -303,8 +303,8 @@ function mount(sent: Mount): Mount {
   } as Mount;
 }
 
-function tmpfsOptions({ SizeBytes, Mode }: NonNullable<Mount['TmpfsOptions']>) {
-  return compact({ SizeBytes, Mode });
+function tmpfsOptions({ SizeBytes, Mode, Options }: NonNullable<Mount['TmpfsOptions']>) {
+  return compact({ SizeBytes, Mode, Options: Options?.length ? Options : undefined });
 }
 
 function volumeOptions(sent: NonNullable<Mount['VolumeOptions']>): Mount['VolumeOptions'] {
@@ -312,6 +312,7 @@ function volumeOptions(sent: NonNullable<Mount['VolumeOptions']>): Mount['Volume
   return {
     ...(sent.NoCopy ? { NoCopy: true } : {}),
     ...(Labels ? { Labels } : {}),
+    ...(sent.Subpath ? { Subpath: sent.Subpath } : {}),
     ...(sent.DriverConfig ? { DriverConfig: driver(sent.DriverConfig) } : {}),
   };
 }

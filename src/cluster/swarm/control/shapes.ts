@@ -100,9 +100,14 @@ const MOUNT = struct('mount.Mount', {
   VolumeOptions: struct('mount.VolumeOptions', {
     NoCopy: 'bool',
     Labels: LABELS,
+    Subpath: 'string',
     DriverConfig: struct('mount.Driver', { Name: 'string', Options: LABELS }),
   }),
-  TmpfsOptions: struct('mount.TmpfsOptions', { SizeBytes: 'int64', Mode: 'uint32' }),
+  TmpfsOptions: struct('mount.TmpfsOptions', {
+    SizeBytes: 'int64',
+    Mode: 'uint32',
+    Options: { list: STRINGS },
+  }),
 });
 const HEALTH = struct('container.HealthConfig', {
   Test: STRINGS,

@@ -75,16 +75,29 @@ function portError(ports: readonly unknown[]): string {
  * Returns a warning for each host IP address in a service's published ports, since stacks ignore those
  * addresses.
  */
-export function ignoredAddresses(service: Dict): string[] {
-  return items(service['ports']).flatMap((port) => {
-    if (isDict(port)) return [];
-    return parsePortSpec(String(port))
-      .filter(({ ip }) => ip !== '')
-      .map(({ ip, host, container, protocol }) => {
-        const given = `${ip}:${host}:${container}/${protocol}`;
-        return `ignoring IP-address (${given}) service will listen on '0.0.0.0'`;
-      });
-  });
+export function ignoredAddresses(definitions: readonly Dict[]): string[] {
+  return definitions
+    .flatMap((service) => items(service['ports']))
+    .flatMap((port) => {
+      if (isDict(port)) return [];
+      return parsePortSpec(String(port))
+        .filter(({ ip }) => ip !== '')
+        .map(({ ip, host, container, protocol }) => {
+          const given = `${ip}:${host}:${container}/${protocol}`;
+          return `ignoring IP-address (${given}) service will listen on '0.0.0.0'`;
+        });
+    });
+}
+
+/** Converts an item of `ports` to the long syntax. A range gives several ports. */
+export function longPorts(item: unknown): Dict[] {
+  if (isDict(item)) return [item];
+  return parsePortSpec(String(item)).map(({ host, container, protocol }) => ({
+    mode: 'ingress',
+    target: container,
+    ...(host !== '' && { published: Number(host.split('-')[0]) }),
+    protocol,
+  }));
 }
 
 export function checkService(service: Dict): void {

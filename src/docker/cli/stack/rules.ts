@@ -10,6 +10,11 @@ export interface Rule {
   readonly oneOf?: readonly Rule[];
   /** For objects with a fixed set of fields: if true, unknown fields are ignored. */
   readonly open?: true;
+  /** The version in which an object that had a fixed set of fields became open. */
+  readonly openSince?: number;
+  /** The first version that allows `x-` fields in the object. */
+  readonly extensionsSince?: number;
+  readonly minimum?: number;
   readonly required?: readonly string[];
   /** For strings: the value must parse as a Go duration. */
   readonly format?: 'duration';
@@ -29,7 +34,6 @@ const I = of('integer');
 const N = of('number');
 const B = of('boolean');
 const SI = of('string', 'number');
-const any: Rule = { types: [] };
 const list = (items: Rule): Rule => ({ types: ['array'], items });
 const map = (items: Rule, ...more: string[]): Rule => ({ types: ['object', ...more], items });
 const struct = (fields: Record<string, Rule>, ...more: string[]): Rule => ({
@@ -38,6 +42,8 @@ const struct = (fields: Record<string, Rule>, ...more: string[]): Rule => ({
 });
 const one = (...oneOf: Rule[]): Rule => ({ types: [], oneOf });
 const since = (version: number, rule: Rule): Rule => ({ ...rule, since: version });
+const open = (rule: Rule): Rule => ({ ...rule, open: true });
+const extensible = (rule: Rule, version = 37): Rule => ({ ...rule, extensionsSince: version });
 
 const WORDS = list(S);
 const LIST: Rule = { ...WORDS, unique: true };
@@ -58,7 +64,7 @@ const generic = list(struct({ discrete_resource_spec: struct({ kind: S, value: N
 const deploy = struct(
   {
     mode: S,
-    endpoint_mode: since(33, S),
+    endpoint_mode: since(32, S),
     replicas: I,
     labels: LIST_OR_DICT,
     rollback_config: since(37, updateConfig),
@@ -87,25 +93,24 @@ const ports: Rule = {
   items: one(
     { types: ['number'] },
     { types: ['string'] },
-    struct({ mode: S, target: I, published: I, protocol: S }),
+    since(32, struct({ mode: S, target: I, published: I, protocol: S })),
   ),
 };
-const fileReference = list(
-  one(S, { ...struct({ source: S, target: S, uid: S, gid: S, mode: N }), open: true }),
-);
+const fileReference = list(one(S, open(struct({ source: S, target: S, uid: S, gid: S, mode: N }))));
 const volumes: Rule = {
   types: ['array'],
-  unique: true,
   items: one(S, {
+    since: 32,
     ...struct({
       type: S,
       source: S,
       target: S,
       read_only: B,
       consistency: S,
-      bind: struct({ propagation: S }),
-      volume: struct({ nocopy: B }),
-      tmpfs: struct({ size: I }),
+      bind: open(struct({ propagation: S })),
+      // The schema doesn't name `subpath`, but lets it through to the loader.
+      volume: open(struct({ nocopy: B })),
+      tmpfs: since(36, open(struct({ size: { ...I, minimum: 0 } }))),
     }),
     required: ['type'],
   }),
@@ -119,7 +124,20 @@ const healthcheck = struct({
   start_period: since(34, DURATION),
   start_interval: since(42, DURATION),
 });
-const build = one(S, map(any));
+const build = one(S, {
+  ...struct({
+    context: S,
+    dockerfile: S,
+    args: LIST_OR_DICT,
+    labels: since(33, LIST_OR_DICT),
+    cache_from: since(32, LIST),
+    network: since(34, S),
+    target: since(34, S),
+    shm_size: since(35, of('integer', 'string')),
+    extra_hosts: since(39, LIST_OR_DICT),
+  }),
+  openSince: 41,
+});
 const attachment = struct(
   { aliases: LIST, driver_opts: since(43, map(SI)), ipv4_address: S, ipv6_address: S },
   'null',
@@ -129,12 +147,12 @@ const service = struct({
   build,
   cap_add: LIST,
   cap_drop: LIST,
-  cgroupns_mode: since(38, S),
+  cgroupns_mode: since(39, S),
   cgroup_parent: S,
   command: COMMAND,
   configs: since(33, fileReference),
   container_name: S,
-  credential_spec: since(33, map(S)),
+  credential_spec: since(33, struct({ config: since(38, S), file: S, registry: S })),
   depends_on: LIST,
   deploy,
   devices: LIST,
@@ -191,7 +209,6 @@ const network = struct(
     ipam: struct({
       driver: S,
       config: list(struct({ subnet: S })),
-      options: since(38, map(S)),
     }),
     external,
     internal: B,
@@ -207,20 +224,21 @@ const volume = struct(
 const file = struct({
   name: since(35, S),
   file: S,
-  external,
+  external: open(external),
   labels: LIST_OR_DICT,
   template_driver: since(38, S),
 });
 const secret = struct({ ...file.fields, driver: since(38, S), driver_opts: since(38, options) });
 
-const named = (items: Rule): Rule => ({ ...map(items), named: true });
+const named = (items: Rule): Rule => ({ ...map(extensible(items)), named: true });
 
-export const COMPOSE: Rule = struct({
+const root = struct({
   version: S,
-  name: since(43, S),
   services: named(service),
   networks: named(network),
   volumes: named(volume),
   secrets: since(31, named(secret)),
   configs: since(33, named(file)),
 });
+
+export const COMPOSE = extensible(root, 34);

@@ -13,23 +13,15 @@ import type {
   UpdateConfig,
 } from '../../../api/index.ts';
 import { compareText, parseDuration, parseRamSize, goQuote } from '../../../lib/go-compat/index.ts';
-import { valueOf } from '../env-file.ts';
 import { RefusalError, CliError } from '../errors.ts';
 import { inRelease } from '../release.ts';
-import { ValueError } from '../value-error.ts';
-import { parsePortSpec } from '../values/port.ts';
 import { changeCapabilities } from '../values/capabilities.ts';
 import { parseCpus } from '../values/cpus.ts';
 import { isDict, type Dict } from './document.ts';
-import {
-  absolute,
-  labelsOf,
-  pairs,
-  strings,
-  words,
-  type Compose,
-  type Environment,
-} from './load.ts';
+import { longPorts } from './decode.ts';
+import { environmentOf } from './environment.ts';
+import type { Compose, Environment } from './load.ts';
+import { hostsOf, labelsOf, strings, words } from './values.ts';
 import type { Namespace } from './namespace.ts';
 import { mountsOf } from './volumes.ts';
 
@@ -108,7 +100,6 @@ function containerSpec(name: string, service: Dict, context: ServiceContext): Co
   const { namespace } = context;
   const dns = strings(service['dns']);
   const search = strings(service['dns_search']);
-  const hosts = Object.entries(pairs(service['extra_hosts'], ':'));
   const sysctls = labelsOf(service['sysctls']);
   const capabilities = changeCapabilities(
     {},
@@ -121,7 +112,7 @@ function containerSpec(name: string, service: Dict, context: ServiceContext): Co
     Command: some(words(service['entrypoint'])),
     Args: some(words(service['command'])),
     Hostname: service['hostname'],
-    Env: some(environmentOf(service, context)),
+    Env: some(variablesOf(service, context)),
     Dir: service['working_dir'],
     User: service['user'],
     Privileges: privileges(service),
@@ -132,7 +123,9 @@ function containerSpec(name: string, service: Dict, context: ServiceContext): Co
     StopSignal: service['stop_signal'],
     StopGracePeriod: duration(service['stop_grace_period']),
     Healthcheck: healthcheck(service['healthcheck']),
-    Hosts: some(hosts.map(([host, address]) => `${address ?? ''} ${host}`)),
+    Hosts: some(
+      hostsOf(service['extra_hosts']).map((item) => item.replace(/^([^:]*):(.*)/s, '$2 $1')),
+    ),
     DNSConfig:
       dns.length + search.length > 0
         ? defined({ Nameservers: some(dns), Search: some(search) })
@@ -166,19 +159,9 @@ function ulimits(given: Dict): { Name: string; Soft: number; Hard: number }[] {
     });
 }
 
-/** Applies env files first, then `environment`. Names without a value take it from the client's environment. */
-function environmentOf(service: Dict, context: ServiceContext): string[] {
-  const merged: Record<string, string | null> = {};
-  for (const file of strings(service['env_file'])) {
-    const path = absolute(context.compose.folder, file, context.env['HOME'] ?? '');
-    Object.assign(merged, pairs(context.envFiles.get(path) ?? []));
-  }
-  Object.assign(merged, pairs(service['environment']));
-  return Object.entries(merged)
-    .map(([key, value]) => {
-      const known = value ?? valueOf(context.env, key);
-      return known === undefined ? key : `${key}=${known}`;
-    })
+function variablesOf(service: Dict, { compose, env, envFiles }: ServiceContext): string[] {
+  return Object.entries(environmentOf(service, compose.folder, env, envFiles))
+    .map(([key, value]) => (value === null ? key : `${key}=${value}`))
     .sort(compareText);
 }
 
@@ -288,34 +271,14 @@ function healthcheck(value: unknown): HealthConfig | undefined {
 }
 
 function portsOf(value: unknown): PortConfig[] {
-  const ports: PortConfig[] = [];
-  for (const item of Array.isArray(value) ? (value as unknown[]) : []) {
-    if (isDict(item)) {
-      ports.push(
-        defined({
-          Protocol: (item['protocol'] as PortConfig['Protocol']) ?? 'tcp',
-          TargetPort: item['target'] as number | undefined,
-          PublishedPort: item['published'] as number | undefined,
-          PublishMode: (item['mode'] as PortConfig['PublishMode']) ?? 'ingress',
-        } as PortConfig),
-      );
-      continue;
-    }
-    try {
-      for (const { protocol, container, host } of parsePortSpec(String(item)))
-        ports.push(
-          defined({
-            Protocol: protocol,
-            TargetPort: container,
-            PublishedPort: host === '' ? undefined : Number(host.split('-')[0]),
-            PublishMode: 'ingress',
-          } as PortConfig),
-        );
-    } catch (error) {
-      if (!(error instanceof ValueError)) throw error;
-      throw new CliError(error.message);
-    }
-  }
+  const ports = (Array.isArray(value) ? value : []).flatMap(longPorts).map((item) =>
+    defined({
+      Protocol: item['protocol'] ?? 'tcp',
+      TargetPort: item['target'],
+      PublishedPort: item['published'],
+      PublishMode: item['mode'] ?? 'ingress',
+    } as PortConfig),
+  );
   return ports.toSorted((a, b) => (a.PublishedPort ?? 0) - (b.PublishedPort ?? 0));
 }
 

@@ -1,13 +1,13 @@
 /** Output of `docker stack config` (docker/cli: cli/command/stack/config.go, cli/compose/loader). */
 import { marshalYaml, newDict, type GoOutput } from '../../../lib/go-compat/index.ts';
-import { valueOf } from '../env-file.ts';
 import { CliError } from '../errors.ts';
 import { isDict, type Dict } from './document.ts';
-import { absolute, pairs, strings, type Compose, type Environment } from './load.ts';
+import { absolute, type Compose, type Environment } from './load.ts';
 import { EXTENSIONS } from '../compose/model/extensions.ts';
 import type { Tree, TreeDict } from '../compose/model/tree.ts';
 import { STACK_SECTIONS } from './stack-structs.ts';
 import type { Flaws } from '../compose/typed/codec.ts';
+import { environmentOf } from './environment.ts';
 
 export interface StackConfigOptions {
   readonly version: string;
@@ -53,14 +53,7 @@ function completeService(
   { env, envFiles }: StackConfigOptions,
 ): Dict {
   const home = env['HOME'] ?? '';
-  const environment: Record<string, string | null> = {};
-  const add = (given: Readonly<Record<string, string | null>>) => {
-    for (const [key, value] of Object.entries(given))
-      environment[key] = value || (valueOf(env, key) ?? value);
-  };
-  for (const file of strings(service['env_file']))
-    add(pairs(envFiles.get(absolute(compose.folder, file, home)) ?? []));
-  add(pairs(service['environment']));
+  const environment = environmentOf(service, compose.folder, env, envFiles);
   const volumes = service['volumes'];
   return {
     ...service,

@@ -3,9 +3,9 @@
  * cli/compose/types).
  */
 import { newDict, type GoOutput } from '../../../lib/go-compat/index.ts';
-import { parsePortSpec } from '../values/port.ts';
-import { shortVolume } from './decode.ts';
-import { goText, isDict, type Tree, type TreeDict } from '../compose/model/tree.ts';
+import { longPorts, shortVolume } from './decode.ts';
+import { hostsOf } from './values.ts';
+import { goText, type Tree, type TreeDict } from '../compose/model/tree.ts';
 import { bool, float32, integer, text, type Codec } from '../compose/typed/codec.ts';
 import { listOf, mapOf, pointer, struct, type Fields } from '../compose/typed/collections.ts';
 import {
@@ -48,15 +48,9 @@ const reference = widened(
 );
 
 const port = struct({ mode: text, target: uint32, published: uint32, protocol: text });
-const ports = widened(listOf(port), (value) => {
-  if (!Array.isArray(value)) return value;
-  return value.flatMap((item) => {
-    if (isDict(item)) return [item];
-    return parsePortSpec(goText(item)).map(({ host, container, protocol }) =>
-      dict({ mode: 'ingress', target: container, published: Number(host) || 0, protocol }),
-    );
-  });
-});
+const ports = widened(listOf(port), (value) =>
+  Array.isArray(value) ? value.flatMap(longPorts).map((item) => dict(item as TreeDict)) : value,
+);
 
 const volumeMount = widened(
   struct({
@@ -87,11 +81,7 @@ const attachments = widened(mapOf(attachment, null), (value) =>
 );
 
 /** A list of `HOST:ADDRESS` entries. */
-const hosts = widened(strings, (value) => {
-  if (isDict(value)) return Object.entries(value).map(([host, own]) => `${host}:${goText(own)}`);
-  if (!Array.isArray(value)) return value;
-  return value.map((item) => goText(item).replace(/^([^=:]*)=/, '$1:'));
-});
+const hosts = widened(strings, hostsOf);
 
 const update = struct({
   parallelism: pointer(uint64),
@@ -214,7 +204,6 @@ const service = struct({
   tty: bool,
   ulimits: mapOf(ulimit, null),
   user: text,
-  oom_score_adj: int64,
   userns_mode: text,
   volumes: listOf(volumeMount),
   working_dir: text,

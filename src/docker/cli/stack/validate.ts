@@ -66,6 +66,8 @@ class Check {
     if (rule.oneOf) return this.oneOf(rule.oneOf, value, path);
     if (!hasType(rule, value)) return this.add(path, typeText(rule.types), true);
     this.score += FITS;
+    if (rule.minimum !== undefined && Number(value) < rule.minimum)
+      this.add(path, `Must be greater than or equal to ${rule.minimum}`, false);
     if (rule.format) this.format(rule.format, value, path);
     if (rule.values && !rule.values.includes(String(value))) {
       const allowed = rule.values.map((each) => JSON.stringify(each)).join(', ');
@@ -93,15 +95,13 @@ class Check {
       if (value[name] === undefined) this.add(path, `${name} is required`, false);
     for (const [name, item] of Object.entries(value)) {
       const next = [...path, name];
-      if (name.startsWith('x-') && (path.length === 0 || this.version >= 37)) continue;
-      const field = rule.fields ? rule.fields[name] : rule.items;
-      if (rule.open && !field) continue;
-      if (rule.types.length === 0) continue;
+      if (name.startsWith('x-') && this.version >= (rule.extensionsSince ?? Infinity)) continue;
+      const field = rule.fields
+        ? Object.hasOwn(rule.fields, name) && rule.fields[name]
+        : rule.items;
+      if (!field && (rule.open || this.version >= (rule.openSince ?? Infinity))) continue;
       const isKnown =
-        field &&
-        (!rule.fields || Object.hasOwn(rule.fields, name)) &&
-        (!rule.named || NAME.test(name)) &&
-        (field.since ?? 0) <= this.version;
+        field && (!rule.named || NAME.test(name)) && (field.since ?? 0) <= this.version;
       if (!isKnown) this.add(path, `Additional property ${name} is not allowed`, false);
       else this.value(field, item, next);
     }
@@ -110,7 +110,7 @@ class Check {
   /** If no alternative matches, reports the errors of the closest one. */
   private oneOf(rules: readonly Rule[], value: unknown, path: readonly string[]): void {
     let closest: Check | undefined;
-    for (const rule of rules) {
+    for (const rule of rules.filter(({ since = 0 }) => since <= this.version)) {
       const check = new Check(this.version);
       check.value(rule, value, path);
       if (check.complaints.length === 0) {

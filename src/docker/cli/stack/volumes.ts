@@ -1,10 +1,13 @@
 /** The volumes of a service in a compose file (docker/cli: cli/compose/loader/volume.go, convert/volume.go). */
 import { goQuote } from '../../../lib/go-compat/index.ts';
 import type { Mount } from '../../../api/index.ts';
-import { CliError } from '../errors.ts';
+import { CliError, notSimulated } from '../errors.ts';
 import { shortVolume } from './decode.ts';
 import { isDict, type Dict } from './document.ts';
-import { absolute, labelsOf } from './load.ts';
+import { absolute } from './load.ts';
+import { labelsOf } from './values.ts';
+import { MOUNTS_PARTS } from '../../../api/versions/index.ts';
+import { inRelease } from '../release.ts';
 import type { ServiceContext } from './service.ts';
 
 const dict = (value: unknown): Dict => (isDict(value) ? value : {});
@@ -61,13 +64,25 @@ function mountOf(volume: Dict, { compose, namespace, env }: ServiceContext): Mou
     if (source === '') throw new CliError('invalid npipe source, source cannot be empty');
     return base;
   }
-  if (type !== 'volume') throw new CliError('volume type must be volume, bind, tmpfs or npipe');
+  const isNewer = inRelease(MOUNTS_PARTS);
+  if (isNewer && String(type) === 'cluster') throw notSimulated('cluster mounts in a stack file');
+  // The client knows image mounts, but the swarm refuses them.
+  if (isNewer && type === 'image') {
+    if (source === '') throw new CliError('invalid image source, source cannot be empty');
+    return base;
+  }
+  if (type !== 'volume')
+    throw new CliError(
+      `volume type must be volume, bind, tmpfs${isNewer ? ', npipe, or cluster' : ' or npipe'}`,
+    );
   if (source === '') return base;
   const entry = compose.volumes[source];
   if (!entry) throw new CliError(`undefined volume ${goQuote(source)}`);
   base.Source = namespace.nameOf(source, entry);
   base.VolumeOptions = {};
   if (dict(volume['volume'])['nocopy'] === true) base.VolumeOptions.NoCopy = true;
+  const subpath = text(dict(volume['volume'])['subpath']);
+  if (isNewer && subpath !== '') base.VolumeOptions.Subpath = subpath;
   if (entry['external']) return base;
   base.VolumeOptions.Labels = namespace.labels(labelsOf(entry['labels']));
   const options = labelsOf(entry['driver_opts']);

@@ -363,7 +363,7 @@ const HOST_CONFIG_SHAPE: StructShape = {
           },
           TmpfsOptions: {
             struct: 'mount.TmpfsOptions',
-            fields: { SizeBytes: 'int64', Mode: 'uint32' },
+            fields: { SizeBytes: 'int64', Mode: 'uint32', Options: { list: { list: 'string' } } },
           },
           ImageOptions: { struct: 'mount.ImageOptions', fields: { Subpath: 'string' } },
         },

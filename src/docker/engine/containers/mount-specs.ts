@@ -157,10 +157,11 @@ export function parseMount(
   const readOnly = mount.ReadOnly ?? false;
   const base = { ...PLAIN, target: cleanPath(target), readOnly };
   if (type === 'tmpfs') {
-    const { SizeBytes: size, Mode: bits } = mount.TmpfsOptions ?? {};
+    const { SizeBytes: size, Mode: bits, Options: more } = mount.TmpfsOptions ?? {};
     const options = [
       ...(size === undefined ? [] : [`size=${size}`]),
       ...(bits === undefined ? [] : [`mode=${bits.toString(8)}`]),
+      ...(more ?? []).map((option) => option.join('=')),
     ];
     return { ...base, kind: 'tmpfs', source: '', mode: '', tmpfsOptions: options.join(',') };
   }

@@ -25,6 +25,7 @@ import {
   absolute,
   ignoredText,
   ignoredAddresses,
+  layersOf,
   isDict,
   isUserDefined,
   labelsOf,
@@ -92,7 +93,7 @@ export const stackDeploy: Command = {
     const compose = yield* load(loaded, files, env);
     const envFiles = yield* readEnvFiles(compose, env);
     for (const service of Object.values(compose.services))
-      for (const text of ignoredAddresses(service)) yield* warn(text);
+      for (const text of ignoredAddresses(layersOf(service))) yield* warn(text);
     yield* err(ignoredText(loaded.map(({ config }) => config)));
     if (orchestrator === 'kubernetes') {
       const path = `${env['HOME'] ?? '/root'}/.kube/config`;
