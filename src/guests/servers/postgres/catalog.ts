@@ -17,7 +17,7 @@ import {
   viewText,
   type Shown,
 } from './describe.ts';
-import { dumpText, type DumpOptions } from './dump-text.ts';
+import { archiveOf, type DataFormat } from './dump-archive.ts';
 import { routineText, signature } from './routine-text.ts';
 import type { Session } from './session.ts';
 import { allSettings } from './settings.ts';
@@ -373,14 +373,11 @@ function configuration({ pattern, session, version }: About): Shown {
 const none = (title: string, names: string) => () => shown(title, names, []);
 
 /** For pg_dump; `pattern` holds what its command line asks for. */
-function dump({ cluster, session, version, pattern }: About): Shown | undefined {
-  const dumped = dumpText(
-    cluster,
-    session.database,
-    version,
-    JSON.parse(pattern.slice(1, -1).replaceAll("''", "'")) as DumpOptions,
-  );
-  return dumped === undefined ? undefined : shown('', 'dump', [[dumped]]);
+function dump({ cluster, session, version, pattern }: About): Shown {
+  const format = JSON.parse(pattern.slice(1, -1)) as DataFormat;
+  return shown('', 'dump', [
+    [JSON.stringify(archiveOf(cluster, session.database, version, format))],
+  ]);
 }
 
 /** For pg_dumpall: statements that make the users, and the names of databases. */

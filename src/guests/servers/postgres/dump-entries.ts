@@ -52,6 +52,8 @@ export interface Entry {
 
 export interface DumpWishes {
   readonly inserts: '' | 'plain' | 'columns';
+  /** Whether each INSERT ends in `ON CONFLICT DO NOTHING`. */
+  readonly skipsConflicts: boolean;
   readonly version: number;
 }
 
@@ -345,7 +347,7 @@ function ownedDefaults(database: Database, name: string, table: Table): Entry[] 
 
 // --- data
 
-function dataEntry(name: string, table: Table, { inserts }: DumpWishes): Entry[] {
+function dataEntry(name: string, table: Table, { inserts, skipsConflicts }: DumpWishes): Entry[] {
   const columns = table.columns
     .map((column, i) => ({ column, i }))
     .filter(({ column }) => column.generated === undefined);
@@ -367,7 +369,8 @@ function dataEntry(name: string, table: Table, { inserts }: DumpWishes): Entry[]
   const values = (row: readonly SqlValue[]) =>
     columns.map(({ column, i }) => literal(row[i]!, column.type)).join(', ');
   const head = `INSERT INTO ${place(name)}${inserts === 'columns' ? ` (${names})` : ''} VALUES`;
-  const rows = table.rows.map((row) => `${head} (${values(row)});`).join('\n');
+  const tail = skipsConflicts ? ' ON CONFLICT DO NOTHING' : '';
+  const rows = table.rows.map((row) => `${head} (${values(row)})${tail};`).join('\n');
   return [made('TABLE DATA', name, rows, more)];
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { DatabaseMachine } from '../testdata/database-machine.ts';
-import { pgDump, pgDumpAll, pgRestore } from './dump-programs.ts';
+import { pgDump, pgDumpAll } from './dump-programs.ts';
+import { pgRestore } from './restore.ts';
 import scripts from './testdata/scripts.json' with { type: 'json' };
 
 const VERSION = '15.18-0+deb12u1';

@@ -8,6 +8,7 @@ import { BRANCHES, runAgain, runCells, sendTo, setFromRow, type Verdict } from '
 import { NOT_CONNECTED, fileError, print, refuse, runText, say } from './psql-session.ts';
 import type { Psql } from './psql-session.ts';
 import { resultText } from './psql-print.ts';
+import { withSetting } from './psql-options.ts';
 
 export type { Verdict } from './psql-results.ts';
 
@@ -103,8 +104,11 @@ const COMMANDS: Readonly<Record<string, Command>> = wordTable({
   },
   *pset(psql, [name, value = '']) {
     if (name === 'null') psql.format = { ...psql.format, missing: value };
-    else if (name === 'pager' || name === 'footer') return 'fine';
-    else if (name === 'expanded') return yield* toggle(psql, 'x', value === '' ? [] : [value]);
+    else if (name === 'pager') return 'fine';
+    else if (name === 'footer') {
+      psql.format = withSetting(psql.format, name, value || undefined)!;
+      return 'fine';
+    } else if (name === 'expanded') return yield* toggle(psql, 'x', value === '' ? [] : [value]);
     else if (name === 'tuples_only') return yield* toggle(psql, 't', value === '' ? [] : [value]);
     else return yield* unsimulated(psql, `\\pset ${name ?? ''}`.trim());
     if (!psql.isQuiet) yield* sys.write(1, `Null display is "${value}".\n`);

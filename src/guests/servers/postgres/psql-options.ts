@@ -3,12 +3,14 @@ import { wordTable } from '../../../lib/base/index.ts';
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
 import type { Target } from './connection.ts';
 import { SOCKETS } from './data-directory.ts';
+import { reportIgnored } from '../ignored-settings.ts';
 
 export interface Format {
   readonly isAligned: boolean;
   readonly isCsv: boolean;
   readonly isBare: boolean;
   readonly isExpanded: boolean;
+  readonly hasFooter: boolean;
   readonly separator: string;
   /** What null looks like. */
   readonly missing: string;
@@ -31,37 +33,6 @@ export interface OptionWords {
   readonly plain: Readonly<Record<string, string>>;
 }
 
-const VALUED: OptionWords['valued'] = wordTable({
-  username: 'U',
-  host: 'h',
-  port: 'p',
-  dbname: 'd',
-  command: 'c',
-  file: 'f',
-  set: 'v',
-  variable: 'v',
-  'field-separator': 'F',
-  pset: 'P',
-  output: 'o',
-  timeout: 'timeout',
-});
-const PLAIN: OptionWords['plain'] = wordTable({
-  'no-password': 'w',
-  password: 'W',
-  'tuples-only': 't',
-  'no-align': 'A',
-  quiet: 'q',
-  'no-psqlrc': 'X',
-  expanded: 'x',
-  'echo-all': 'a',
-  'echo-errors': 'b',
-  'echo-queries': 'e',
-  'single-transaction': '1',
-  list: 'l',
-  csv: 'csv',
-  'no-readline': 'n',
-});
-
 export interface Given {
   readonly letters: readonly (readonly [letter: string, value: string])[];
   readonly words: readonly string[];
@@ -81,13 +52,19 @@ export function splitOptions(
       break;
     }
     if (arg.startsWith('--')) {
-      const [name = '', inner] = arg.slice(2).split(/=(.*)/s);
-      const letter = Object.hasOwn(valued, name) ? valued[name] : undefined;
-      const plain = Object.hasOwn(plains, name) ? plains[name] : undefined;
+      const [typed = '', inner] = arg.slice(2).split(/=(.*)/s);
+      const names = [...Object.keys(valued), ...Object.keys(plains)];
+      const close = names.includes(typed) ? [typed] : names.filter((own) => own.startsWith(typed));
+      const [name] = close;
+      if (name === undefined) return `unrecognized option '${arg}'`;
+      if (close.length > 1)
+        return `option '${arg}' is ambiguous; possibilities:${close.map((own) => ` '--${own}'`).join('')}`;
+      const letter = valued[name];
+      if (letter === undefined && inner !== undefined)
+        return `option '--${name}' doesn't allow an argument`;
       const value = letter === undefined ? '' : (inner ?? rest.shift());
-      if (letter === undefined && plain === undefined) return `unrecognized option '${arg}'`;
       if (value === undefined) return `option '--${name}' requires an argument`;
-      letters.push([letter ?? plain!, value]);
+      letters.push([letter ?? plains[name]!, value]);
     } else if (!arg.startsWith('-') || arg === '-') words.push(arg);
     else
       for (let at = 1; at < arg.length; at++) {
@@ -106,9 +83,8 @@ export function splitOptions(
   return { letters, words };
 }
 
-export function* optionsOf({ argv, env }: ProcessStart): Sys<Options | string> {
-  const given = splitOptions(argv.slice(1), { valued: VALUED, plain: PLAIN });
-  if (typeof given === 'string') return `${argv[0]}: ${given}`;
+/** A string is an option that isn't simulated. */
+export function* optionsOf(given: Given, env: ProcessStart['env']): Sys<Options | string> {
   const { letters } = given;
   const has = (letter: string) => letters.some(([own]) => own === letter);
   const last = (letter: string) => letters.findLast(([own]) => own === letter)?.[1];
@@ -122,18 +98,23 @@ export function* optionsOf({ argv, env }: ProcessStart): Sys<Options | string> {
     .filter(([letter]) => letter === 'v')
     .map(([, value]) => value.split(/=(.*)/s).slice(0, 2) as [string, string?])
     .map(([name, value = '']) => [name, value] as const);
+  let format = PLAIN_FORMAT;
+  for (const [letter, value] of letters.filter(([own]) => own in PRINT_SETTINGS)) {
+    const [name = '', text] = (PRINT_SETTINGS[letter] + value).split(/=(.*)/s);
+    const next = withSetting(format, name, text);
+    if (!next) return `--pset ${value}`;
+    format = next;
+  }
+  if (last('o')?.startsWith('|')) return '--output with a pipe';
+  yield* reportIgnored(
+    'psql',
+    variables.map(([name]) => name).filter((name) => SPECIAL_VARIABLE.test(name)),
+  );
   return {
     target: yield* targetOf(given, env),
     actions,
     variables: Object.fromEntries(variables),
-    format: {
-      isAligned: !has('A'),
-      isCsv: has('csv'),
-      isBare: has('t'),
-      isExpanded: has('x'),
-      separator: last('F') ?? '|',
-      missing: nullOf(letters),
-    },
+    format,
     isQuiet: has('q'),
     isSingle: has('1'),
     output: last('o'),
@@ -150,14 +131,15 @@ export function* targetOf({ letters, words }: Given, env: ProcessStart['env']): 
   if (!named) yield* sys.evidence({ kind: 'login-default', part: 'user', name: user });
   if (!database) yield* sys.evidence({ kind: 'login-default', part: 'database', name: user });
   const host = last('h') ?? env['PGHOST'] ?? '';
-  const inUrl = /[?&]connect_timeout=(\d+)/.exec(database ?? '')?.[1];
-  const seconds = Number(last('timeout') ?? inUrl ?? env['PGCONNECT_TIMEOUT']);
+  const inUrl = /\bconnect_timeout=(\d+)/.exec(database ?? '')?.[1];
+  const seconds = Number(inUrl ?? env['PGCONNECT_TIMEOUT']);
   return {
     host: host || SOCKETS,
     port: Number(last('p') ?? env['PGPORT'] ?? 5432),
     user,
     password: env['PGPASSWORD'],
     timeoutUs: seconds > 0 ? Math.max(2, seconds) * 1e6 : undefined,
+    database: user,
     ...addressOf(database ?? user),
   };
 }
@@ -170,24 +152,64 @@ function* ownName(): Sys<string> {
   return (typeof accounts === 'string' ? entry.exec(accounts)?.[1] : undefined) ?? 'root';
 }
 
-const nullOf = (letters: Given['letters']) =>
-  letters
-    .findLast(([letter, value]) => letter === 'P' && value.startsWith('null='))?.[1]
-    .slice(5) ?? '';
+const PLAIN_FORMAT: Format = {
+  isAligned: true,
+  isCsv: false,
+  isBare: false,
+  isExpanded: false,
+  hasFooter: true,
+  separator: '|',
+  missing: '',
+};
 
-/** `postgresql://user:password@host:port/database`, or only the name of a database. */
-function addressOf(given: string): Partial<Target> & { readonly database: string } {
+/** The options that are short for a `--pset`. */
+const PRINT_SETTINGS: Readonly<Record<string, string>> = wordTable({
+  A: 'format=unaligned',
+  csv: 'format=csv',
+  t: 'tuples_only=on',
+  x: 'expanded=on',
+  z: 'fieldsep=\0',
+  F: 'fieldsep=',
+  P: '',
+});
+
+/** Applies a `--pset`; undefined if it isn't simulated. */
+export function withSetting(format: Format, name: string, value?: string): Format | undefined {
+  const toggled = (was: boolean) => (value === undefined ? !was : /^(on|t|y|1)/i.test(value));
+  if (name === 'pager') return format;
+  if (name === 'null') return { ...format, missing: value ?? format.missing };
+  if (name === 'fieldsep') return { ...format, separator: value ?? format.separator };
+  if (name === 'footer') return { ...format, hasFooter: toggled(format.hasFooter) };
+  if (name === 'tuples_only') return { ...format, isBare: toggled(format.isBare) };
+  if (name === 'expanded' && value !== 'auto')
+    return { ...format, isExpanded: toggled(format.isExpanded) };
+  if (name !== 'format' || !/^(aligned|unaligned|csv)$/.test(value ?? '')) return undefined;
+  return { ...format, isAligned: value === 'aligned', isCsv: value === 'csv' };
+}
+
+/** psql's special variables, except for `ON_ERROR_STOP`, have no effect. */
+const SPECIAL_VARIABLE =
+  /^(AUTOCOMMIT|ECHO(_HIDDEN)?|FETCH_COUNT|IGNOREEOF|ON_ERROR_ROLLBACK|PROMPT\d|QUIET|SHOW_\w+|SINGLE(LINE|STEP)|VERBOSITY)$/;
+
+/** `postgresql://user:password@host:port/database`, `host=db dbname=shop`, or only the name of a database. */
+function addressOf(given: string): Partial<Target> {
   const found =
     /^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/?]*)(?::(\d+))?(?:\/([^?]*))?/.exec(
       given,
     );
-  if (!found) return { database: given };
-  const [, user, password, host, port, database] = found;
+  if (!found && !given.includes('=')) return { database: given };
+  const [user, password, host, port, database] =
+    found?.slice(1) ??
+    ['user', 'password', 'host', 'port', 'dbname'].map((key) =>
+      new RegExp(`(?:^|\\s)${key}\\s*=\\s*('[^']*'|\\S*)`)
+        .exec(given)?.[1]
+        ?.replace(/^'(.*)'$/, '$1'),
+    );
   return {
     ...(user !== undefined && { user }),
     ...(password !== undefined && { password }),
     ...(host !== undefined && host !== '' && { host }),
     ...(port !== undefined && { port: Number(port) }),
-    database: database ?? user ?? 'postgres',
+    ...((database ?? user) !== undefined && { database: (database ?? user)! }),
   };
 }

@@ -19,12 +19,12 @@ export function resultText(
   const names = columns.map((column) => column.name);
   if (format.isCsv) return [...(format.isBare ? [] : [names]), ...filled].map(csvLine).join('');
   if (format.isExpanded) return expanded(names, filled, format);
-  const count = `(${rows.length} ${rows.length === 1 ? 'row' : 'rows'})`;
+  const count = format.hasFooter ? [`(${rows.length} ${rows.length === 1 ? 'row' : 'rows'})`] : [];
   if (!format.isAligned) {
     const all = format.isBare
       ? filled
       : [...(title === undefined ? [] : [[title]]), names, ...filled];
-    const foot = format.isBare ? [] : (lines ?? [count]);
+    const foot = format.isBare ? [] : (lines ?? count);
     return [...all.map((row) => row.join(format.separator)), ...foot]
       .map((line) => `${line}\n`)
       .join('');
@@ -33,7 +33,7 @@ export function resultText(
     columns: columns.map(({ name, oid }) => ({ name, isNumber: isNumberType(oid) })),
     rows: filled,
     isBare: format.isBare,
-    foot: lines ?? [count],
+    foot: lines ?? count,
     ...(title !== undefined && { title }),
   });
 }

@@ -5,22 +5,23 @@ import { advance, readMore, sourceOf, withInput, type Source } from '../script-s
 import { connectTo } from './connection.ts';
 import { scriptText } from './encoding.ts';
 import { command, shellOut, type Verdict } from './psql-commands.ts';
-import { optionsOf, type Options } from './psql-options.ts';
+import { optionsOf, targetOf, type Options } from './psql-options.ts';
 import { nextPiece, readArguments, restOfLine, type Piece } from './psql-script.ts';
 import { fileError, runText, say, type Psql } from './psql-session.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import { called, fail, refuseOption } from './client.ts';
 
-/** `given` is read in place of standard input. */
-export function* psql(start: ProcessStart, given?: string): Sys<number> {
-  const version = (start.env['PG_VERSION'] ?? '16.1').split('-')[0]!;
-  if (start.argv.some((arg) => arg === '--version' || arg === '-V')) {
-    yield* sys.write(1, `psql (PostgreSQL) ${version}\n`);
-    return 0;
-  }
-  const options = yield* optionsOf(start);
-  if (typeof options === 'string') {
-    yield* sys.write(2, `${options}\npsql: hint: Try "psql --help" for more information.\n`);
-    return 1;
-  }
+export function* psql(start: ProcessStart): Sys<number> {
+  const call = yield* called('psql', start);
+  if (typeof call === 'number') return call;
+  const options = yield* optionsOf(call.given, start.env);
+  if (typeof options === 'string') return yield* refuseOption(`psql ${options}`);
+  const startup = start.env['PSQLRC'] ?? `${start.env['HOME']}/.psqlrc`;
+  if (!call.has('X') && (yield* sys.exists(startup))) yield* reportIgnored('psql', [startup]);
+  const emptied =
+    options.output === undefined || (yield* sys.attempt(sys.writeFile(options.output, '')));
+  if (emptied instanceof SysError)
+    return yield* fail(call, `${options.output}: ${fileError(emptied)}`);
   const fd = yield* connectTo(options.target);
   if (typeof fd !== 'number') {
     yield* sys.write(2, `psql: error: ${fd.text}\n`);
@@ -43,10 +44,16 @@ export function* psql(start: ProcessStart, given?: string): Sys<number> {
     output: options.output,
   };
   if (options.actions.length > 0) return yield* actions(session, options);
-  if (given === undefined && (yield* sys.isatty(0)))
-    return yield* prompt({ ...session, isTerminal: true }, version);
-  session.source = given === undefined ? sourceOf('', 0) : sourceOf(given);
-  return codeOf(yield* script(session));
+  if (yield* sys.isatty(0))
+    return options.isSingle
+      ? yield* fail(call, '-1 can only be used in non-interactive mode')
+      : yield* prompt({ ...session, isTerminal: true }, call.version);
+  session.source = sourceOf('', 0);
+  if (options.isSingle) yield* runText({ ...session, isQuiet: true }, 'BEGIN');
+  const code = codeOf(yield* script(session));
+  if (options.isSingle)
+    yield* runText({ ...session, isQuiet: true }, code === 0 ? 'COMMIT' : 'ROLLBACK');
+  return code;
 }
 
 const codeOf = (verdict: Verdict) => (verdict === 'failed' ? 3 : 0);
@@ -286,22 +293,13 @@ function* readLine(): Sys<string | undefined> {
 
 /** The program `pg_isready`. */
 export function* pgIsReady(start: ProcessStart): Sys<number> {
-  // Unlike psql's, its -t is the timeout.
-  const args = start.argv
-    .slice(1)
-    .map((arg) => arg.replace(/^-t$/, '--timeout').replace(/^-t/, '--timeout='));
-  const options = yield* optionsOf({ ...start, argv: ['pg_isready', '--timeout=3', ...args] });
-  if (typeof options === 'string') {
-    yield* sys.write(
-      2,
-      `${options}\npg_isready: hint: Try "pg_isready --help" for more information.\n`,
-    );
-    return 3;
-  }
-  const { target } = options;
+  const call = yield* called('pg_isready', start);
+  if (typeof call === 'number') return call;
+  const PGCONNECT_TIMEOUT = call.all('t').at(-1) ?? '3';
+  const target = yield* targetOf(call.given, { ...start.env, PGCONNECT_TIMEOUT });
   const fd = yield* connectTo(target);
   const isThere = typeof fd === 'number' || fd.isRejected;
   const words = isThere ? 'accepting connections' : 'no response';
-  if (!start.argv.includes('-q')) yield* sys.write(1, `${target.host}:${target.port} - ${words}\n`);
+  if (!call.has('q')) yield* sys.write(1, `${target.host}:${target.port} - ${words}\n`);
   return isThere ? 0 : 2;
 }

@@ -360,6 +360,12 @@ function ofCluster(
     case 'role': {
       if (statement.kind === 'drop-database' && statement.name === database)
         throw said('55006', 'cannot drop the currently open database');
+      if (
+        statement.kind === 'role' &&
+        statement.does === 'drop' &&
+        statement.names.includes(around.user)
+      )
+        throw said('55006', 'current user cannot be dropped');
       refuse(statement, around);
       const next = changeCluster(cluster, statement)!;
       const tag =

@@ -281,6 +281,8 @@ export function addConstraint(work: Work, name: string, constraint: Constraint):
   const bare = name.slice(name.indexOf('.') + 1);
   const used = usedNames(table);
   const free = (wanted: string) => constraint.name ?? freeName(wanted, (own) => used.has(own));
+  if ('isPrimary' in constraint && constraint.isPrimary && table.keys.some((key) => key.isPrimary))
+    throw said('42P16', `multiple primary keys for table "${bare}" are not allowed`);
   if (constraint.name !== undefined && used.has(constraint.name))
     throw said('42710', `constraint "${constraint.name}" for relation "${bare}" already exists`);
   if (constraint.op === 'check') {
@@ -309,8 +311,6 @@ export function addConstraint(work: Work, name: string, constraint: Constraint):
     );
   else {
     const { isPrimary } = constraint;
-    if (isPrimary && table.keys.some((key) => key.isPrimary))
-      throw said('42P16', `multiple primary keys for table "${bare}" are not allowed`);
     const wanted = isPrimary ? `${bare}_pkey` : `${bare}_${columns.join('_')}_key`;
     const own = isMysql ? (isPrimary ? 'PRIMARY' : free(columns[0]!)) : free(wanted);
     const keys = [...table.keys, { name: own, columns, isPrimary }];
