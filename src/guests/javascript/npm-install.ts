@@ -185,18 +185,26 @@ export function* took(startUs: number): Sys<string> {
   return ms < 1000 ? `${ms}ms` : `${Math.round(ms / 1000)}s`;
 }
 
-function* summary(tree: Tree, changes: Changes, startUs: number): Sys<void> {
+function* summary(
+  tree: Tree,
+  changes: Changes,
+  startUs: number,
+  flags: readonly string[],
+): Sys<void> {
   const done = (['added', 'removed', 'changed'] as const)
     .filter((kind) => changes[kind] > 0)
     .map((kind) => `${kind} ${packages(changes[kind])}`);
-  const first = done.length === 0 ? 'up to date, ' : `${done.join(', ')}, and `;
+  const audits = !flags.includes('--no-audit');
+  const audited = audits
+    ? `, ${done.length > 0 ? 'and ' : ''}audited ${packages(tree.size + 1)}`
+    : '';
   const asking = [...tree.values()].filter(({ funding }) => funding).length;
   const funding =
-    asking === 0
+    asking === 0 || flags.includes('--no-fund')
       ? ''
       : `\n${packages(asking)} ${asking === 1 ? 'is' : 'are'} looking for funding\n  run \`npm fund\` for details\n`;
   yield* out(
-    `\n${first}audited ${packages(tree.size + 1)} in ${yield* took(startUs)}\n${funding}\nfound 0 vulnerabilities\n`,
+    `\n${done.join(', ') || 'up to date'}${audited} in ${yield* took(startUs)}\n${funding}${audits ? '\nfound 0 vulnerabilities\n' : ''}`,
   );
 }
 
@@ -257,8 +265,8 @@ export function* install(
   const isKept = isClean || flags.some((flag) => /^--no-(?:package-lock|save)$/.test(flag));
   yield* writeLocks(project, tree, isKept || (typed.length === 0 && isWhole(project, tree, lock)));
   yield* warnOfStandIns(tree);
-  if (!flags.some((flag) => /^(?:-s|-q|--silent|--quiet)$/.test(flag)))
-    yield* summary(tree, counts, monotonicUs);
+  if (!flags.some((flag) => /^(?:-s|--(loglevel=)?silent)$/.test(flag)))
+    yield* summary(tree, counts, monotonicUs, flags);
   return 0;
 }
 

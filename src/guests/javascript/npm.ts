@@ -1,6 +1,6 @@
 /** The program `npm` of Node's images: projects, packages of the simulated registry, scripts. */
 import { rejection } from '../../api/index.ts';
-import { wordTable } from '../../lib/base/index.ts';
+import { english, wordTable } from '../../lib/base/index.ts';
 import {
   SysError,
   sys,
@@ -16,6 +16,14 @@ import { readTree } from './npm/locks.ts';
 import { configure } from './npm/remote.ts';
 import { findProject, writeManifest, type Project } from './npm-project.ts';
 import { npx } from './npx.ts';
+import {
+  parseCommandLine,
+  refusedIn,
+  reportIgnoredFlags,
+  variablesOf,
+  withSettings,
+  type CommandLine,
+} from './npm/command-line.ts';
 
 const NOT_SIMULATED = 125;
 const VERSIONS: Readonly<Record<string, string>> = wordTable({
@@ -61,25 +69,40 @@ npm help <term>    search for help on <term>
 npm help npm       more involved overview
 `;
 
-export function* npm(start: ProcessStart): Sys<number> {
+export const npm = (start: ProcessStart) =>
+  main(start, parseCommandLine(start.argv.slice(1), false));
+
+export function* npxProgram(start: ProcessStart): Sys<number> {
+  const { words, flags } = parseCommandLine(start.argv.slice(1), true);
+  return yield* main(start, { words: ['exec', ...words], flags });
+}
+
+function* main(start: ProcessStart, line: CommandLine): Sys<number> {
   const version = VERSIONS[(start.env['NODE_VERSION'] ?? '20').split('.')[0]!] ?? '10.1.0';
-  const isQuiet = (arg: string) => /^(?:--silent|-s)$/.test(arg);
-  const words = start.argv.slice(1);
-  const folder = words.findIndex((arg) => /^(?:--prefix|-C)$/.test(arg));
-  // Its value is no command.
-  if (folder === 0) yield* sys.chdir(words.splice(0, 2)[1] ?? '.');
-  const at = words.findIndex((arg) => !arg.startsWith('-'));
-  const given = words[at] ?? '';
-  const args = [...words.slice(0, Math.max(0, at)), ...words.slice(at + 1)];
+  const [given = '', ...words] = line.words;
   const command = ALIASES[given] ?? given;
-  if (at < 0 && words.some((arg) => /^(?:-v|--version)$/.test(arg))) {
+  if (line.flags.includes('--version')) {
     yield* out(`${version}\n`);
     return 0;
   }
   try {
-    const code = yield* run(command, args, start, words.some(isQuiet));
-    if (/^(?:install|ci|uninstall)$/.test(command) && !words.some(isQuiet))
-      yield* news(version, start);
+    const isPrefix = (flag: string) => flag.startsWith('--prefix=');
+    const folder = line.flags.findLast(isPrefix)?.slice('--prefix='.length);
+    if (folder !== undefined && /^(install|init)$/.test(command))
+      yield* sys.makeDirectories(folder);
+    if (folder !== undefined) yield* sys.chdir(folder);
+    const all = /^(config|set|get)$/.test(command)
+      ? line.flags
+      : yield* withSettings(line.flags, start.env);
+    const refused = command === '' ? undefined : refusedIn(all);
+    if (refused) refuse(`the npm option ${refused}`);
+    yield* reportIgnoredFlags(command, all);
+    const flags = all.filter((flag) => !isPrefix(flag));
+    const code = yield* run(command, { words, flags }, start);
+    const isQuiet = flags.some((flag) =>
+      /^--(loglevel=(silent|error|warn)|no-update-notifier)$/.test(flag),
+    );
+    if (/^(?:install|ci|uninstall)$/.test(command) && !isQuiet) yield* news(version, start);
     return code;
   } catch (thrown) {
     const error = asNpmError(thrown);
@@ -89,12 +112,11 @@ export function* npm(start: ProcessStart): Sys<number> {
   }
 }
 
-function* run(
-  command: string,
-  args: readonly string[],
-  start: ProcessStart,
-  silent: boolean,
-): Sys<number> {
+function* run(command: string, { words, flags }: CommandLine, start: ProcessStart): Sys<number> {
+  const args = [...flags, ...words];
+  const silent = flags.includes('--loglevel=silent');
+  if (flags.includes('--force') && !silent)
+    yield* sys.write(2, 'npm WARN using --force Recommended protections disabled.\n');
   switch (command) {
     case '':
       yield* out(USAGE);
@@ -117,27 +139,28 @@ function* run(
     case 'set':
     case 'get':
       return yield* config(command === 'config' ? args : [command, ...args], start);
-    case 'rebuild':
     case 'prune':
+      return yield* install('install', flags, start);
+    case 'rebuild':
     case 'dedupe':
     case 'audit':
     case 'fund':
+      yield* sys.notice('npm', english`npm ${command} does nothing, and always succeeds.`);
       return 0;
     case 'exec':
     case 'x':
       return yield* npx(start, args);
     case 'cache':
-      if (args.includes('--force'))
-        yield* sys.write(2, 'npm WARN using --force Recommended protections disabled.\n');
       return yield* manageCache(start, orderOf(args));
     case 'start':
     case 'stop':
     case 'restart':
     case 'test':
-      return yield* script(command, args, start, silent);
     case 'run': {
-      const [name, ...rest] = args.filter((arg) => !/^(?:--silent|-s)$/.test(arg));
-      return name === undefined ? yield* listScripts() : yield* script(name, rest, start, silent);
+      const [name, ...rest] = command === 'run' ? words : [command, ...words];
+      if (name === undefined) return yield* listScripts();
+      const env = { ...start.env, ...variablesOf(flags) };
+      return yield* script(name, rest, { ...start, env }, silent, flags);
     }
     default:
       if (KNOWN.test(command)) refuse(`npm ${command}`);
@@ -148,7 +171,6 @@ function* run(
   }
 }
 
-/** Of all settings only `registry` and `cache` change anything. */
 function* config(args: readonly string[], { env }: ProcessStart): Sys<number> {
   const found = yield* configure(args, env);
   if (found === undefined) refuse(`npm config ${args[0] ?? ''}`);
@@ -171,7 +193,7 @@ function* installed(
   if (
     code !== 0 ||
     !isWhole ||
-    flags.some((flag) => /^(?:-g|--global|--ignore-scripts)$/.test(flag))
+    flags.some((flag) => /^--(global|location=global|ignore-scripts)$/.test(flag))
   )
     return code;
   const { folder, manifest } = yield* findProject(false);
@@ -191,10 +213,6 @@ function* installed(
     if (failed !== 0) return failed;
   }
   return 0;
-}
-
-export function* npxProgram(start: ProcessStart): Sys<number> {
-  return yield* npm({ ...start, argv: ['npm', 'exec', ...start.argv.slice(1)] });
 }
 
 function refuse(what: string): never {
@@ -223,7 +241,7 @@ function* news(version: string, { env }: ProcessStart): Sys<void> {
 }
 
 function* init(args: readonly string[]): Sys<number> {
-  if (!args.some((arg) => /^(?:-y|--yes|-f)$/.test(arg)))
+  if (!args.some((arg) => /^--(yes|force)$/.test(arg)))
     throw new NpmError(
       ['not simulated: the interactive prompts of npm init; use -y'],
       NOT_SIMULATED,
@@ -296,11 +314,13 @@ export function* script(
   args: readonly string[],
   start: ProcessStart,
   silent: boolean,
+  flags: readonly string[] = [],
 ): Sys<number> {
   const project = yield* findProject(true);
   const { scripts = {} } = project.manifest;
   const server = `${project.folder}/server.js`;
   if (scripts[name] === undefined && !(name === 'start' && (yield* sys.exists(server)))) {
+    if (flags.includes('--if-present')) return 0;
     const near =
       name === 'start'
         ? [
@@ -328,7 +348,7 @@ export function* script(
     [`post${name}`, ''],
   ] as const) {
     const text = scripts[each] ?? (each === 'start' ? 'node server.js' : undefined);
-    if (text === undefined) continue;
+    if (text === undefined || (each !== name && flags.includes('--ignore-scripts'))) continue;
     if (!silent) yield* out(`\n> ${title(project)} ${each}\n> ${text}${more}\n\n`);
     const code = yield* runScript(project, each, text + more, start, silent);
     if (code !== 0) return code;

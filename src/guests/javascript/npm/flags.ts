@@ -29,8 +29,10 @@ export function orderOf(args: readonly string[]): Order {
 }
 
 export function omitsDev(flags: readonly string[], env: Readonly<Record<string, string>>): boolean {
-  if (flags.some((flag) => /^--(?:omit=dev|production|prod|only=prod\w*)$|^-P$/.test(flag)))
-    return true;
-  const isIncluded = flags.some((flag) => /^--(?:include=dev|production=false)$/.test(flag));
-  return env['NODE_ENV'] === 'production' && !isIncluded;
+  if (flags.some((flag) => /^--(?:include=dev|production=false|no-production)$/.test(flag)))
+    return false;
+  return (
+    env['NODE_ENV'] === 'production' ||
+    flags.some((flag) => /^--(?:omit=dev|production|prod|only=prod\w*)$|^-P$/.test(flag))
+  );
 }
