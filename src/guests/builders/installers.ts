@@ -2,6 +2,7 @@
  * Installers of other languages' packages, which stand there by name: PHP's extensions and Composer,
  * Rust's targets, Node's corepack.
  */
+import { english } from '../../lib/base/index.ts';
 import { sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import { err, errNotSimulated, out, readIfThere, refuse, writeText } from './stand-in.ts';
 import { compileError } from './native-dependencies.ts';
@@ -95,6 +96,22 @@ function* apacheSwitch({ argv }: ProcessStart): Sys<number> {
   return 0;
 }
 
+/** `apache2ctl` and `service apache2` in the php images, whose Apache reads its configuration only at the start. */
+function* apacheControl({ argv: [, ...args], env }: ProcessStart): Sys<number> {
+  const command = args.join(' ');
+  if (/^-D ?FOREGROUND$/.test(command))
+    return yield* sys.exec('/usr/local/bin/apache2-foreground', ['apache2-foreground'], env);
+  if (!/^(-k )?(reload|restart|graceful|configtest|-t)$/.test(command)) {
+    yield* sys.sayNotSimulated(`not simulated: apache2ctl ${command} in a php image\n`);
+    return 125;
+  }
+  yield* sys.notice(
+    'apache2',
+    english`Apache isn't reloaded, and its configuration isn't checked. Restart the container to apply a change.`,
+  );
+  return 0;
+}
+
 export const INSTALLERS: readonly (readonly [string, Program])[] = [
   ...['install', 'enable', 'configure'].map(
     (verb) => [`docker-php-ext-${verb}`, phpExtension] as const,
@@ -102,6 +119,7 @@ export const INSTALLERS: readonly (readonly [string, Program])[] = [
   ['docker-php-source', phpExtension],
   ['pecl', phpExtension],
   ['composer', composer],
+  ['php-apachectl', apacheControl],
   ...['a2enmod', 'a2dismod', 'a2ensite', 'a2dissite', 'a2enconf', 'a2disconf'].map(
     (name) => [name, apacheSwitch] as const,
   ),

@@ -18,7 +18,7 @@ import {
   type Peer,
   type ServerState,
 } from '../servers/http-server.ts';
-import { reportIgnored } from '../servers/ignored-settings.ts';
+import { checkOverrides, reportUnread } from './apache-files.ts';
 import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi.ts';
 import { timeSliced } from '../servers/coroutine.ts';
 import { bindAddress } from '../servers/socket-server.ts';
@@ -159,6 +159,8 @@ const paramsOf = (
 function* answer(request: HttpRequest, site: Site): Sys<HttpResponse> {
   const { unixUs } = yield* sys.clock();
   const path = targetPath(request.target) ?? '/..';
+  const refusal = site.kind === 'apache' ? yield* checkOverrides(site.root, path) : undefined;
+  if (refusal) return yield* written(request, site, missing(request, site, refusal), unixUs);
   let found = yield* find(site, path);
   let page: Page | undefined;
   if (site.router !== undefined) found = { file: site.router, more: '' };
@@ -203,13 +205,14 @@ function* answer(request: HttpRequest, site: Site): Sys<HttpResponse> {
   return yield* written(request, site, page, unixUs);
 }
 
-function missing(request: HttpRequest, site: Site, status: 403 | 404): Page {
+function missing(request: HttpRequest, site: Site, status: 403 | 404 | 500): Page {
   const path = request.target.replace(/\?.*/s, '');
-  const title = status === 404 ? 'Not Found' : 'Forbidden';
-  const why =
-    status === 404
-      ? 'The requested URL was not found on this server.'
-      : "You don't have permission to access this resource.";
+  const title = REASONS[status]!;
+  const why = {
+    403: "You don't have permission to access this resource.",
+    404: 'The requested URL was not found on this server.',
+    500: 'The server encountered an internal error or\nmisconfiguration and was unable to complete\nyour request.',
+  }[status];
   const body =
     site.kind === 'own'
       ? `<!doctype html><html><head><title>404 Not Found</title></head><body><h1>Not Found</h1><p>The requested resource <code class="url">${path}</code> was not found on this server.</p></body></html>`
@@ -340,7 +343,7 @@ export function* apacheForeground(start: ProcessStart): Sys<number> {
     /\$\{(\w+)\}/g,
     (_all, name: string) => start.env[name] ?? '',
   );
-  yield* reportIgnored('apache2', yield* unreadApacheFiles());
+  yield* reportUnread();
   const ports = yield* sys.attempt(sys.readText('/etc/apache2/ports.conf'));
   const port = Number(
     (ports instanceof SysError ? undefined : /^\s*Listen\s+(?:\S+:)?(\d+)/m.exec(ports)?.[1]) ?? 80,
@@ -386,18 +389,6 @@ function* readLimits(): Sys<Limits> {
     idleUs: Number(last('KeepAliveTimeout')) * 1e6 || PREFORK_HOOKS.idleUs,
     requestsMax: last('KeepAlive')?.toLowerCase() === 'off' ? 1 : kept + 1,
   };
-}
-
-/** The enabled modules, sites and configuration files that this Apache doesn't read. */
-function* unreadApacheFiles(): Sys<string[]> {
-  const names: string[] = [];
-  for (const kind of ['mods', 'sites', 'conf']) {
-    const entries = yield* sys.attempt(sys.readdir(`/etc/apache2/${kind}-enabled`));
-    if (!(entries instanceof SysError)) names.push(...entries.map(({ name }) => name));
-  }
-  return names.filter(
-    (name) => !/^(rewrite\.load|000-default\.conf|mpm_prefork\.conf)$/.test(name),
-  );
 }
 
 const FPM_PORT = 9000;

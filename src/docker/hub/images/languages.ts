@@ -212,6 +212,8 @@ const php: Family = {
       layer.server('/usr/local/bin/apache2-foreground', 'PHP', ['80']);
       for (const name of 'a2enmod a2dismod a2ensite a2dissite a2enconf'.split(' '))
         layer.program(`/usr/sbin/${name}`);
+      for (const path of ['/usr/sbin/apache2ctl', '/usr/sbin/apachectl', '/etc/init.d/apache2'])
+        layer.program(path, 'php-apachectl');
       layer
         .dir('/run/apache2', 0o1777, 33, 33)
         .file('/etc/apache2/ports.conf', 'Listen 80\n')

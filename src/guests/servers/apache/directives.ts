@@ -84,7 +84,7 @@ function mayOverride(override: string, overrides: readonly string[]): boolean {
   return override === 'any' || overrides.includes('All') || overrides.includes(override);
 }
 
-/** Changes nothing that shows from outside. */
+/** Accepted, although no table applies them. `ignored.ts` says which of them raise a notice. */
 export const WITHOUT_EFFECT: ReadonlySet<string> = new Set(
   `
   user group timeout keepalivetimeout maxkeepaliverequests passenv usecanonicalname

@@ -4,6 +4,7 @@ import { patternOrFault } from '../patterns.ts';
 import { WITHOUT_EFFECT, checkDirective, type Around } from './directives.ts';
 import { BARE, NO_REWRITING, isLocal, withDirectives } from './local.ts';
 import { readCondition, readRule } from './rewrite-syntax.ts';
+import { ignoredIn } from './ignored.ts';
 import { readServerTls } from './secure.ts';
 import { SERVER_DIRECTIVES, type Common, type Draft, type Here } from './server-directives.ts';
 import type { RewriteCondition, Section, Server, Settings } from './settings.ts';
@@ -67,20 +68,6 @@ export function* readSettings(reading: Reading): Sys<Read> {
   };
   return { settings, warnings: [...reading.warnings, ...common.warnings] };
 }
-
-/** Accepted directives whose missing effect a client would see. */
-const IGNORED =
-  /^((Timeout (?!300)|KeepAliveTimeout \d+ms|TraceEnable (?!off)|Listen (127\.|localhost)|ProxyRequests On)|(LimitRequest(Line|Field\w+)|Protocols|(Proxy|RequestRead)Timeout|ErrorLogFormat|AllowEncodedSlashes|AddOutputFilter\w*|UseCanonicalName|SSL(Protocol|CipherSuite|Verify\w+|CACert\w+)|PassEnv) )/i;
-/** Options of `ProxyPass` that decide how it waits and keeps connections. */
-const WORKER_OPTION = /^(\w*timeout|\w+reuse|s?max|ttl|acquire|ping)=/i;
-const ignoredIn = (list: readonly Directive[]): string[] =>
-  list.flatMap(({ name, args, block }) =>
-    block
-      ? ignoredIn(block)
-      : IGNORED.test(`${name} ${args[0]}`)
-        ? [name]
-        : args.filter((arg) => /^(Proxy|Balancer)/i.test(name) && WORKER_OPTION.test(arg)),
-  );
 
 function emptyServer(root: string, errorLog: string): Draft {
   return {

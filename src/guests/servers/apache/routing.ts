@@ -7,6 +7,8 @@ import { matched } from './read-words.ts';
 import type { Section, Server, Settings } from './settings.ts';
 import { ConfigReader, wildcard, type Directive } from './syntax.ts';
 import type { Visit } from './visit.ts';
+import { reportIgnored } from '../ignored-settings.ts';
+import { ignoredOverrides } from './ignored.ts';
 
 /** The first host of an address answers for names that none has. */
 export function chooseServer({ hosts, main }: Settings, request: HttpRequest): Server {
@@ -117,6 +119,7 @@ function* overridesIn(
         inner.push({ kind: 'Files', pattern, isRegex, directives: one.block!, inner: [] });
       }
     }
+    yield* reportIgnored(file, ignoredOverrides(directives));
     return { directives: own, inner };
   }
   return undefined;
