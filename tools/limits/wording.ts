@@ -5,6 +5,7 @@
  */
 export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   docker: {
+    'cluster mounts in a stack file': 'Cluster mounts in a stack file',
     'external certificate authorities': 'External certificate authorities for a swarm',
     'completion scripts for other shells':
       'Generating shell completion scripts with `docker completion`',
@@ -43,6 +44,9 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'services that run plugins': 'Services that run plugins',
   },
   builds: {
+    'ADD --checksum other than SHA-256': '`ADD --checksum` with a digest other than SHA-256',
+    'ADD from a Git repository': '`ADD` from a Git repository',
+    'RUN --device': '`RUN --device`',
     'additional build context ...': 'Additional build contexts other than directories and images',
     'build graphs (LLB definitions) sent by the client':
       'Build graphs (LLB definitions) sent by the client',
@@ -246,6 +250,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'results in binary format': 'Query results in binary format',
   },
   psql: {
+    'archives of a real pg_dump': 'Archives that a real `pg_dump` wrote',
     'piping psql results to a program': 'Piping query results to a program',
   },
   mongo: {
