@@ -39,7 +39,10 @@ export function* placesOf(repo: Repository, words: readonly string[]): Sys<strin
 
 export function* runAdd(tool: Context, args: readonly string[]): Sys<number> {
   const { flags, operands } = yield* tool.options(
-    { short: 'Aufnv', long: { all: 'A', update: 'u', force: 'f', 'dry-run': 'n', verbose: 'v' } },
+    {
+      short: 'Aufnv',
+      long: { all: 'A', update: 'u', force: 'f', 'dry-run': 'n', verbose: 'v', renormalize: 'eol' },
+    },
     args,
   );
   const repo = yield* openRepository(tool);
@@ -72,7 +75,8 @@ export function* runAdd(tool: Context, args: readonly string[]): Sys<number> {
       return 1;
     }
   }
-  yield* stage(repo, index, flags.has('u') ? known : [...files, ...known], places);
+  const isKnownOnly = flags.has('u') || flags.has('eol');
+  yield* stage(repo, index, isKnownOnly ? known : [...files, ...known], places, flags.has('eol'));
   yield* writeIndex(repo, index);
   return 0;
 }
@@ -83,10 +87,11 @@ function* stage(
   index: Index,
   files: readonly string[],
   places: readonly string[],
+  renormalizes = false,
 ): Sys<void> {
   for (const path of new Set(files)) {
     if (!isChosen(path, places)) continue;
-    const entry = yield* store(repo, path);
+    const entry = yield* store(repo, path, renormalizes ? undefined : index.get(path));
     if (entry) index.set(path, entry);
     else index.delete(path);
   }

@@ -44,6 +44,12 @@ function rulesOf(text: string, folder: string): Rule[] {
   });
 }
 
+/** For one pattern of a `.gitattributes` file in `folder`. */
+export const matchesPattern = (pattern: string, folder: string, path: string): boolean =>
+  rulesOf(pattern, folder).some(
+    (rule) => !rule.isFolder && !rule.isKept && rule.pattern.test(path),
+  );
+
 export class Ignored {
   private rules: Rule[] = [];
 

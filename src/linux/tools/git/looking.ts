@@ -33,7 +33,7 @@ import {
   type Repository,
 } from './repository.ts';
 import { commitNamed, moves, resolveRevision } from './revisions.ts';
-import { changesOf, filesNow, isChosen, lookAt, type Change } from './work-tree.ts';
+import { changesOf, contentOf, filesNow, isChosen, lookAt, type Change } from './work-tree.ts';
 
 /** Returns the ref decorations shown in parentheses after each commit. */
 function* namesOf(repo: Repository): Sys<Map<string, string[]>> {
@@ -326,7 +326,7 @@ export function* runDiff(tool: Context, args: readonly string[]): Sys<number> {
       : index;
   const places = yield* placesOf(repo, words);
   const changes = changesOf(before, after).filter(({ path }) => isChosen(path, places));
-  const read: Content = isHere ? (path) => sys.readFile(`${repo.top}/${path}`) : objectsOf(repo);
+  const read: Content = isHere ? (path) => contentOf(repo, path, index.get(path)) : objectsOf(repo);
   if (!flags.has('q')) yield* printChanges(repo, changes, flags, yield* paintFor(), read);
   return changes.length > 0 && (flags.has('exit') || flags.has('q')) ? 1 : 0;
 }

@@ -78,10 +78,11 @@ export function* runInit(tool: Context, args: readonly string[]): Sys<number> {
 }
 
 export function* runClone(tool: Context, args: readonly string[]): Sys<number> {
-  const { flags, values, operands } = yield* tool.options(
+  const { flags, values, operands, all } = yield* tool.options(
     {
-      short: 'qb:o:',
+      short: 'qb:o:c:',
       long: {
+        config: '=c',
         quiet: 'q',
         branch: '=b',
         depth: '=depth',
@@ -124,6 +125,10 @@ export function* runClone(tool: Context, args: readonly string[]): Sys<number> {
   const head = remote.repository ? yield* currentBranch(remote.repository) : remote.branch;
   const branch = values.get('b') ?? head ?? 'master';
   const repo = yield* layOut(tool, top, branch, flags.has('bare'));
+  for (const [, pair = ''] of all.filter(([option]) => option === 'c')) {
+    const [name = '', value = 'true'] = pair.split(/=(.*)/s);
+    yield* writeConfig(configPath(repo), name, value);
+  }
   const url = isHere && !from.startsWith('/') ? `${start}/${from}` : from;
   yield* writeConfig(configPath(repo), 'remote.origin.url', url);
   const fetched = remote.files?.isReduced === false && values.has('b') ? branch : '*';

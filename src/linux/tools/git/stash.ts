@@ -70,7 +70,7 @@ function* putAside(repo: Repository, list: readonly string[], said?: string): Sy
     yield* tool.print('No local changes to save\n');
     return 0;
   }
-  for (const file of now.keys()) yield* store(repo, file);
+  for (const file of now.keys()) yield* store(repo, file, index.get(file));
   const subject = (yield* readCommit(repo, head)).message.split('\n')[0]!;
   const branch = (yield* currentBranch(repo)) ?? '(no branch)';
   const title =

@@ -5,9 +5,11 @@ import { normalizePath } from '../../shell/index.ts';
 import { statOrNone } from '../files/paths.ts';
 import { Ignored } from './ignore.ts';
 import { stagedAs, type Index, type Staged } from './index-file.ts';
+import { conversionOf, toRepository, toWorkTree } from './line-endings.ts';
 import { idOf, readBlob, writeObject, type Entry, type Files } from './objects.ts';
 import { fatal, type Repository } from './repository.ts';
 
+const CR = 13;
 const inTop = (repo: Repository, path: string) =>
   repo.top === '/' ? `/${path}` : `${repo.top}/${path}`;
 
@@ -26,10 +28,14 @@ const isBelow = (path: string, place: string) =>
 export const isChosen = (path: string, places: readonly string[]): boolean =>
   places.length === 0 || places.some((place) => isBelow(path, place));
 
-function* contentOf(repo: Repository, path: string, stat: FileStat): Sys<Uint8Array> {
+/** A file as it would be stored. `known` is its entry in the index. */
+export function* contentOf(repo: Repository, path: string, known?: Entry): Sys<Uint8Array> {
   const place = inTop(repo, path);
-  if (stat.type === 'symlink') return encodeUtf8(yield* sys.readlink(place));
-  return yield* sys.readFile(place);
+  if ((yield* sys.lstat(place)).type === 'symlink') return encodeUtf8(yield* sys.readlink(place));
+  const bytes = yield* sys.readFile(place);
+  const conversion = bytes.includes(CR) ? yield* conversionOf(repo, path) : undefined;
+  if (!conversion) return bytes;
+  return toRepository(bytes, conversion, known && (yield* readBlob(repo, known.id)));
 }
 
 const modeOf = (stat: FileStat) =>
@@ -43,15 +49,15 @@ export function* lookAt(repo: Repository, path: string, known?: Staged): Sys<Sta
   const stat = yield* statOrNone(inTop(repo, path), false);
   if (!stat || !['file', 'symlink'].includes(stat.type)) return undefined;
   const isSame = known?.mtimeUs === stat.mtimeUs && known.size === stat.size;
-  const id = isSame ? known.id : idOf('blob', yield* contentOf(repo, path, stat));
+  const id = isSame ? known.id : idOf('blob', yield* contentOf(repo, path, known));
   return stagedAs({ mode: modeOf(stat), id }, stat);
 }
 
 /** Writes a file to the object store. */
-export function* store(repo: Repository, path: string): Sys<Staged | undefined> {
+export function* store(repo: Repository, path: string, known?: Entry): Sys<Staged | undefined> {
   const stat = yield* statOrNone(inTop(repo, path), false);
   if (!stat || !['file', 'symlink'].includes(stat.type)) return undefined;
-  const id = yield* writeObject(repo, 'blob', yield* contentOf(repo, path, stat));
+  const id = yield* writeObject(repo, 'blob', yield* contentOf(repo, path, known));
   return stagedAs({ mode: modeOf(stat), id }, stat);
 }
 
@@ -108,7 +114,11 @@ export function* place(repo: Repository, path: string, entry: Entry): Sys<Staged
   yield* sys.makeParents(at, 0o755);
   yield* sys.attempt(sys.unlink(at), 'ENOENT', 'EISDIR');
   if (entry.mode === '120000') yield* sys.symlink(decodeUtf8(bytes), at);
-  else yield* sys.writeFile(at, bytes, entry.mode === '100755' ? 0o777 : 0o666);
+  else {
+    const conversion = yield* conversionOf(repo, path);
+    const content = conversion ? toWorkTree(bytes, conversion) : bytes;
+    yield* sys.writeFile(at, content, entry.mode === '100755' ? 0o777 : 0o666);
+  }
   return stagedAs(entry, yield* statOrNone(at, false));
 }
 
@@ -124,7 +134,9 @@ export function* displace(repo: Repository, path: string): Sys<void> {
 /** Updates the working tree from one commit to another. Files identical in both are left untouched. */
 export function* replaceFiles(repo: Repository, index: Index, from: Files, to: Files): Sys<Index> {
   const next: Index = new Map();
-  for (const [path, entry] of to) {
+  // The attributes apply to the files that are checked out with them.
+  const isLater = ([path]: readonly [string, Entry]) => Number(!path.endsWith('.gitattributes'));
+  for (const [path, entry] of [...to].sort((a, b) => isLater(a) - isLater(b))) {
     const known = index.get(path);
     const old = from.get(path);
     const isSame = old?.id === entry.id && old.mode === entry.mode;
