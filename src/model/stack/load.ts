@@ -160,8 +160,8 @@ export function loadStack(input: StackInput, config: Dict, name: string): Loaded
     throw new StackRefusal({ kind: 'services', limit: STACK_LIMITS.services }, ['services']);
   const { engine = NEWEST } = input;
   const files = suppliedFiles(input);
-  const dotenv = readDotenv(files.get(nodePath('.env')) ?? '');
   const given = { HOME: '/root', ...input.variables };
+  const dotenv = readDotenv(files.get(nodePath('.env')) ?? '', given);
   const uses = [...variableUses(config)];
   const unset = uses.filter((use) => !Object.hasOwn(given, use.name));
   const guessedVariables = guessVariables(

@@ -119,7 +119,9 @@ function flattened({ input, files: deployed }: StackPlan): Stack {
     config: { ...stack.config, services: Object.fromEntries(merged) },
     files: Object.fromEntries(configs),
     variables: {
-      ...Object.fromEntries(readDotenv(stack.files.get(nodePath('.env')) ?? '')),
+      ...Object.fromEntries(
+        readDotenv(stack.files.get(nodePath('.env')) ?? '', { HOME: '/root', ...input.variables }),
+      ),
       ...input.variables,
     },
   };

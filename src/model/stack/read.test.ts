@@ -220,6 +220,29 @@ test('only settings inside the folder are read, also in UTF-16', async () => {
   expect(planOf(input).services[0]!.image).toBe('web:2');
 });
 
+test('.env is read as Compose reads it', () => {
+  const web = {
+    image: '${IMAGE}',
+    ports: ['${PORT}:80'],
+    environment: ['TITLE', 'DSN'],
+    deploy: { replicas: '${REPLICAS}' },
+  };
+  const input = (dotenv: string) => inputOf(stackOf({ web }), { '.env': dotenv });
+  const lines = ['TAG=1.28', 'IMAGE=nginx:${TAG}', 'PORT=${HTTP_PORT:-8080}', 'REPLICAS: 3'];
+  lines.push('TITLE="a \\"b\\" #c"', 'DB_PASSWORD=hunter2', 'DSN=app/$DB_PASSWORD');
+  const { spec, image } = planOf(input(lines.join('\n'))).services[0]!;
+  expect(image).toBe('nginx:1.28');
+  expect(spec).toMatchObject({
+    Mode: { Replicated: { Replicas: 3 } },
+    EndpointSpec: { Ports: [{ PublishedPort: 8080 }] },
+    TaskTemplate: { ContainerSpec: { Env: ['DSN=app/dummy', 'TITLE=a "b" #c'] } },
+  });
+  expect(readStack(input('A=1\nDB_PASSWORD="hunter2'))).toEqual({
+    kind: 'error',
+    error: { file: '.env', line: 2, message: 'unterminated quoted value' },
+  });
+});
+
 test('docker service inspect output gives the same services', () => {
   const plan = planOf(SHOP);
   const specs = plan.services.map(({ spec }) => spec);

@@ -174,7 +174,8 @@ function readAsWritten(given: StackInput): StackReading {
     if (!(error instanceof StackRefusal)) throw error;
     const { at, file = input.main, message } = error;
     const line = typeof at === 'object' ? lineFinder(input.files[input.main]!)(at) : at;
-    return { kind: 'error', error: { file, line: input === given ? line : undefined, message } };
+    const isAsWritten = input === given || file !== input.main;
+    return { kind: 'error', error: { file, line: isAsWritten ? line : undefined, message } };
   }
 }
 

@@ -1,5 +1,6 @@
 /** Values for the variables that a stack file uses but that nobody has set. */
-import { isDict, pairs, type Dict } from '../../docker/cli/stack/loader.ts';
+import { isDict, pairs, readDotEnv, ValueError, type Dict } from '../../docker/cli/stack/loader.ts';
+import { StackRefusal } from './refusal.ts';
 import { isSecret } from './secrets.ts';
 
 export const dict = (value: unknown): Dict => (isDict(value) ? value : {});
@@ -95,15 +96,31 @@ export function guessVariables(uses: readonly Use[]): Map<string, string> {
   return guesses;
 }
 
-/** Reads a `.env` file as `source .env` would, for plain and quoted values. Passwords become dummies. */
-export function readDotenv(text: string): Map<string, string> {
-  const lines = text.matchAll(/^[\ufeff \t]*(?:export +)?(\w+) *= *(?:"([^"]*)"|'([^']*)'|(.*))/gm);
-  return new Map(
-    [...lines].map(([, name, double, single, plain]) => {
-      const value = double ?? single ?? plain!.replace(/\s#.*/, '').trim();
-      return [name!, isSecret(name!, value) ? DUMMY : value];
-    }),
-  );
+/**
+ * Reads a `.env` file as Compose does, where `given` is its environment. Passwords become dummies, also where another
+ * value refers to them.
+ */
+export function readDotenv(text: string, given: Readonly<Record<string, string>>) {
+  const found = new MaskedValues();
+  const get = (name: string) => (Object.hasOwn(given, name) ? given[name] : undefined);
+  try {
+    readDotEnv(text, found, { get, warn: () => {} });
+  } catch (error) {
+    if (!(error instanceof ValueError)) throw error;
+    // The rest of the message would quote the line, which may hold a password.
+    const [, line, problem = ''] =
+      /^(?:line (\d+): )?(.*?)(?: in variable name.*|(?<=quoted value) .*|: .*)?$/s.exec(
+        error.message,
+      )!;
+    throw new StackRefusal(problem, line === undefined ? undefined : Number(line), '.env');
+  }
+  return new Map(found);
+}
+
+class MaskedValues extends Map<string, string> {
+  override set(name: string, value: string): this {
+    return super.set(name, isSecret(name, value) ? DUMMY : value);
+  }
 }
 
 /**

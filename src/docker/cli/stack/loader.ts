@@ -9,3 +9,4 @@ export { absolute, labelsOf, loadCompose, pairs, strings, type Compose } from '.
 export { Namespace } from './namespace.ts';
 export { COMPOSE as STACK_SCHEMA, type Rule as StackRule } from './rules.ts';
 export { isUserDefined, serviceSpec } from './service.ts';
+export { readDotEnv } from '../compose/model/dotenv.ts';
