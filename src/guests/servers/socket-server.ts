@@ -58,6 +58,8 @@ export type Conversation<World> = (
 export interface SocketServer<World> {
   /** It speaks first: the conversation begins before a client has said anything. */
   readonly greets?: boolean;
+  /** It ends when its last client has left. */
+  readonly isDraining?: boolean;
   readonly listener: number;
   /** Additional listening sockets. */
   readonly listeners?: readonly number[];
@@ -113,6 +115,7 @@ export function* converse<World>(
   let server = begin;
   for (let first = resumed; ; first = false) {
     if (!first) yield* sys.checkpoint(server);
+    if (server.isDraining && server.clients.length === 0) return { signal: 'TERM', server };
     const interrupted = yield* sys.attempt(function* () {
       const fds = [
         server.listener,

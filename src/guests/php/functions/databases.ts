@@ -103,7 +103,7 @@ function* query(kind: string, fd: number, sql: string): Sys<Value> {
   if (!answers)
     return record({ error: failure('HY000', 7, 'server closed the connection unexpectedly') });
   const wrong = answers.find(({ error }) => error !== undefined)?.error;
-  if (wrong) return record({ error: failure(wrong['C']!, 7, `ERROR:  ${wrong['M']}`) });
+  if (wrong) return record({ error: failure(wrong['C']!, 7, `${wrong['S']}:  ${wrong['M']}`) });
   const last = answers.at(-1);
   const types: Readonly<Record<number, string>> = {
     20: 'int',

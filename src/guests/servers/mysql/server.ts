@@ -11,6 +11,7 @@ import {
   type ProcessStart,
   type Sys,
 } from '../../../linux/kernel/index.ts';
+import { reportLocalZone } from '../../interpreter/utc-only.ts';
 import { catchSignals } from '../http-server.ts';
 import { reportIgnored } from '../ignored-settings.ts';
 import { timeText } from '../time-text.ts';
@@ -162,6 +163,7 @@ function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> 
   const port = Number(options.get('port')) || 3306;
   const hosts = (options.get('bind-address') ?? '*').split(',');
   yield* catchSignals(['TERM', 'INT']);
+  yield* reportLocalZone('mysqld', start.env);
   yield* log(flavour, 'opened');
   const tcp = isPrivate ? undefined : yield* sys.attempt(listenOn(hosts, port, '::'));
   if (tcp instanceof SysError) {

@@ -59,6 +59,10 @@ export interface ConnectFailure {
 /** Returns the connection's descriptor, or why there is none. */
 export function* connectTo(target: Target): Sys<number | ConnectFailure> {
   const { host, port } = target;
+  if (target.user === '') {
+    const { uid } = yield* sys.getuid();
+    return { isRejected: false, text: `local user with ID ${uid} does not exist` };
+  }
   if (host.startsWith('/')) {
     const path = `${host}/.s.PGSQL.${port}`;
     const hint = 'locally and accepting connections on that socket';
@@ -131,9 +135,13 @@ function* logIn(
   }
 }
 
-/** Answers of all statements; undefined when the server hung up. */
+/** The state of a reply after which the server hung up. */
+export const LOST = 'lost';
+
+/** Answers of all statements; undefined when the server hung up without an error. */
 export function* ask(fd: number, text: string): Sys<readonly Answer[] | undefined> {
-  return (yield* answer(fd, text, noLines))?.answers;
+  const { answers, state } = yield* answer(fd, text, noLines);
+  return state === LOST && !answers.some(({ error }) => error) ? undefined : answers;
 }
 
 function* noLines(): Sys<string> {
@@ -155,19 +163,16 @@ const ended = ({ copied, ...open }: Open, tag: string, error?: ErrorFields): Ans
 });
 
 /** `lines` gives the rows that a COPY asks for. */
-export function* answer(
-  fd: number,
-  text: string,
-  lines: () => Sys<string>,
-): Sys<Reply | undefined> {
-  if (!(yield* say(fd, message('Q', `${scriptBytes(text)}\0`)))) return undefined;
+export function* answer(fd: number, text: string, lines: () => Sys<string>): Sys<Reply> {
+  // Even if this fails, the server's last message can still be read.
+  yield* say(fd, message('Q', `${scriptBytes(text)}\0`));
   const answers: Answer[] = [];
   const notifications: Notification[] = [];
   let open = begun();
   let held = '';
   for (;;) {
     const next = yield* receive(fd, held);
-    if (!next) return undefined;
+    if (!next) return { answers: [...answers, ended(open, '')], state: LOST, notifications };
     held = next.rest;
     const { type, body } = next.message;
     if (type === 'Z') return { answers, state: body, notifications };
@@ -181,7 +186,7 @@ export function* answer(
     else if (type === 'd') open.copied?.push(unpacked(body));
     else if (type === 'G') {
       const data = message('d', scriptBytes(yield* lines()));
-      if (!(yield* say(fd, data + message('c', '')))) return undefined;
+      yield* say(fd, data + message('c', ''));
     } else if (type === 'C' || type === 'E' || type === 'I') {
       const isError = type === 'E';
       const tag = type === 'C' ? unpacked(body.slice(0, -1)) : '';

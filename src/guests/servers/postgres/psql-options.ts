@@ -144,12 +144,12 @@ export function* targetOf({ letters, words }: Given, env: ProcessStart['env']): 
   };
 }
 
-/** libpq goes by the account that it runs as, whatever USER says. */
+/** libpq goes by the account that it runs as, whatever USER says. Empty without an account. */
 function* ownName(): Sys<string> {
   const { uid } = yield* sys.getuid();
   const accounts = yield* sys.attempt(sys.readText('/etc/passwd'));
   const entry = new RegExp(`^([^:\\n]+):[^:\\n]*:${uid}:`, 'm');
-  return (typeof accounts === 'string' ? entry.exec(accounts)?.[1] : undefined) ?? 'root';
+  return (typeof accounts === 'string' ? entry.exec(accounts)?.[1] : undefined) ?? '';
 }
 
 const PLAIN_FORMAT: Format = {

@@ -8,7 +8,7 @@ import {
   type Sys,
 } from '../../../linux/kernel/index.ts';
 import { advance, readMore, type Source } from '../script-source.ts';
-import { answer, type Answer, type Target } from './connection.ts';
+import { LOST, answer, connectTo, type Answer, type Target } from './connection.ts';
 import { scriptText } from './encoding.ts';
 import type { Format } from './psql-options.ts';
 import { errorText, resultText } from './psql-print.ts';
@@ -83,15 +83,12 @@ export function* runText(psql: Psql, given: string): Sys<boolean> {
   }
   const begun = yield* sys.clock();
   const reply = yield* answer(psql.fd, text, () => copyLines(psql));
-  if (!reply) {
-    yield* sys.write(2, GONE);
-    return false;
-  }
   psql.state = reply.state;
   let isFine = true;
   for (const one of reply.answers) {
     if (!(yield* show(psql, one, text))) isFine = false;
   }
+  if (reply.state === LOST) return yield* reconnect(psql);
   for (const { channel, payload, pid } of reply.notifications) {
     const more = payload === '' ? '' : ` with payload "${payload}"`;
     const by = `received from server process with PID ${pid}`;
@@ -108,6 +105,24 @@ const GONE = `server closed the connection unexpectedly
 \tThis probably means the server terminated abnormally
 \tbefore or while processing the request.
 `;
+
+/** Ends psql with exit code 2. */
+export class ConnectionLost extends Error {}
+
+function* reconnect(psql: Psql): Sys<false> {
+  yield* sys.write(2, GONE);
+  if (!psql.isTerminal) {
+    yield* say(psql, 'error: connection to server was lost');
+    throw new ConnectionLost();
+  }
+  yield* sys.close(psql.fd);
+  const fd = yield* connectTo(psql.target);
+  const result = typeof fd === 'number' ? 'Succeeded' : 'Failed';
+  yield* sys.write(2, `The connection to the server was lost. Attempting reset: ${result}.\n`);
+  psql.fd = typeof fd === 'number' ? fd : NOT_CONNECTED;
+  psql.state = 'I';
+  return false;
+}
 
 function* show(psql: Psql, one: Answer, text: string): Sys<boolean> {
   const { file, line } = psql.source;

@@ -2,12 +2,19 @@
 import { wordTable } from '../../../lib/base/index.ts';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
 import { advance, readMore, sourceOf, withInput, type Source } from '../script-source.ts';
-import { connectTo } from './connection.ts';
+import { connectTo, type ConnectFailure } from './connection.ts';
 import { scriptText } from './encoding.ts';
 import { command, shellOut, type Verdict } from './psql-commands.ts';
 import { optionsOf, targetOf, type Options } from './psql-options.ts';
 import { nextPiece, readArguments, restOfLine, type Piece } from './psql-script.ts';
-import { fileError, runText, say, type Psql } from './psql-session.ts';
+import {
+  ConnectionLost,
+  NOT_CONNECTED,
+  fileError,
+  runText,
+  say,
+  type Psql,
+} from './psql-session.ts';
 import { reportIgnored } from '../ignored-settings.ts';
 import { called, fail, refuseOption } from './client.ts';
 
@@ -43,17 +50,22 @@ export function* psql(start: ProcessStart): Sys<number> {
     branches: [],
     output: options.output,
   };
-  if (options.actions.length > 0) return yield* actions(session, options);
-  if (yield* sys.isatty(0))
-    return options.isSingle
-      ? yield* fail(call, '-1 can only be used in non-interactive mode')
-      : yield* prompt({ ...session, isTerminal: true }, call.version);
-  session.source = sourceOf('', 0);
-  if (options.isSingle) yield* runText({ ...session, isQuiet: true }, 'BEGIN');
-  const code = codeOf(yield* script(session));
-  if (options.isSingle)
-    yield* runText({ ...session, isQuiet: true }, code === 0 ? 'COMMIT' : 'ROLLBACK');
-  return code;
+  try {
+    if (options.actions.length > 0) return yield* actions(session, options);
+    if (yield* sys.isatty(0))
+      return options.isSingle
+        ? yield* fail(call, '-1 can only be used in non-interactive mode')
+        : yield* prompt({ ...session, isTerminal: true }, call.version);
+    session.source = sourceOf('', 0);
+    if (options.isSingle) yield* runText({ ...session, isQuiet: true }, 'BEGIN');
+    const code = codeOf(yield* script(session));
+    if (options.isSingle)
+      yield* runText({ ...session, isQuiet: true }, code === 0 ? 'COMMIT' : 'ROLLBACK');
+    return code;
+  } catch (error) {
+    if (error instanceof ConnectionLost) return 2;
+    throw error;
+  }
 }
 
 const codeOf = (verdict: Verdict) => (verdict === 'failed' ? 3 : 0);
@@ -250,7 +262,8 @@ function* prompt(session: Psql, version: string): Sys<number> {
   for (let why = ''; ;) {
     const sign = why === '' ? '=' : SIGNS[why]!;
     const mark = { T: '*', E: '!' }[session.state] ?? '';
-    yield* sys.write(1, `${session.target.database}${sign}${mark}# `);
+    const own = `${session.target.database}${sign}${mark}# `;
+    yield* sys.write(1, session.fd === NOT_CONNECTED ? '!?> ' : own);
     const line = yield* readLine();
     if (line === undefined) {
       yield* sys.write(1, '\\q\n');
@@ -298,8 +311,15 @@ export function* pgIsReady(start: ProcessStart): Sys<number> {
   const PGCONNECT_TIMEOUT = call.all('t').at(-1) ?? '3';
   const target = yield* targetOf(call.given, { ...start.env, PGCONNECT_TIMEOUT });
   const fd = yield* connectTo(target);
-  const isThere = typeof fd === 'number' || fd.isRejected;
-  const words = isThere ? 'accepting connections' : 'no response';
+  const code = target.user === '' ? 3 : pingCode(fd);
+  const words = ['accepting connections', 'rejecting connections', 'no response', 'no attempt'][
+    code
+  ]!;
   if (!call.has('q')) yield* sys.write(1, `${target.host}:${target.port} - ${words}\n`);
-  return isThere ? 0 : 2;
+  return code;
+}
+
+function pingCode(fd: number | ConnectFailure): number {
+  if (typeof fd === 'number') return 0;
+  return fd.isRejected ? Number(fd.text.endsWith('shutting down')) : 2;
 }

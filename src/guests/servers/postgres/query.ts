@@ -1,6 +1,6 @@
 /** A query of the simple protocol: its statements, the transactions that they stand in, and COPY. */
 import { english } from '../../../lib/base/index.ts';
-import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
 import { databaseNamed, withDatabase, type Cluster } from '../sql/cluster.ts';
 import { saveChange } from '../sql/data-files.ts';
 import { copyIn } from '../sql/copy.ts';
@@ -30,7 +30,13 @@ export function* log(text: string, level = 'LOG', session?: Session): Sys<void> 
 
 function* sleep(us: number): Sys<void> {
   yield* sys.notice('postgres', english`pg_sleep holds up every session, not only its own.`);
-  yield* sys.sleep(us);
+  const endUs = (yield* sys.clock()).monotonicUs + us;
+  const stopped = yield* sys.attempt(sys.sleep(us), 'EINTR');
+  if (!(stopped instanceof SysError)) return;
+  if (stopped.signal !== 'TERM') throw stopped;
+  // A smart shutdown lets the query finish.
+  yield* sys.sleep(Math.max(0, endUs - (yield* sys.clock()).monotonicUs));
+  yield* sys.kill(yield* sys.getpid(), 'TERM');
 }
 
 /** A statement that turns on a timeout, such as `statement_timeout`. */

@@ -9,14 +9,17 @@ import {
   errnoText,
   sys,
   type ProcessStart,
+  type Signal,
   type Sys,
 } from '../../../linux/kernel/index.ts';
+import { reportLocalZone } from '../../interpreter/utc-only.ts';
 import { catchSignals } from '../http-server.ts';
 import {
   converse,
   isLocal,
   listenAt,
   listenOn,
+  say,
   unpacked,
   type Client,
   type SocketServer,
@@ -33,6 +36,7 @@ import {
   errorMessage,
   int32,
   message,
+  noticeMessage,
   readInt,
   ready,
   status,
@@ -59,12 +63,36 @@ export function* postgres(start: ProcessStart): Sys<number> {
     if (typeof begun === 'number') return begun;
     server = begun;
   }
-  const { signal } = yield* converse(server, answer, start.resume !== undefined, leave);
-  const kind = { TERM: 'smart', INT: 'fast', QUIT: 'immediate' }[signal as string] ?? 'fast';
-  yield* log(`received ${kind} shutdown request`);
-  if (kind === 'fast') yield* log('aborting any active transactions');
-  if (kind !== 'immediate') yield* log('shutting down');
-  for (const path of server.world.lockFiles) yield* sys.attempt(sys.unlink(path));
+  for (let resumed = start.resume !== undefined; ; resumed = false) {
+    const ended: Ended = yield* converse(server, answer, resumed, leave);
+    server = ended.server;
+    if (server.isDraining && server.clients.length === 0) return yield* shutDown(server, 'smart');
+    const mode = ended.signal === 'TERM' ? 'smart' : ended.signal === 'QUIT' ? 'immediate' : 'fast';
+    yield* log(`received ${mode} shutdown request`);
+    if (mode !== 'smart') return yield* shutDown(server, mode);
+    server = { ...server, isDraining: true, world: { ...server.world, isStopping: true } };
+  }
+}
+
+interface Ended {
+  readonly signal: Signal;
+  readonly server: SocketServer<World>;
+}
+
+/** A smart shutdown gets here only after its last client has left. */
+function* shutDown({ clients, world }: SocketServer<World>, mode: string): Sys<number> {
+  if (mode === 'fast') yield* log('aborting any active transactions');
+  for (const { fd, session } of clients) {
+    if (session === undefined) continue;
+    const M = 'terminating connection due to immediate shutdown command';
+    const farewell =
+      mode === 'fast'
+        ? yield* fatal(session as Session, '57P01', ADMIN_SHUTDOWN)
+        : noticeMessage({ S: 'WARNING', C: '57P01', M });
+    yield* say(fd, farewell);
+  }
+  if (mode !== 'immediate') yield* log('shutting down');
+  for (const path of world.lockFiles) yield* sys.attempt(sys.unlink(path));
   yield* log('database system is shut down');
   return 0;
 }
@@ -95,6 +123,7 @@ function* begin(start: ProcessStart, version: string): Sys<SocketServer<World> |
   const hasCrashed = yield* sys.exists(lockFiles[0]!);
   if (!(yield* openDataDirectory(folder, version.replace(/^\S+ | on .*/g, '')))) return 1;
   yield* sys.memory(IDLE_BYTES, 0);
+  yield* reportLocalZone('postgres', start.env);
   const listed = addresses.replace('*', '0.0.0.0,::').replace('localhost', '127.0.0.1');
   const hosts = listed.match(/[^\s,]+/g) ?? [];
   yield* catchSignals(['TERM', 'INT', 'QUIT']);
@@ -135,6 +164,8 @@ function* begin(start: ProcessStart, version: string): Sys<SocketServer<World> |
   return { listener, listeners, clients: [], world: { ...world, settings } };
 }
 
+const ADMIN_SHUTDOWN = 'terminating connection due to administrator command';
+const STOPPING = 'the database system is shutting down';
 const TOO_MANY = 'sorry, too many clients already';
 const AS_ROOT = `"root" execution of the PostgreSQL server is not permitted.
 The server must be started under an unprivileged user ID to prevent
@@ -175,6 +206,8 @@ function* answerMessages(begun: World, client: Client, others: number): Sys<Turn
       if (code !== PROTOCOL) continue;
       world = { ...world, sessions: world.sessions + 1 };
       session = { ...startSession(body, world.sessions), settings: world.settings };
+      if (world.isStopping)
+        return { world, reply: yield* fatal(session, '57P03', STOPPING), held, isOver: true };
       if (others >= Number(world.settings['max_connections'] ?? 100)) {
         yield* recordRefusal(world, session, client, 'too-many');
         return { world, reply: yield* fatal(session, '53300', TOO_MANY), held, isOver: true };

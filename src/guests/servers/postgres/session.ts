@@ -26,6 +26,8 @@ export interface World {
   /** Removed on a clean shutdown. */
   readonly lockFiles: readonly string[];
   readonly version: string;
+  /** A smart shutdown has begun. */
+  readonly isStopping?: boolean;
   /** How many connections there were. */
   readonly sessions: number;
   readonly locks?: readonly AdvisoryLock[];

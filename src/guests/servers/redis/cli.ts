@@ -214,9 +214,7 @@ class Client {
     const reply = yield* this.ask(words);
     if (reply === undefined) {
       // SHUTDOWN is answered by the end of the server.
-      if (/^shutdown$/i.test(name)) return 0;
-      yield* sys.write(2, 'Error: Server closed the connection\n');
-      return 1;
+      return /^shutdown$/i.test(name) ? 0 : yield* reportClosed();
     }
     const isEndless = ENDLESS.test(name) && !isFailure(reply);
     if (isEndless && this.style !== 'raw' && !/^monitor$/i.test(name)) {
@@ -227,7 +225,7 @@ class Client {
     yield* this.print(reply, RAW.test(name) || RAW.test(`${name} ${part}`));
     while (isEndless) {
       const more = yield* this.next();
-      if (more === undefined) return 1;
+      if (more === undefined) return yield* reportClosed();
       yield* this.print(more);
     }
     return isFailure(reply) && this.endsOnError ? 1 : 0;
@@ -353,3 +351,8 @@ To set redis-cli preferences:
       ":set nohints" disable online hints
 Set your preferences in ~/.redisclirc
 `;
+
+function* reportClosed(): Sys<number> {
+  yield* sys.write(2, 'Error: Server closed the connection\n');
+  return 1;
+}

@@ -6,6 +6,7 @@ import {
   errnoText,
   sys,
   type ProcessStart,
+  type Signal,
   type Sys,
 } from '../../../linux/kernel/index.ts';
 import { catchSignals } from '../http-server.ts';
@@ -52,8 +53,9 @@ export function* redisServer(start: ProcessStart): Sys<number> {
     server = begun;
   }
   for (let resumed = start.resume !== undefined; ; resumed = false) {
-    ({ server } = yield* converse<World>(server, answer, resumed, leave, PERIODIC_SAVE));
-    if (yield* end(server.world)) return 0;
+    let signal: Signal;
+    ({ server, signal } = yield* converse<World>(server, answer, resumed, leave, PERIODIC_SAVE));
+    if (yield* end(server.world, signal)) return 0;
   }
 }
 
@@ -99,8 +101,9 @@ function* detach({ argv, env }: ProcessStart): Sys<number> {
 }
 
 /** Returns false if the server keeps running, because it can't save its data. */
-function* end(world: World): Sys<boolean> {
-  if (world.isEnding === undefined) yield* say('M', '*', 'Received SIGTERM scheduling shutdown...');
+function* end(world: World, signal: Signal): Sys<boolean> {
+  if (world.isEnding === undefined)
+    yield* say('M', '*', `Received SIG${signal} scheduling shutdown...`);
   yield* say('M', '*', 'User requested shutdown...');
   if (settingOf(world, 'appendonly') === 'yes')
     yield* say('M', '*', 'Calling fsync() on the AOF file.');

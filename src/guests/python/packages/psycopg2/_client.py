@@ -267,7 +267,12 @@ class Connection:
         self._send(b'Q', text.encode() + b'\0')
         columns, rows, tag, failure = None, [], '', None
         while True:
-            kind, body = self._message()
+            try:
+                kind, body = self._message()
+            except OperationalError as lost:
+                if failure:
+                    failure.args = (str(failure) + str(lost),)
+                raise failure or lost from None
             if kind == b'T':
                 columns, rows, at = [], [], 2
                 for _ in range(struct.unpack('!h', body[:2])[0]):

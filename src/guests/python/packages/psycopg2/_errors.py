@@ -29,6 +29,7 @@ _NAMES = {
     '23502': 'NotNullViolation', '23503': 'ForeignKeyViolation', '23505': 'UniqueViolation', '23514': 'CheckViolation',
     '25P02': 'InFailedSqlTransaction', '40001': 'SerializationFailure', '40P01': 'DeadlockDetected', '42501': 'InsufficientPrivilege', '42601': 'SyntaxError',
     '42703': 'UndefinedColumn', '42883': 'UndefinedFunction', '42P01': 'UndefinedTable', '42P04': 'DuplicateDatabase', '42P07': 'DuplicateTable', '42710': 'DuplicateObject', '42804': 'DatatypeMismatch',
+    '57P01': 'AdminShutdown',
 }
 NAMED = {}
 for _code, _name in _NAMES.items():
