@@ -20,6 +20,7 @@ export interface NetworkNamespace {
   /** The namespace's /proc/sys/net values, keyed by path such as "net/ipv4/ip_forward". */
   readonly settings: Map<string, string>;
   set(name: string, value: string): void;
+  readonly traffic: Readonly<Record<`${'rx' | 'tx'}_${'bytes' | 'packets'}`, number>>;
   /** Facts that only explanations use. */
   readonly history?: { hungContainer: string | undefined };
 }

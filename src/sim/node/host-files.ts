@@ -3,7 +3,7 @@
  * executable is a single line that names a simulated program.
  */
 import type { MachineConfig } from '../../api/index.ts';
-import { assert, encodeUtf8, NO_BYTES, oncePer } from '../../lib/base/index.ts';
+import { assert, encodeUtf8, Fingerprint, NO_BYTES, oncePer } from '../../lib/base/index.ts';
 import {
   attempt,
   MemoryFileSystem,
@@ -143,6 +143,7 @@ type HostFile = readonly [path: string, text: string, mode?: number];
 const COMMON_FILES: readonly HostFile[] = [
   ['/etc/resolv.conf', 'nameserver 192.168.0.100\n'],
   ['/etc/localtime', 'TZif2\nUTC0\n'],
+  ['/etc/ssl/certs/ca-certificates.crt', ''],
   ['/etc/timezone', 'Etc/UTC\n'],
   ['/etc/os-release', OS_RELEASE],
   ['/etc/debian_version', '12.11\n'],
@@ -191,6 +192,10 @@ export function installHostFiles(
   for (const [path, mode] of DIRECTORIES) kernel.makeDirectories(path, mode);
   for (const name of MERGED) link(kernel, name, `usr/${name}`);
   writeHostFile(kernel, '/etc/hostname', encodeUtf8(`${config.name}\n`), 0o644);
+  const id = [1, 2].map((half) =>
+    new Fingerprint().data([half, config.seed, config.name]).digest(),
+  );
+  writeHostFile(kernel, '/etc/machine-id', encodeUtf8(`${id.join('')}\n`), 0o444);
   writeHostFile(kernel, '/etc/hosts', hostsFile(config.hosts ?? []), 0o644);
   for (const [path, files] of sharedFiles(tools)) {
     kernel.makeDirectories(path);

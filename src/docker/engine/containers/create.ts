@@ -47,6 +47,7 @@ import { Container, type ContainerMount } from './container.ts';
 import { fillHostConfig, type CreateRequest, type HostConfig } from './host-config.ts';
 import { registerLinks } from './links.ts';
 import { ContainerLog } from './log.ts';
+import { ordinaryPathError } from './ordinary-paths.ts';
 import { anonymousVolume, missingSource, withDriver, type MountSpec } from './mount-specs.ts';
 import { checkPlaces, mountFolder } from './mount-points.ts';
 import { noticeHostConfig } from './notices.ts';
@@ -455,6 +456,7 @@ function makeSource(core: EngineCore, path: string): ApiError | undefined {
   const made = attempt(() => core.kernel.makeDirectories(path));
   if (!(made instanceof SysError)) {
     recordEvidence(core.runtime, { kind: 'source-created', path });
+    if (ordinaryPathError(path)) core.runtime.notice(`-v ${path}`, NOTICES.hostPath);
     return undefined;
   }
   const reason = `mkdir ${path}: ${errnoWords(made.errno)}`;

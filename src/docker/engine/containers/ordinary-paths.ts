@@ -2,7 +2,6 @@
 import type { ApiError } from '../../../api/index.ts';
 
 const ORDINARY = [
-  /^\/etc\/(machine-id|ssl(\/certs(\/ca-certificates\.crt)?)?)$/,
   /^\/usr\/share\/(zoneinfo(\/.+)?|ca-certificates)$/,
   /^\/(var|run)\/log\/journal$/,
   /^(\/var)?\/run\/(systemd|udev|dbus|containerd)(\/.+)?$/,

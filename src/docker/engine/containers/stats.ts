@@ -148,7 +148,9 @@ function statsOf(core: EngineCore, container: Container, cpu: CpuStats, before: 
     memory_stats: running ? memoryStats(core, container, memory) : {},
     name: `/${container.name}`,
     id: container.id,
-    ...(running && isBridged ? { networks: { eth0: zero } } : {}),
+    ...(running && isBridged
+      ? { networks: { eth0: { ...zero, ...running.namespaces.net?.traffic } } }
+      : {}),
   };
 }
 

@@ -19,6 +19,7 @@ import {
   withDefaultTag,
   familiarName,
   isDockerId,
+  NOTICES,
   type ApiCall,
   type ApiError,
   type ImageReference,
@@ -371,6 +372,8 @@ class HubLogin implements Wakeable {
     const known = core.disk.hub.account(credentials);
     const isNew =
       core.hub.takesNewAccounts && isDockerId(credentials.username) && credentials.password !== '';
+    if (known === 'unknown' && core.hub.takesNewAccounts && !isDockerId(credentials.username))
+      core.runtime.notice('docker login', NOTICES.dockerId);
     if (known === 'wrong' || (known === 'unknown' && !isNew)) {
       const message = 'unauthorized: incorrect username or password';
       const url = 'https://registry-1.docker.io/v2/';

@@ -362,6 +362,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
 
   // --- sending and delivering segments
   carry(socket: StreamSocket, segment: Segment): void {
+    socket.count('tx', segment);
     const track = this.tracks.get(socket.trackKey);
     if (track) this.toward(track, socket.isClient, segment);
   }

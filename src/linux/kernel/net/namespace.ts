@@ -72,6 +72,8 @@ export class NetNamespace implements NetworkNamespace {
   readonly settings = new Map<string, string>();
   readonly interfaces = new Map<number, NetInterface>();
   readonly history = new NamespaceHistory();
+  /** The segments of its own TCP and UDP sockets, without loopback traffic. */
+  readonly traffic = { rx_bytes: 0, rx_packets: 0, tx_bytes: 0, tx_packets: 0 };
   routes: Route[] = [];
   /** Overlay neighbors by address, for a namespace with a VXLAN device. */
   readonly overlayNeighbours = new SharedMap<OverlayNeighbour>();

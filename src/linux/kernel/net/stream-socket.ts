@@ -14,7 +14,8 @@ import { WaitQueue } from '../wait-queue.ts';
 import type { SocketWatcher } from './failures.ts';
 import { Keepalive, type KeepaliveOptions } from './keepalive.ts';
 import type { NetNamespace } from './namespace.ts';
-import type { Segment } from './segment.ts';
+import { isLoopback } from './addresses.ts';
+import { HEADER_BYTES, type Segment } from './segment.ts';
 import { socketStat } from './socket-file.ts';
 
 /** Size of a stream socket's send buffer, and also of its receive buffer. */
@@ -257,6 +258,7 @@ export class StreamSocket implements OpenFile, Wakeable {
 
   receive(segment: Segment): void {
     this.keepalive?.heard();
+    this.count('rx', segment);
     if (segment.kind === 'reset') {
       if (!this.done) this.fail('ECONNRESET');
     } else if (segment.kind === 'ack') {
@@ -267,6 +269,15 @@ export class StreamSocket implements OpenFile, Wakeable {
       this.takeInOrder({ seq: this.expected, data: NO_BYTES, fin: true });
       this.takeAck(this.next, 0);
     }
+  }
+
+  /** Adds a segment to the namespace's counters. */
+  count(way: 'rx' | 'tx', segment: Segment): void {
+    if (isLoopback(this.peer.address)) return;
+    const { traffic } = this.namespace;
+    const bytes = HEADER_BYTES + (segment.kind === 'data' ? segment.data.length : 0);
+    traffic[way === 'rx' ? 'rx_bytes' : 'tx_bytes'] += bytes;
+    traffic[way === 'rx' ? 'rx_packets' : 'tx_packets']++;
   }
 
   private takeData(segment: SentSegment): void {
