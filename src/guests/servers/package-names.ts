@@ -13,7 +13,7 @@ bind-tools dnsutils bind-utils bind9-dnsutils bind9-host host: dig nslookup host
 drill ldnsutils: drill
 iproute2 iproute: ip ss
 net-tools: ifconfig netstat route arp
-procps procps-ng: ps top free pgrep pkill
+procps procps-ng: ps top free pgrep pkill kill uptime vmstat w watch
 netcat netcat-openbsd netcat-traditional nmap-ncat nc ncat: nc
 traceroute inetutils-traceroute: traceroute=busybox
 telnet inetutils-telnet: telnet=busybox

@@ -18,15 +18,17 @@ const PATHS_REDHAT = '/etc/pki/rpm-gpg /etc/sysconfig /etc/yum.repos.d /var/cach
 const TOOLS =
   'arch awk base32 base64 basename bash cat chgrp chmod chown cksum clear cmp comm cp csplit cut ' +
   'dash date dd df diff diff3 dir dircolors dirname dmesg du echo egrep env expand expr factor ' +
-  'false fgrep find flock fmt fold free getconf getent getopt grep gunzip gzexe gzip head hostid ' +
-  'hostname id install ionice join kill last link ln logger login logname ls lsblk md5sum mesg ' +
+  'false fgrep find flock fmt fold getconf getent getopt grep gunzip gzexe gzip head hostid ' +
+  'hostname id install ionice join last link ln logger login logname ls lsblk md5sum mesg ' +
   'mkdir mkfifo mknod mktemp more mount mountpoint mv nice nl nohup nproc nsenter numfmt od ' +
-  'paste pathchk perl pgrep pinky pkill pr printenv printf ps ptx pwd readlink realpath renice ' +
+  'paste pathchk perl pinky pr printenv printf ptx pwd readlink realpath renice ' +
   'rev rm rmdir runcon script sdiff sed seq setsid sha1sum sha224sum sha256sum sha384sum sha512sum ' +
-  'shred shuf sleep slabtop sort split stat stdbuf stty su sum sync tabs tac tail tar taskset tee ' +
-  'test timeout top touch tput tr true truncate tsort tty umount uname unexpand uniq unlink unshare ' +
-  'uptime users vdir vmstat w watch wc whereis which who whoami xargs yes zcat lsns b2sum chrt ' +
+  'shred shuf sleep sort split stat stdbuf stty su sum sync tabs tac tail tar taskset tee ' +
+  'test timeout touch tput tr true truncate tsort tty umount uname unexpand uniq unlink unshare ' +
+  'users vdir wc whereis which who whoami xargs yes zcat lsns b2sum chrt ' +
   'fallocate findmnt groups iconv ldd locale lscpu mawk pidof reset run-parts setpriv';
+/** The package procps. Of the base images, only Ubuntu and CentOS have it. */
+const PROCPS = 'free kill pgrep pkill ps slabtop top uptime vmstat w watch';
 const TOOLS_DEBIAN = 'dpkg dpkg-divert dpkg-query apt-config chage chsh gpasswd';
 const ACCOUNT_TOOLS = 'chpasswd groupadd groupdel groupmod useradd userdel usermod';
 const ACCOUNT_TOOLS_DEBIAN = 'addgroup adduser delgroup deluser runuser start-stop-daemon';
@@ -57,7 +59,8 @@ function gnuRoot(layer: LayerBuilder, paths: string, tools: string): LayerBuilde
 
 /** Adds the root filesystem of a Debian or Ubuntu image to the layer. */
 export function debianRoot(layer: LayerBuilder, osRelease: string, version: string): LayerBuilder {
-  gnuRoot(layer, PATHS_DEBIAN, TOOLS_DEBIAN).symlink('/usr/bin/sh', 'dash');
+  const tools = osRelease.includes('ID=ubuntu') ? `${TOOLS_DEBIAN} ${PROCPS}` : TOOLS_DEBIAN;
+  gnuRoot(layer, PATHS_DEBIAN, tools).symlink('/usr/bin/sh', 'dash');
   layer.file('/usr/lib/x86_64-linux-gnu/libc.so.6', '', 0o755);
   for (const name of ['apt', 'apt-get', 'apt-cache'])
     layer.program(`/usr/bin/${name}`, 'apt-in-image');
@@ -119,7 +122,9 @@ export function redhatRoot(
   name: string,
   version: string,
 ): LayerBuilder {
-  gnuRoot(layer, PATHS_REDHAT, TOOLS_REDHAT).symlink('/usr/bin/sh', 'bash');
+  // Here kill is part of util-linux.
+  const tools = `${TOOLS_REDHAT} ${id === 'centos' ? PROCPS : 'kill'}`;
+  gnuRoot(layer, PATHS_REDHAT, tools).symlink('/usr/bin/sh', 'bash');
   redhatFiles(layer, id, name, version);
   zones(layer);
   layer.file('/etc/passwd', passwdOf('redhat')).file('/etc/group', groupOf('redhat'));

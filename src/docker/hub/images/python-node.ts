@@ -26,7 +26,8 @@ RUN set -eux; \tapt-get update; \tapt-get install -y --no-install-recommends \t\
       `
 RUN apt-get update && apt-get install -y --no-install-recommends \t\tgit \t\tmercurial \
 \t\topenssh-client \t\tsubversion \t\t\t\tprocps \t&& rm -rf /var/lib/apt/lists/*
-  rest /usr/bin/git /usr/bin/hg /usr/bin/ssh /usr/bin/scp /usr/bin/svn`,
+  rest /usr/bin/git /usr/bin/hg /usr/bin/ssh /usr/bin/scp /usr/bin/svn /usr/bin/free /usr/bin/kill \
+/usr/bin/pgrep /usr/bin/pkill /usr/bin/ps /usr/bin/top /usr/bin/uptime /usr/bin/vmstat /usr/bin/w /usr/bin/watch`,
     ),
     full: layerOf(
       'buildpack-deps:%-scm',
