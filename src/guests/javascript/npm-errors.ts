@@ -1,6 +1,7 @@
 /** What npm says when it fails, and where it claims to have written more about it. */
 import { type FatalReason, rejection } from '../../api/index.ts';
-import { SysError, sys, type Sys } from '../../linux/kernel/index.ts';
+import { SysError, errnoText, sys, type Identity, type Sys } from '../../linux/kernel/index.ts';
+import { unwritable, type Unwritable } from '../interpreter/cache-folder.ts';
 import { ERRNO_NUMBERS } from '../interpreter/errno-numbers.ts';
 import { pathErrorText } from './system/failures.ts';
 
@@ -17,16 +18,19 @@ export class NpmError extends Error {
   }
 }
 
-export function* report({ lines, reason }: NpmError): Sys<void> {
+export function* report({ lines, reason }: NpmError, home = '/root'): Sys<void> {
   if (reason) yield* sys.evidence(reason);
   const { unixUs } = yield* sys.clock();
   const stamp = new Date(Math.floor(unixUs / 1000))
     .toISOString()
     .replace(/[-:.]/g, '_')
     .replace(/(\d{4})_(\d\d)_/, '$1-$2-');
-  const log = `/root/.npm/_logs/${stamp.replace(/T/, 'T')}-debug-0.log`;
+  const logs = `${home.replace(/\/$/, '')}/.npm/_logs`;
+  const last = (yield* unwritable(logs))
+    ? `Log files were not written due to an error writing to the directory: ${logs}`
+    : `A complete log of this run can be found in: ${logs}/${stamp}-debug-0.log`;
   const text = lines.map((line) => `npm ERR! ${line}\n`).join('');
-  yield* sys.write(2, `${text}\nnpm ERR! A complete log of this run can be found in: ${log}\n`);
+  yield* sys.write(2, `${text}\nnpm ERR! ${last}\n`);
 }
 
 const REJECTED = [
@@ -50,6 +54,21 @@ export function asNpmError(error: unknown): NpmError {
     ...(errno === 'EACCES' || errno === 'EPERM' ? REJECTED : []),
   ];
   return new NpmError(lines, 256 - number, { kind: 'file-failed', errno, ...failed });
+}
+
+export function noCache(folder: string, { path, errno }: Unwritable, { uid, gid }: Identity) {
+  const advice = [
+    '',
+    'Your cache folder contains root-owned files, due to a bug in',
+    'previous versions of npm which has since been addressed.',
+    '',
+    'To permanently fix this problem, please run:',
+    `  sudo chown -R ${uid}:${gid} "${folder}"`,
+  ];
+  const why = `${errno}: ${errnoText(errno).toLowerCase()}, mkdir '${path}'`;
+  const head = [`code ${errno}`, 'syscall mkdir', `path ${path}`, `errno ${errno}`];
+  const lines = [...head, ...(errno === 'EACCES' ? advice : [why])];
+  return new NpmError(lines, 1, { kind: 'file-failed', errno, call: 'mkdir', path });
 }
 
 export const notFound = (name: string, range: string, registry = ''): NpmError =>

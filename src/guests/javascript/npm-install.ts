@@ -3,10 +3,11 @@ import { compareText } from '../../lib/go-compat/index.ts';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import { PLACEHOLDER_BYTES } from '../sizes/javascript.ts';
 import { noticeUnknownSizes } from '../sizes/table.ts';
-import { cacheOf, keepDownload, type Cache } from './npm/cache.ts';
+import { cacheOf, checkCache, keepDownload, type Cache } from './npm/cache.ts';
 import { PackageWriter, fetchFiles } from './npm/files.ts';
 import { isLocal, localPackage } from './npm/local.ts';
-import { hasOwnLock, readLock, readTree, writeLocks } from './npm/locks.ts';
+import { chooseKnown } from './npm/lock-file.ts';
+import { hasOwnLock, readLock, readTree, writeOwnLock, writeTree } from './npm/locks.ts';
 import { satisfies } from './npm/ranges.ts';
 import {
   choose,
@@ -44,7 +45,7 @@ const finderOf = (folder: string, remote?: Remote): Find =>
       throw new NpmError([`not simulated: installing ${name} from ${range}`], NOT_SIMULATED);
     // What is only for some systems is not for this one.
     if (isOptional && !isThere(name)) return undefined;
-    const found = locked === undefined ? choose(name, range) : packageAt(name, locked);
+    const found = locked === undefined ? chooseKnown(name, range) : packageAt(name, locked);
     const isHere = found?.from !== undefined && !isOtherVersion(found);
     if (remote && !isHere && !isSimulatedProgram(name))
       return (
@@ -96,6 +97,7 @@ export function* apply(
       'errno EAI_AGAIN',
       `request to /${fetched[0]![1].name} failed, reason: getaddrinfo EAI_AGAIN`,
     ]);
+  if (fetched.length > 0) yield* checkCache(cache);
   const writer = new PackageWriter(yield* fetchFiles(coming.map(([, found]) => found)));
   const manifest = String(yield* sys.attempt(sys.readText(`${folder}/package.json`)));
   const scripts = /"scripts"(.*?)"\s*\}/s.exec(manifest)?.[1]?.split(/[^\w./-]+/) ?? [];
@@ -254,7 +256,8 @@ export function* install(
   for (const name of typed) yield* change(project, name, command === 'uninstall', flags, remote);
   if (flags.includes('--production'))
     yield* sys.write(2, 'npm WARN config production Use `--omit=dev` instead.\n');
-  const tree = yield* treeOf(project, omitsDev(flags, env), lock && without(lock, typed), remote);
+  const fixed = lock && without(lock, typed);
+  const tree = yield* treeOf(project, omitsDev(flags, env), fixed, remote);
   const before: Tree = isClean ? new Map() : yield* readTree(folder);
   yield* warn(noticesOf(before, tree, env['NODE_VERSION'] ?? '20.0.0'));
   if (isClean && (yield* sys.exists(`${folder}/node_modules`)))
@@ -263,8 +266,10 @@ export function* install(
   const counts = yield* apply(folder, before, tree, cache);
   if (typed.length > 0 && !flags.includes('--no-save')) yield* writeManifest(project);
   const isKept = isClean || flags.some((flag) => /^--no-(?:package-lock|save)$/.test(flag));
-  yield* writeLocks(project, tree, isKept || (typed.length === 0 && isWhole(project, tree, lock)));
+  yield* writeTree(project, tree);
   yield* warnOfStandIns(tree);
+  if (!isKept && (typed.length > 0 || !isWhole(project, tree, lock)))
+    yield* warn(yield* writeOwnLock(project, tree, fixed));
   if (!flags.some((flag) => /^(?:-s|--(loglevel=)?silent)$/.test(flag)))
     yield* summary(tree, counts, monotonicUs, flags);
   return 0;

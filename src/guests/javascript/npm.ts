@@ -107,7 +107,7 @@ function* main(start: ProcessStart, line: CommandLine): Sys<number> {
   } catch (thrown) {
     const error = asNpmError(thrown);
     if (error.exitCode === NOT_SIMULATED) yield* sys.sayNotSimulated(`npm: ${error.message}\n`);
-    else yield* report(error);
+    else yield* report(error, start.env['HOME']);
     return error.exitCode;
   }
 }
@@ -241,6 +241,8 @@ function* news(version: string, { env }: ProcessStart): Sys<void> {
 }
 
 function* init(args: readonly string[]): Sys<number> {
+  const [template] = orderOf(args).names;
+  if (template !== undefined) refuse(`npm create ${template}, which generates a project`);
   if (!args.some((arg) => /^--(yes|force)$/.test(arg)))
     throw new NpmError(
       ['not simulated: the interactive prompts of npm init; use -y'],

@@ -7,7 +7,7 @@ import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/i
 import { NpmError } from './npm-errors.ts';
 import { cacheOf, manageCache } from './npm/cache.ts';
 import { omitsDev, orderOf } from './npm/flags.ts';
-import { readLock, readTree, writeLocks } from './npm/locks.ts';
+import { readLock, readTree, writeTree } from './npm/locks.ts';
 import { remoteOf } from './npm/remote.ts';
 import { apply, install, standInsOf, treeOf } from './npm-install.ts';
 import { findProject, writeManifest } from './npm-project.ts';
@@ -19,7 +19,7 @@ const out = (text: string) => sys.write(1, `${text}\n`);
 const VERSION = '1.22.19';
 
 const OWN =
-  /^(?:install|add|remove|global|cache|config|init|run|exec|build|start|test|why|upgrade|dlx|set|import|policies|workspace|workspaces|licenses|pack|publish)$/;
+  /^(?:install|add|remove|global|cache|config|init|run|exec|build|start|test|why|upgrade|dlx|set|import|policies|workspace|workspaces|licenses|pack|publish|create)$/;
 
 export function* yarn(start: ProcessStart): Sys<number> {
   const tool = start.argv[0]!.replace(/.*\//, '');
@@ -44,10 +44,12 @@ export function* yarn(start: ProcessStart): Sys<number> {
     return code;
   } catch (error) {
     if (!(error instanceof NpmError)) throw error;
+    if (error.reason) yield* sys.evidence(error.reason);
     const text = error.lines
       .filter((line) => !/^(?:code|syscall|errno|path) /.test(line))
       .join('\n');
-    yield* sys.write(2, error.exitCode === 1 ? `error ${text}\n` : `${tool}: ${text}\n`);
+    if (error.exitCode === 125) yield* sys.sayNotSimulated(`${tool}: ${text}\n`);
+    else yield* sys.write(2, error.exitCode === 1 ? `error ${text}\n` : `${tool}: ${text}\n`);
     return error.exitCode;
   }
 }
@@ -115,6 +117,19 @@ function* init(tool: string, args: readonly string[], version: string): Sys<numb
   return 0;
 }
 
+function* needManifest(tool: string, folder: string): Sys<void> {
+  if (yield* sys.exists(`${folder}/package.json`)) return;
+  throw new NpmError(
+    [
+      tool === 'pnpm'
+        ? `ERR_PNPM_NO_PKG_MANIFEST  No package.json found in ${folder}`
+        : `Couldn't find a package.json file in "${folder}"`,
+    ],
+    1,
+    { kind: 'file-failed', path: `${folder.replace(/\/$/, '')}/package.json`, errno: 'ENOENT' },
+  );
+}
+
 /** A script of the project, or a program of its packages. */
 function* runScript(
   name: string,
@@ -125,6 +140,7 @@ function* runScript(
 ): Sys<number> {
   const { folder, manifest } = yield* findProject(false);
   yield* out(`${tool} run v${version}`);
+  yield* needManifest(tool, folder);
   if (manifest.scripts?.[name] !== undefined) return yield* script(name, args, start, true);
   if (yield* sys.exists(`${folder}/node_modules/.bin/${name}`))
     return yield* npx(start, [name, ...args]);
@@ -141,6 +157,8 @@ function* installAll(
   if (given !== undefined) yield* sys.chdir(given);
   const project = yield* findProject(false);
   const { folder } = project;
+  if (tool === 'pnpm' && !(yield* sys.exists(`${folder}/pnpm-lock.yaml`)))
+    yield* needManifest(tool, folder);
   const lock = yield* readLock(folder);
   yield* out(`${tool} install v${version}`);
   if (lock === undefined) yield* out('info No lockfile found.');
@@ -151,7 +169,7 @@ function* installAll(
   const cache = yield* cacheOf(start, flags, folder, hasLock);
   yield* apply(folder, yield* readTree(folder), tree, cache);
   yield* out('[3/4] Linking dependencies...\n[4/4] Building fresh packages...');
-  yield* writeLocks(project, tree, true);
+  yield* writeTree(project, tree);
   for (const said of standInsOf(tree)) yield* sys.write(2, `warning ${said}\n`);
   if (lock === undefined) yield* out('success Saved lockfile.');
   return 0;

@@ -3,8 +3,9 @@
  * The sizes were measured for Express 4 and its 70 packages, with npm 11, Yarn 1.22 and pnpm 9.
  */
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { unwritable } from '../../interpreter/cache-folder.ts';
 import { writeStub } from '../../sizes/table.ts';
-import { NpmError } from '../npm-errors.ts';
+import { NpmError, noCache } from '../npm-errors.ts';
 import type { Order } from './flags.ts';
 import type { Package } from './registry.ts';
 import { configOf } from './remote.ts';
@@ -16,6 +17,8 @@ export interface Cache {
   readonly ratio: number;
   /** The registry's list of a package's versions, which only an installation without a lock file downloads. */
   readonly metadataBytes: number;
+  /** npm can't download without its cache. */
+  readonly isNeeded?: true;
 }
 
 const METADATA_BYTES = 36_000;
@@ -30,7 +33,7 @@ export function* cacheOf(
   const home = env['HOME'] ?? '/root';
   const metadataBytes = hasLock ? 0 : METADATA_BYTES;
   if (/(^|\/)yarn(pkg)?$/.test(argv[0]!)) {
-    const usual = home === '/root' ? '/usr/local/share/.cache/yarn' : `${home}/.cache/yarn`;
+    const usual = yield* yarnCache(home);
     const folder = settings.get('cache-folder') ?? env['YARN_CACHE_FOLDER'] ?? usual;
     // Yarn keeps each package twice: as its archive, and unpacked.
     return { content: `${folder}/v6`, ratio: 1.55, metadataBytes: 0 };
@@ -40,7 +43,28 @@ export function* cacheOf(
     return { content: `${home}/.cache/pnpm/metadata`, ratio: 0, metadataBytes };
   }
   const folder = settings.get('cache') ?? `${home}/.npm`;
-  return { content: `${folder}/_cacache`, ratio: 0.31, metadataBytes };
+  return { content: `${folder}/_cacache`, ratio: 0.31, metadataBytes, isNeeded: true };
+}
+
+function* yarnCache(home: string): Sys<string> {
+  const { uid } = yield* sys.getuid();
+  const preferred = `${uid === 0 ? '/usr/local/share' : home.replace(/\/$/, '')}/.cache/yarn`;
+  if (!(yield* unwritable(preferred))) return preferred;
+  const next = `/tmp/.yarn-cache-${uid}`;
+  yield* sys.write(
+    2,
+    `warning Skipping preferred cache folder "${preferred}" because it is not writable.\n` +
+      `warning Selected the next writable cache folder in the list, will be "${next}".\n`,
+  );
+  return next;
+}
+
+/** Fails as npm does before its first download. */
+export function* checkCache({ content, isNeeded }: Cache): Sys<void> {
+  const failed = isNeeded && (yield* unwritable(content));
+  if (!failed) return;
+  const folder = content.replace(/\/+/g, '/').replace(/\/_cacache$/, '');
+  throw noCache(folder, failed, yield* sys.getuid());
 }
 
 /** `bytes` is the installed size. A cache that can't be written is left out. */

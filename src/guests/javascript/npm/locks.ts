@@ -4,7 +4,8 @@ import { compareText } from '../../../lib/go-compat/index.ts';
 import { sys, type Sys } from '../../../linux/kernel/index.ts';
 import { jsonComplaint } from '../builtins/json.ts';
 import type { Project } from '../npm-project.ts';
-import { packageAt, type Package } from './registry.ts';
+import { entriesOf, lockFileOf, type Entry } from './lock-file.ts';
+import { packageAt } from './registry.ts';
 import type { Lock, Tree } from './tree.ts';
 
 /** Path of the file that npm leaves in node_modules. */
@@ -38,54 +39,30 @@ export function* readTree(folder: string): Sys<Tree> {
 const sorted = <T>(entries: Iterable<readonly [string, T]>) =>
   [...entries].sort(([a], [b]) => compareText(a, b));
 
-/** As npm writes it; addresses of registries stay out. */
-function entryOf(path: string, found: Package) {
-  const { name, version, from, needs, optional, peers, bin, node, license } = found;
-  return {
-    ...(path.endsWith(`node_modules/${name}`) ? {} : { name }),
-    version,
-    ...(from?.kind === 'archive' && { resolved: from.spec, integrity: from.integrity }),
-    ...(license !== undefined && { license }),
-    ...(needs && { dependencies: needs }),
-    ...(bin && { bin }),
-    ...(node !== undefined && { engines: { node } }),
-    ...(optional && { optionalDependencies: optional }),
-    ...(peers && { peerDependencies: peers }),
-  };
+function writeLock({ folder, manifest }: Project, file: string, packages: object): Sys<void> {
+  const name = manifest.name ?? folder.replace(/^.*\//, '');
+  const lock = { name, version: manifest.version, lockfileVersion: 3, requires: true, packages };
+  return sys.writeFile(`${folder}/${file}`, `${JSON.stringify(lock, null, 2)}\n`, 0o644);
 }
 
-/** A folder that is linked has an entry of its own, beside the link. */
-const entriesOf = ([path, found]: readonly [string, Package]): (readonly [string, object])[] =>
-  found.from?.kind === 'link'
-    ? [
-        [found.from.spec, entryOf(path, found)],
-        [path, { resolved: found.from.spec, link: true }],
-      ]
-    : [[path, entryOf(path, found)]];
+/** Records what is installed. */
+export function* writeTree(project: Project, tree: Tree): Sys<void> {
+  const entries = [...tree].flatMap(([path, found]) => entriesOf(path, found));
+  if (tree.size > 0) yield* writeLock(project, HIDDEN, Object.fromEntries(sorted(entries)));
+}
 
-/** What an installation leaves. package-lock.json is kept where nothing in it would change. */
-export function* writeLocks(
-  { folder, manifest }: Project,
-  tree: Tree,
-  keepsLock = false,
-): Sys<void> {
+/** Writes package-lock.json, and returns the warnings about it. */
+export function* writeOwnLock(project: Project, tree: Tree, lock?: Lock): Sys<readonly string[]> {
+  const { manifest } = project;
+  const { entries, placeholders, warnings } = yield* lockFileOf(manifest, tree, lock);
   const { name, version, license, dependencies, devDependencies, optionalDependencies } = manifest;
-  const head = {
-    name: name ?? folder.replace(/^.*\//, ''),
-    version,
-    lockfileVersion: 3,
-    requires: true,
-  };
-  const packages = Object.fromEntries(sorted([...tree].flatMap(entriesOf)));
   const own = { name, version, license, dependencies, devDependencies, optionalDependencies };
-  const write = (path: string, content: object) =>
-    sys.writeFile(
-      `${folder}/${path}`,
-      `${JSON.stringify({ ...head, packages: content }, null, 2)}\n`,
-      0o644,
-    );
-  if (!keepsLock) yield* write('package-lock.json', { '': own, ...packages });
-  if (tree.size > 0) yield* write(HIDDEN, packages);
+  const root = Object.keys(placeholders).length > 0 ? { ...own, placeholders } : own;
+  yield* writeLock(project, 'package-lock.json', {
+    '': root,
+    ...Object.fromEntries(sorted(entries)),
+  });
+  return warnings;
 }
 
 const OWN = ['npm-shrinkwrap.json', 'package-lock.json'];
@@ -108,10 +85,12 @@ export function* readLock(folder: string): Sys<Lock | undefined> {
 function fromNpm({ packages, dependencies }: Record<string, unknown>): Lock {
   const paths = new Map<string, string>();
   const integrities = new Map<string, string>();
+  const entries = new Map<string, Entry>();
   const noteIntegrity = (path: string, about: unknown) => {
     const { name = path.replace(/^.*node_modules\//, ''), version, integrity } = recordOf(about);
-    if (typeof integrity === 'string')
-      integrities.set(`${String(name)}@${String(version)}`, integrity);
+    const title = `${String(name)}@${String(version)}`;
+    if (typeof integrity === 'string') integrities.set(title, integrity);
+    return title;
   };
   // Of npm 6 and before: packages within packages.
   const pending: [string, Record<string, unknown>][] = [['', recordOf(dependencies)]];
@@ -123,13 +102,17 @@ function fromNpm({ packages, dependencies }: Record<string, unknown>): Lock {
       pending.push([`${path}/`, recordOf(recordOf(about)['dependencies'])]);
     }
   const all = recordOf(packages);
+  for (const [path, version] of Object.entries(recordOf(recordOf(all[''])['placeholders'])))
+    paths.set(path, String(version));
   for (const [path, about] of Object.entries(all)) {
     const { link, resolved } = recordOf(about);
     const { version } = recordOf(link === true ? all[String(resolved)] : about);
     if (path.includes('node_modules/') && typeof version === 'string') paths.set(path, version);
-    noteIntegrity(path, about);
+    const title = noteIntegrity(path, about);
+    const { integrity, inBundle } = recordOf(about);
+    if (integrity !== undefined || inBundle === true) entries.set(title, recordOf(about));
   }
-  return { paths, wishes: new Map(), integrities };
+  return { paths, wishes: new Map(), integrities, entries };
 }
 
 /**
@@ -149,5 +132,5 @@ function fromYarn(text: string): Lock {
       [];
     if (integrity !== undefined) integrities.set(`${name!}@${version!}`, integrity);
   }
-  return { paths: new Map(), wishes, integrities };
+  return { paths: new Map(), wishes, integrities, entries: new Map() };
 }

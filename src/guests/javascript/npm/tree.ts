@@ -16,8 +16,15 @@ export interface Lock {
   readonly wishes: ReadonlyMap<string, string>;
   /** The checksums of archives, by `name@version`. */
   readonly integrities: ReadonlyMap<string, string>;
+  /** The entries that came from a registry, by `name@version`. */
+  readonly entries: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
 }
-const NO_LOCK: Lock = { paths: new Map(), wishes: new Map(), integrities: new Map() };
+const NO_LOCK: Lock = {
+  paths: new Map(),
+  wishes: new Map(),
+  integrities: new Map(),
+  entries: new Map(),
+};
 
 /** One package's wish for another. */
 interface Wish {
@@ -52,6 +59,12 @@ function placesOf(from: string): string[] {
   return places;
 }
 
+/** The path of the package that the one at `from` gets by this name. */
+export const resolve = (tree: Tree, from: string, name: string): string | undefined =>
+  placesOf(from)
+    .map((place) => below(place, name))
+    .find((path) => tree.has(path));
+
 /** `npm:string-width@^4` is another package under this name. */
 export function realName(name: string, range: string): readonly [string, string] {
   const [, real = name, of = range] = /^npm:(@?[^@]+)@?(.*)$/.exec(range) ?? [];
@@ -59,7 +72,7 @@ export function realName(name: string, range: string): readonly [string, string]
 }
 
 /** A version may be what a range says, or was put there by name, tag or address. */
-const suits = (found: Package, range: string) => {
+export const suits = (found: Package, range: string) => {
   const [, wanted] = realName(found.name, range);
   return !/^[\^~<>=\dvxX*\s]/.test(wanted) || satisfies(found.version, wanted);
 };
@@ -68,9 +81,12 @@ export class TreeMaker {
   private readonly find: Find;
   private readonly lock;
   readonly tree: Tree = new Map();
+  private readonly isForLock: boolean;
   private queue: Wish[] = [];
 
-  constructor(find: Find, lock = NO_LOCK) {
+  /** `isForLock`: the tree is for real npm, which needs no substitutes, but checks the versions of peers. */
+  constructor(find: Find, lock = NO_LOCK, isForLock = false) {
+    this.isForLock = isForLock;
     this.find = find;
     this.lock = lock;
   }
@@ -108,7 +124,8 @@ export class TreeMaker {
     const found = yield* this.find(...realName(name, range), version, isOptional);
     if (!found) return;
     // A package that stands in for another version has other needs than those that the lock was written for.
-    if (version !== undefined && from !== '' && !(found.from && suits(found, range))) {
+    const isSubstitute = !this.isForLock && !(found.from && suits(found, range));
+    if (version !== undefined && from !== '' && isSubstitute) {
       const own = yield* this.find(...realName(name, range), undefined, isOptional);
       if (own?.from) return this.put(this.placeFor(places, name, own), name, own);
     }
@@ -121,9 +138,17 @@ export class TreeMaker {
     for (const place of places) {
       if (this.tree.has(below(place, name))) break;
       if (this.isInTheWay(place, name, found)) continue;
+      if (this.isForLock && this.hasOtherPeer(place, found)) break;
       best = place;
     }
     return best;
+  }
+
+  private hasOtherPeer(place: string, { peers = {} }: Package): boolean {
+    return Object.entries(peers).some(([name, range]) => {
+      const peer = this.tree.get(resolve(this.tree, place, name) ?? '');
+      return peer !== undefined && !suits(peer, range);
+    });
   }
 
   private isInTheWay(place: string, name: string, { version }: Package): boolean {
