@@ -9,6 +9,7 @@ import type { Goroutine } from './goroutine.ts';
 import { panicText } from './print.ts';
 import type { Program } from './program.ts';
 import { NotSimulated } from './not-simulated.ts';
+import { installHandlers } from './signals.ts';
 import { steps } from './steps.ts';
 import { Closure, FatalError, GoPanic, type Iface } from './values.ts';
 import { Uncaught, Vm } from './vm.ts';
@@ -49,7 +50,7 @@ export function* goProgram(start: ProcessStart): Sys<number> {
     const seed = yield* sys.random(4);
     vm.seed = new DataView(seed.slice().buffer).getUint32(0) || 1;
     vm.startedUs = (yield* sys.clock()).monotonicUs;
-    yield* sys.sigaction('PIPE', 'ignore');
+    yield* installHandlers();
     const main = vm.start(new Closure(fn, []), []);
     vm.main = main;
     return yield* finish({ vm, main });

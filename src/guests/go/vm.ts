@@ -3,7 +3,14 @@
  * instructions. They take turns on the one process that the kernel sees. Who is woken goes first, as on one of the
  * runtime's processors (`runtime/proc.go`).
  */
-import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../linux/kernel/index.ts';
+import {
+  SysError,
+  signalNumber,
+  sys,
+  type PollEntry,
+  type Signal,
+  type Sys,
+} from '../../linux/kernel/index.ts';
 import { Pace } from '../interpreter/pace.ts';
 import { WIDTH, type Code, type Func } from './code.ts';
 import { NotSimulated } from './not-simulated.ts';
@@ -11,6 +18,7 @@ import { Frame, Goroutine, type Work, type Panicking } from './goroutine.ts';
 import { heapSize } from './heap-size.ts';
 import { isLibraryFile } from './library-texts.ts';
 import type { Program } from './program.ts';
+import { endBy } from './signals.ts';
 import { makeTrace } from './trace.ts';
 import { Closure, FatalError, GoPanic, Iface, RuntimeError } from './values.ts';
 import { STRING } from './type.ts';
@@ -66,6 +74,7 @@ export class Vm {
   startedUs = 0;
   /** Called for signals that the program asked for. */
   onSignal: Closure | undefined;
+  readonly notified = new Set<Signal>();
   main: Goroutine | undefined;
   /** What the function returned that was called for its results. */
   results: readonly unknown[] = [];
@@ -283,16 +292,19 @@ export class Vm {
 
   *takeSignals(): Sys<void> {
     this.signalled = false;
-    for (const signal of yield* sys.sigpending())
-      if (this.onSignal) this.start(this.onSignal, [SIGNAL_NUMBERS.get(signal) ?? 0]);
+    for (const signal of yield* sys.sigpending()) {
+      if (!this.notified.has(signal)) throw endBy(signal, this.traces());
+      this.start(this.onSignal!, [signalNumber(signal)]);
+    }
+  }
+
+  private traces(): string {
+    const live = this.all.filter(({ frames }) => frames.length > 0);
+    return live.map((each) => makeTrace(this.program, each, false)).join('\n');
   }
 
   private deadlock(): FatalError {
-    const live = this.all.filter(({ frames }) => frames.length > 0);
-    const traces = live.map((each) => makeTrace(this.program, each, false));
-    return new FatalError(
-      `fatal error: all goroutines are asleep - deadlock!\n\n${traces.join('\n')}`,
-    );
+    return new FatalError(`fatal error: all goroutines are asleep - deadlock!\n\n${this.traces()}`);
   }
 
   /** Runs until `main` is over. */
@@ -387,15 +399,3 @@ export class Uncaught extends Error {
     this.panicking = panicking;
   }
 }
-
-const SIGNAL_NUMBERS: ReadonlyMap<Signal, number> = new Map([
-  ['HUP', 1],
-  ['INT', 2],
-  ['QUIT', 3],
-  ['USR1', 10],
-  ['USR2', 12],
-  ['TERM', 15],
-  ['CHLD', 17],
-  ['CONT', 18],
-  ['WINCH', 28],
-] as const);

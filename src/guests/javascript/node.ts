@@ -156,6 +156,8 @@ export function* boot(
 
 function* begin(vm: Vm, options: Options, env: ProcessStart['env'], version: string): Sys<void> {
   yield* sys.sigaction('PIPE', 'ignore');
+  // Real Node starts its inspector, and keeps running.
+  yield* sys.sigaction('USR1', 'ignore');
   vm.held.set('zone', yield* systemZone());
   const parts = yield* boot(vm, options, env, version);
   const run = get(vm, parts, 'run') as JsObject;

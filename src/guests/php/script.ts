@@ -22,6 +22,8 @@ import { queryOf, REQUESTS } from './functions/requests.ts';
 import { resource, STREAMS } from './functions/streams.ts';
 import { SYSTEM } from './functions/system.ts';
 import { TEXTS } from './functions/text.ts';
+import { USERS } from './functions/users.ts';
+import { isUtc, reportUtcOnly } from '../interpreter/utc-only.ts';
 import { Interpreter } from './interpreter.ts';
 import type { Scope } from './scope.ts';
 import { fromBytes, toBytes } from './texts.ts';
@@ -39,6 +41,7 @@ const NATIVES = new Map([
   ...STREAMS,
   ...REQUESTS,
   ...SYSTEM,
+  ...USERS,
   ...DATABASES,
 ]);
 const FILES: Readonly<Record<string, string>> = LIBRARY;
@@ -235,6 +238,7 @@ function* runIt(run: Run): Sys<{ readonly code: number; readonly page: Page }> {
   for (const [name, usual] of UNENFORCED_LIMITS)
     if (!usual.test(php.settings.get(name)!))
       yield* sys.notice('php', english`${name} has no effect`);
+  if (!isUtc(php.settings.get('date.timezone') ?? '')) yield* reportUtcOnly('php');
   const isPage = sapi !== 'cli';
   const made = outputs(php, isPage);
   php.readFile = textAt;

@@ -276,7 +276,8 @@ function timeText(unixUs: number): string {
 }
 
 function* listen(site: Site, address: string, port: number): Sys<number> {
-  yield* catchSignals(['TERM', 'INT', 'QUIT', 'WINCH']);
+  // PHP's own server has no handler for SIGTERM, so as PID 1 it outlives `docker stop`.
+  yield* catchSignals(site.kind === 'own' ? ['INT'] : ['TERM', 'INT', 'QUIT', 'WINCH']);
   const listener = yield* sys.attempt(sys.listen(yield* bindAddress(address), port));
   if (listener instanceof SysError) {
     yield* sys.write(

@@ -40,13 +40,13 @@ operator: ilshift imatmul irshift
 os: GenericAlias Mapping MutableMapping O_ACCMODE O_ASYNC O_DIRECT O_FSYNC O_LARGEFILE
   O_NDELAY O_NOATIME O_RSYNC abc chroot confstr confstr_names ctermid device_encoding eventfd
   eventfd_read eventfd_write execle execlpe fchdir fchmod fchown forkpty fpathconf fstatvfs fwalk
-  get_blocking get_inheritable getgrouplist getpriority getresgid getresuid getsid getxattr
-  initgroups killpg listxattr lockf major makedev minor mknod openpty pathconf pathconf_names pipe2
+  get_blocking get_inheritable getpriority getresgid getresuid getsid getxattr
+  killpg listxattr lockf major makedev minor mknod openpty pathconf pathconf_names pipe2
   posix_fadvise posix_fallocate posix_spawn posix_spawnp pread preadv pwrite pwritev readv
   register_at_fork removexattr sched_get_priority_max sched_get_priority_min sched_getparam
   sched_getscheduler sched_param sched_rr_get_interval sched_setaffinity sched_setparam
-  sched_setscheduler sched_yield sendfile set_blocking set_inheritable setegid seteuid setgid
-  setgroups setpgid setpgrp setpriority setregid setresgid setresuid setreuid setuid setxattr spawnl
+  sched_setscheduler sched_yield sendfile set_blocking set_inheritable setegid seteuid
+  setpgid setpgrp setpriority setregid setresgid setresuid setreuid setxattr spawnl
   spawnle spawnlp spawnlpe spawnv spawnve spawnvp spawnvpe splice st sysconf sysconf_names tcgetpgrp
   tcsetpgrp ttyname wait3 wait4 waitid waitid_result writev
 pathlib: EBADF EINVAL ELOOP ENOENT ENOTDIR S_ISBLK S_ISCHR S_ISDIR S_ISFIFO S_ISLNK S_ISREG S_ISSOCK

@@ -1,4 +1,5 @@
 /** The estimated disk space of pip's packages and download cache, as size stubs. */
+import { unwritable } from '../interpreter/cache-folder.ts';
 import { sizeStub } from '../../lib/base/index.ts';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 import { PYTHON_SIZES } from '../sizes/python.ts';
@@ -29,7 +30,16 @@ export function* cacheFolder({ argv, env }: ProcessStart): Sys<string | undefine
   // Any value turns the cache off, even `false`.
   if (env['PIP_NO_CACHE_DIR'] || (yield* defaultsOf(env)).has('no-cache-dir')) return undefined;
   const given = /^--cache-dir[=\n](.+)/m.exec(argv.join('\n'))?.[1] ?? env['PIP_CACHE_DIR'];
-  return given || `${env['XDG_CACHE_HOME'] || `${env['HOME'] ?? '/root'}/.cache`}/pip`;
+  const home = (env['HOME'] ?? '/root').replace(/\/$/, '');
+  const folder = given || `${env['XDG_CACHE_HOME'] || `${home}/.cache`}/pip`;
+  if ((yield* sys.getuid()).uid === 0 || !(yield* unwritable(folder))) return folder;
+  yield* sys.write(
+    2,
+    `WARNING: The directory '${folder}' or its parent directory is not owned or is not writable by the ` +
+      'current user. The cache has been disabled. Check the permissions and owner of that directory. ' +
+      "If executing pip with sudo, you should use sudo's -H flag.\n",
+  );
+  return undefined;
 }
 
 /** Like pip, goes on without the cache if it can't write there. */

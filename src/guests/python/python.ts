@@ -85,7 +85,8 @@ function* program(start: ProcessStart): Sys<number> {
   yield* openStreams(vm, unbuffered);
   yield* sys.sigaction('INT', 'catch');
   yield* sys.sigaction('PIPE', 'ignore');
-  const { folders } = yield* siteOf(start, version);
+  const { folders, prefix } = yield* siteOf(start, version);
+  vm.prefix = prefix;
   return yield* finish(vm, begin(vm, options, folders));
 }
 

@@ -3,6 +3,8 @@
  * known by the pyvenv.cfg above the program that was started (`Lib/site.py`, `Lib/venv`).
  */
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { normalizePath } from '../../linux/shell/index.ts';
+import { which } from '../servers/which.ts';
 import { osErrorText } from './os-error.ts';
 
 export interface Site {
@@ -54,7 +56,7 @@ function* environmentAbove(program: string, path: string): Sys<string | undefine
   for (const place of places) {
     const found = yield* sys.attempt(sys.access(`${place}/${name}`, { execute: true }));
     if (found instanceof SysError) continue;
-    const above = place.replace(/\/[^/]*$/, '');
+    const above = normalizePath(yield* sys.getcwd(), `${place}/..`);
     return (yield* sys.exists(`${above}/pyvenv.cfg`)) ? above : undefined;
   }
   return undefined;
@@ -90,9 +92,9 @@ export function* makeEnvironments(args: readonly string[], version: string): Sys
 
 function* writeEnvironments(folders: readonly string[], version: string): Sys<void> {
   const short = version.split('.').slice(0, 2).join('.');
+  const base = yield* which('python3', '/usr/local/bin:/usr/bin');
   for (const given of folders) {
-    const cwd = yield* sys.getcwd();
-    const prefix = given.startsWith('/') ? given : `${cwd === '/' ? '' : cwd}/${given}`;
+    const prefix = normalizePath(yield* sys.getcwd(), given);
     for (const folder of ['/bin', '/include', `/lib/python${short}/site-packages`])
       yield* sys.makeDirectories(`${prefix}${folder}`, 0o755);
     yield* sys.writeFile(
@@ -100,8 +102,13 @@ function* writeEnvironments(folders: readonly string[], version: string): Sys<vo
       `home = /usr/local/bin\ninclude-system-site-packages = false\nversion = ${version}\n`,
       0o644,
     );
-    for (const name of ['python', 'python3', `python${short}`])
-      yield* program(`${prefix}/bin/${name}`, 'python3');
+    for (const name of ['python', 'python3', `python${short}`]) {
+      const path = `${prefix}/bin/${name}`;
+      yield* sys.attempt(sys.unlink(path), 'ENOENT');
+      // uv brings its own interpreter. Any other is missing in an image that gets only the environment.
+      if (base === undefined) yield* program(path, 'python3');
+      else yield* sys.symlink(name === 'python' ? base : 'python', path);
+    }
     for (const name of ['pip', 'pip3', `pip${short}`])
       yield* program(`${prefix}/bin/${name}`, 'pip');
     yield* sys.writeFile(`${prefix}/bin/activate`, ACTIVATE(prefix), 0o644);

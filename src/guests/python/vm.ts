@@ -121,6 +121,8 @@ export class Vm {
   private refusal: string | undefined;
   /** Where its library lies. */
   readonly library: string;
+  /** `sys.prefix`, which a virtual environment changes. */
+  prefix = '/usr/local';
 
   constructor(argv: readonly string[], environment: Readonly<Record<string, string>>) {
     this.argv = argv;

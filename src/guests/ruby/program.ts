@@ -13,6 +13,7 @@ import {
 } from '../../linux/kernel/index.ts';
 import { bytesOf } from './encodings.ts';
 import { NotSimulated } from './errors.ts';
+import { reportLocalZone } from '../interpreter/utc-only.ts';
 import { Interpreter } from './interpreter.ts';
 import { LOADING, loadLibrary } from './loading.ts';
 import { COLLECTIONS } from './natives/collections.ts';
@@ -62,6 +63,11 @@ function* begin(ruby: Interpreter, { argv, env }: ProcessStart): Sys<void> {
   ruby.object.constants.set('ENV', ruby.hash(settings));
   for (const name of CORE) yield* loadLibrary(ruby, `core/${name}`);
   yield* sys.sigaction('PIPE', 'ignore');
+  // These raise a SignalException, so `ensure` and `at_exit` run, also as PID 1.
+  for (const signal of ['HUP', 'INT', 'QUIT', 'USR1', 'USR2', 'ALRM', 'TERM'] as const)
+    if ((yield* sys.sigaction(signal, 'catch')) === 'ignore')
+      yield* sys.sigaction(signal, 'ignore');
+  yield* reportLocalZone('ruby', env);
   yield* loadLibrary(ruby, 'core/main');
 }
 

@@ -55,7 +55,11 @@ export function* findUser(spec: string): Sys<User | string> {
     return `unable to find group ${group}: no matching entries in group file`;
   const own = Number(entry?.[3] ?? 0);
   const gid = group === undefined ? own : Number(named?.[2] ?? group);
-  const member = groups.filter((fields) => fields[3]?.split(',').includes(entry?.[0] ?? ''));
+  // An explicit group replaces the user's other groups.
+  const member =
+    entry && group === undefined
+      ? groups.filter((fields) => fields[3]?.split(',').includes(entry[0]!))
+      : [];
   const ids = [gid, ...member.map((fields) => Number(fields[2]))].sort((a, b) => a - b);
   return {
     identity: { uid: Number(entry?.[2] ?? name), gid, groups: [...new Set(ids)] },
@@ -66,7 +70,7 @@ export function* findUser(spec: string): Sys<User | string> {
 /** Cached, because all replicas of a service read the same files. */
 const rowsIn = memoized(8, (text: string) => text.split('\n').map((line) => line.split(':')));
 
-function* rowsOf(path: string): Sys<readonly (readonly string[])[]> {
+export function* rowsOf(path: string): Sys<readonly (readonly string[])[]> {
   const text = yield* sys.attempt(sys.readText(path));
   return text instanceof SysError ? [] : rowsIn(text);
 }

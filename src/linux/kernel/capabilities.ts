@@ -4,7 +4,7 @@
  * are not modeled.
  */
 import type { Credentials } from './process.ts';
-import { SysError } from './syscalls.ts';
+import { SysError, type Identity } from './syscalls.ts';
 
 /** Capability names, indexed by bit number. */
 export const CAPABILITIES = Object.freeze([
@@ -66,4 +66,19 @@ export function capabilityMask(set: readonly Capability[]): string {
   let mask = 0;
   for (const capability of set) mask += 2 ** CAPABILITIES.indexOf(capability);
   return mask.toString(16).padStart(16, '0');
+}
+
+/** The credentials after setgroups, setgid and setuid. */
+export function withIdentity(
+  who: Credentials,
+  { uid, gid, groups, savedUid }: Identity,
+): Credentials {
+  const { realUid: _left, ...credentials } = who;
+  if (uid !== credentials.savedUid) {
+    if (uid !== credentials.uid || gid !== credentials.gid)
+      requireCapability(credentials, 'SETGID');
+    if (uid !== credentials.uid || (savedUid ?? uid) !== uid)
+      requireCapability(credentials, 'SETUID');
+  }
+  return Object.freeze({ ...credentials, uid, gid, groups, savedUid });
 }

@@ -2,6 +2,7 @@
  * Process lifecycle: combined fork and exec, exec in place, exit, orphans, reaping. Models `kernel/fork.c`,
  * `fs/exec.c`, `kernel/exit.c`.
  */
+import { withIdentity } from './capabilities.ts';
 import { SKIPPED, recordEvidence } from '../../api/index.ts';
 import { assert, decodeUtf8, deepClone } from '../../lib/base/index.ts';
 import { limitOf } from './confinement.ts';
@@ -95,7 +96,9 @@ export class Lifecycle {
     const birth: Birth = {
       parent,
       namespaces: made.namespaces,
-      credentials: parent.credentials,
+      credentials: options.identity
+        ? withIdentity(parent.credentials, options.identity)
+        : parent.credentials,
       confinement: parent.confinement,
       root: moved ? moved(parent.root) : parent.root,
       cwd: moved ? moved(cwd) : cwd,

@@ -1,7 +1,7 @@
 /** System calls on processes: PIDs, groups, waiting, signals (`kernel/sys.c`, `exit.c`, `signal.c`). */
 import { NOTICES } from '../../api/index.ts';
 import { checkMemory } from './oom.ts';
-import { requireCapability } from './capabilities.ts';
+import { requireCapability, withIdentity } from './capabilities.ts';
 import { type ResourceLimit, isEnforced, limitOf } from './confinement.ts';
 import { Description } from './descriptors.ts';
 import type { Kernel } from './kernel.ts';
@@ -43,15 +43,7 @@ export function getuid(_kernel: Kernel, process: Process): Identity {
 
 /** setgroups, setgid and setuid in one call, as used to drop root privileges. */
 export function setuid(_kernel: Kernel, process: Process, call: Call<'setuid'>): void {
-  const { uid, gid, groups, savedUid } = call.identity;
-  const { realUid: _left, ...credentials } = process.credentials;
-  if (uid !== credentials.savedUid) {
-    if (uid !== credentials.uid || gid !== credentials.gid)
-      requireCapability(credentials, 'SETGID');
-    if (uid !== credentials.uid || (savedUid ?? uid) !== uid)
-      requireCapability(credentials, 'SETUID');
-  }
-  process.credentials = Object.freeze({ ...credentials, uid, gid, groups, savedUid });
+  process.credentials = withIdentity(process.credentials, call.identity);
 }
 
 /** The ceiling on any process's open file limit (Linux's `fs.nr_open`). */

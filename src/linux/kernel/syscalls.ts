@@ -267,6 +267,8 @@ export interface SpawnOptions {
    * shell resets them between fork and exec.
    */
   readonly ignore?: readonly Signal[];
+  /** The child's user and groups, if not the parent's. */
+  readonly identity?: Identity;
   /** Namespaces to create for the child (`unshare`). */
   readonly unshare?: readonly NamespaceKind[];
 }

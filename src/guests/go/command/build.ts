@@ -1,4 +1,5 @@
 /** `go build`, `go run`, `go install`, `go vet` (`cmd/go/internal/work`). */
+import { resetSignal, SURVIVED } from '../signals.ts';
 import { compareText } from '../../../lib/go-compat/index.ts';
 import {
   SysError,
@@ -350,7 +351,10 @@ export function* runBinary(
   for (const signal of ['INT', 'QUIT'] as const) yield* sys.sigaction(signal, 'ignore');
   const fds = [0, 1, 2].map((fd) => [fd, fd] as const);
   const pid = yield* sys.spawn({ path, argv: [path, ...args], env, fds });
-  const status = yield* sys.waitpid(pid);
+  // The go command is a Go program too.
+  for (const signal of ['HUP', 'TERM'] as const) yield* resetSignal(signal);
+  const status = yield* sys.attempt(sys.waitpid(pid), 'EINTR');
+  if (status instanceof SysError) return SURVIVED;
   yield* sys.attempt(sys.removeAll(root));
   const { exitCode, termSignal } = status;
   if (exitCode === 0) return 0;

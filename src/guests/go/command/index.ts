@@ -4,7 +4,7 @@ import { err, errNotSimulated, out, refuse } from '../../builders/stand-in.ts';
 import { build, run } from './build.ts';
 import { EmbedError } from './embedding.ts';
 import { getIntoGopath } from './gopath.ts';
-import { environment, modules } from './modules.ts';
+import { cacheFlaw, environment, modules } from './modules.ts';
 import { test } from './test.ts';
 import { moduleFlaw, moduleOf } from './project.ts';
 import { needsModule, releaseOf } from './release.ts';
@@ -30,7 +30,9 @@ function* command(start: ProcessStart): Sys<number> {
   const isFormatter = /(?:^|\/)gofmt$/.test(start.argv[0] ?? '');
   const [verb = '', ...args] = isFormatter ? ['fmt'] : start.argv.slice(1);
   const version = releaseOf(start.env);
-  const flaw = READS_MODULE.has(verb) ? yield* moduleFlaw() : undefined;
+  const flaw =
+    (READS_MODULE.has(verb) ? yield* moduleFlaw() : undefined) ??
+    (/^(build|install|vet|test|run)$/.test(verb) ? yield* cacheFlaw(start.env) : undefined);
   if (flaw !== undefined) {
     yield* err(flaw);
     return 1;

@@ -1,10 +1,24 @@
 /** `go mod`, `go env` and `go get`. */
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
+import { errnoText, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
 import { err, out, refuse, writeText } from '../../builders/stand-in.ts';
+import { unwritable } from '../../interpreter/cache-folder.ts';
 import { moduleOf, readIfThere } from './project.ts';
 import { isTooNew, noModule, releaseOf } from './release.ts';
 import { tidy } from './requirements.ts';
 import { isCgoEnabled, settingsFile } from './linkage.ts';
+
+const cacheFolder = (env: ProcessStart['env']) =>
+  env['GOCACHE'] ||
+  `${env['XDG_CACHE_HOME'] || `${(env['HOME'] ?? '/root').replace(/\/$/, '')}/.cache`}/go-build`;
+
+/** The error for a build cache that can't be written. */
+export function* cacheFlaw(env: ProcessStart['env']): Sys<string | undefined> {
+  const folder = cacheFolder(env);
+  const failed = yield* unwritable(folder);
+  if (!failed) return undefined;
+  const why = errnoText(failed.errno).toLowerCase();
+  return `failed to initialize build cache at ${folder}: mkdir ${failed.path}: ${why}`;
+}
 
 export function* environment({ env }: ProcessStart, names: readonly string[]): Sys<number> {
   const gopath = env['GOPATH'] ?? `${env['HOME'] ?? '/root'}/go`;
@@ -15,7 +29,7 @@ export function* environment({ env }: ProcessStart, names: readonly string[]): S
     GOPATH: gopath,
     GOROOT: '/usr/local/go',
     GOMODCACHE: `${gopath}/pkg/mod`,
-    GOCACHE: `${env['HOME'] ?? '/root'}/.cache/go-build`,
+    GOCACHE: cacheFolder(env),
     GOPROXY: 'off',
     GOVERSION: `go${releaseOf(env)}`,
   };

@@ -10,6 +10,7 @@ import {
 } from '../../../linux/kernel/index.ts';
 import { toBytes } from '../sources.ts';
 import { typeText } from '../type-text.ts';
+import { resetSignal } from '../signals.ts';
 import type { Native } from '../native.ts';
 import { WIDTH } from '../code.ts';
 import { makeTrace } from '../trace.ts';
@@ -93,8 +94,11 @@ export const NETWORK: Readonly<Record<string, Native>> = {
     *waits(vm: Vm, number: number, how: number, deliver: Closure) {
       vm.onSignal = deliver;
       const signal = signalOfNumber(number) as Signal | undefined;
-      if (signal && signal !== 'KILL' && signal !== 'STOP')
-        yield* sys.sigaction(signal, how === 1 ? 'catch' : how === 2 ? 'ignore' : 'default');
+      if (!signal || signal === 'KILL' || signal === 'STOP') return;
+      if (how === 1) vm.notified.add(signal);
+      else vm.notified.delete(signal);
+      if (how === 0) yield* resetSignal(signal);
+      else yield* sys.sigaction(signal, how === 1 ? 'catch' : 'ignore');
     },
   },
   'runtime.caller': {

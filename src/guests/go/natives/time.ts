@@ -1,7 +1,8 @@
 /** Of `time`: clocks, sleeping, layouts. */
 import { DAYS, MONTHS } from '../../../lib/base/index.ts';
 import { formatDuration, goQuote, parseDuration } from '../../../lib/go-compat/index.ts';
-import { sys } from '../../../linux/kernel/index.ts';
+import { sys, zoneOf, zoneRule, type Sys } from '../../../linux/kernel/index.ts';
+import { ZONE_RULES } from '../../interpreter/named-zones.ts';
 import type { Native } from '../native.ts';
 import { formatFloat } from './floats.ts';
 import { fromBytes, toBytes } from '../sources.ts';
@@ -10,6 +11,19 @@ import { PARKED, type Vm } from '../vm.ts';
 
 const DAY = 86_400;
 const date = (seconds: number) => new Date(seconds * 1000);
+
+/** Go needs the zone files of the system or of its own installation, which `scratch` and Alpine lack. */
+function* namedRule(name: string): Sys<string | undefined> {
+  const hasZones =
+    (yield* sys.exists('/usr/share/zoneinfo')) || (yield* sys.exists('/usr/local/go'));
+  return hasZones ? ZONE_RULES.get(name) : undefined;
+}
+
+function* localRule(tz: string | undefined): Sys<string> {
+  const name = tz?.replace(/^:/, '');
+  const isFile = name === undefined || name.startsWith('/');
+  return (isFile ? yield* zoneRule(name) : yield* namedRule(name)) ?? 'UTC0';
+}
 
 function civil(seconds: number): readonly number[] {
   const day = date(seconds);
@@ -250,6 +264,19 @@ export const TIME: Readonly<Record<string, Native>> = {
     *waits(_vm: Vm) {
       const { unixUs, monotonicUs } = yield* sys.clock();
       return [Math.floor(unixUs / 1e6), (unixUs % 1e6) * 1000, monotonicUs * 1000 + 1];
+    },
+  },
+  'time.ruleOf': {
+    *waits(vm: Vm, name: string) {
+      return name === 'Local'
+        ? yield* localRule(vm.environment['TZ'])
+        : ((yield* namedRule(name)) ?? '');
+    },
+  },
+  'time.zoneAt': {
+    plain(_vm: Vm, rule: string, unix: number) {
+      const { name, seconds } = zoneOf(rule, unix * 1e6);
+      return [name, seconds];
     },
   },
   'time.civil': { plain: (_vm: Vm, seconds: number) => civil(seconds) },

@@ -1,7 +1,7 @@
 /** Notices about options that Node's modules don't implement here: every option that isn't listed as working. */
 'use strict';
 const sync = (names) => names.replace(/\w+/g, '$& $&Sync promises.$&');
-const CHILD = 'cwd env shell stdio';
+const CHILD = 'cwd env shell stdio uid gid';
 const URL_PARTS = 'href origin protocol pathname search query hash slashes';
 const KEEP_ALIVE = 'keepAlive keepAliveInitialDelay';
 const CONNECT = `host port timeout signal lookup autoSelectFamily autoSelectFamilyAttemptTimeout ${KEEP_ALIVE}`;

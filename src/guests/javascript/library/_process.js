@@ -75,6 +75,11 @@ Object.assign(process, {
   geteuid: () => $.who().uid,
   getgid: () => $.who().gid,
   getegid: () => $.who().gid,
+  getgroups: () => [...new Set([...$.who().groups, $.who().gid])],
+  setuid: (user) => load('_users').setuid(user),
+  setgid: (group) => load('_users').setgid(group),
+  setgroups: (groups) => load('_users').setgroups(groups),
+  initgroups: (user, group) => load('_users').initgroups(user, group),
   emitWarning(warning, type = 'Warning', code) {
     if (type && typeof type === 'object') ({ type = 'Warning', code } = type);
     const error =

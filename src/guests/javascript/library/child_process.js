@@ -110,6 +110,8 @@ function spawn(file, args = [], options = {}) {
             each.resume();
         closed();
       },
+      options.uid,
+      options.gid,
     );
     process.nextTick(() => child.emit('spawn'));
   } catch (error) {
@@ -232,6 +234,9 @@ function spawnSync(file, args = [], options = {}) {
       environment(options),
       options.cwd,
       fds.map((fd, i) => [i, fd]),
+      undefined,
+      options.uid,
+      options.gid,
     );
     [made.status, made.signal] = $.waitFor(made.pid);
   } catch (error) {

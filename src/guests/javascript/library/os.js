@@ -59,7 +59,7 @@ module.exports = {
   version: () => $.who().version,
   uptime: () => $.clock().monotonicUs / 1e6,
   tmpdir: () => process.env.TMPDIR || '/tmp',
-  homedir: () => process.env.HOME || '/root',
+  homedir: () => process.env.HOME ?? require('_users').current('uv_os_homedir').homedir,
   totalmem: () => memory('MemTotal'),
   freemem: () => memory('MemAvailable'),
   loadavg: () => text('/proc/loadavg').split(' ').slice(0, 3).map(Number),
@@ -70,15 +70,7 @@ module.exports = {
       times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 },
     })),
   availableParallelism,
-  userInfo: () => {
-    const { uid, gid } = $.who();
-    const line =
-      text('/etc/passwd')
-        .split('\n')
-        .find((each) => +each.split(':')[2] === uid) || 'root::0:0::/root:';
-    const parts = line.split(':');
-    return { uid, gid, username: parts[0], homedir: parts[5], shell: parts[6] };
-  },
+  userInfo: () => require('_users').current('uv_os_get_passwd'),
   networkInterfaces: () => {
     const made = {};
     for (const [name, cidr, mac] of $.interfaces()) {

@@ -112,17 +112,23 @@ export const PROCESSES = natives(
       return newBytes(vm, yield* sys.random(size));
     },
     *who(vm) {
-      const { uid, gid } = yield* sys.getuid();
+      const { uid, gid, groups } = yield* sys.getuid();
       const { nodename, release, version } = yield* sys.uname();
       return record(vm, {
         pid: yield* sys.getpid(),
         ppid: yield* sys.getppid(),
         uid,
         gid,
+        groups: arrayOf(vm, [...groups]),
         hostname: nodename,
         release,
         version,
       });
+    },
+    *become(vm, _self, [uid, gid, groups]) {
+      const ids = (groups as JsArray).items.map(Number).sort((a, b) => a - b);
+      const identity = { uid: Number(uid), gid: Number(gid), groups: ids };
+      return !((yield* sys.attempt(sys.setuid(identity))) instanceof SysError);
     },
     *cwd(vm) {
       return yield* attempt(vm, 'getcwd', [], sys.getcwd);
@@ -156,8 +162,8 @@ export const PROCESSES = natives(
     *pipe(vm) {
       return arrayOf(vm, [...(yield* sys.pipe())]);
     },
-    /** file, argv, environment, folder, [child fd, own fd]..., callback */
-    *spawn(vm, _self, [file, argv, env, cwd, fds, onExit]) {
+    /** file, argv, environment, folder, [child fd, own fd]..., callback, user, group */
+    *spawn(vm, _self, [file, argv, env, cwd, fds, onExit, uid, gid]) {
       const environment: Record<string, string> = {};
       for (const [name, value] of (env as JsObject).props)
         if (typeof name === 'string' && value !== undefined)
@@ -166,6 +172,12 @@ export const PROCESSES = natives(
       const name = String(file as string);
       const path = yield* findProgram(name, environment['PATH'] ?? '/usr/local/bin:/usr/bin:/bin');
       yield* sys.sigaction('CHLD', 'catch');
+      const own = (uid ?? gid ?? null) === null ? undefined : yield* sys.getuid();
+      const identity = own && {
+        uid: Number(uid ?? own.uid),
+        gid: Number(gid ?? own.gid),
+        groups: [],
+      };
       const pid = yield* attempt(vm, `spawn ${name}`, [], () =>
         onStrand(
           vm.strand,
@@ -175,6 +187,7 @@ export const PROCESSES = natives(
             env: environment,
             fds: (fds as JsArray).items.map((pair) => (pair as JsArray).items) as unknown as FdMap,
             ...(typeof cwd === 'string' ? { cwd } : {}),
+            ...(identity && { identity }),
           }),
         ),
       );

@@ -48,11 +48,19 @@ def _find(name, env):
             return os.path.join(folder, name)
     raise FileNotFoundError(2, 'No such file or directory', name) #@ /usr/local/lib/python3.10/subprocess.py:1845 _execute_child | raise child_exception_type(errno_num, err_msg, err_filename)
 
+def _identity(user, group, groups):
+    if user is None and group is None and groups is None:
+        return None
+    import grp, pwd
+    gid = lambda given: grp.getgrnam(given).gr_gid if isinstance(given, str) else given
+    uid = pwd.getpwnam(user).pw_uid if isinstance(user, str) else os.getuid() if user is None else user
+    return uid, os.getgid() if group is None else gid(group), os.getgroups() if groups is None else [gid(each) for each in groups]
+
 class Popen:
     def __init__(self, args, bufsize=-1, executable=None, stdin=None, stdout=None, stderr=None,
                  preexec_fn=None, close_fds=True, shell=False, cwd=None, env=None,
                  universal_newlines=None, start_new_session=False, text=None, encoding=None,
-                 errors=None, **kw):
+                 errors=None, user=None, group=None, extra_groups=None, **kw):
         self.args, self.returncode, self._output = args, None, {}
         self._text = bool(text or universal_newlines or encoding)
         words = [args] if isinstance(args, str) else [os.fspath(a) for a in args]
@@ -75,7 +83,7 @@ class Popen:
             else:
                 child = n if given is None else given if isinstance(given, int) else given.fileno()
             fds.append(child)
-        self.pid = _process.start(path, words, tuple(fds), cwd, env) #@ /usr/local/lib/python3.10/subprocess.py:969 | self._execute_child(args, executable, preexec_fn, close_fds,
+        self.pid = _process.start(path, words, tuple(fds), cwd, env, _identity(user, group, extra_groups)) #@ /usr/local/lib/python3.10/subprocess.py:969 | self._execute_child(args, executable, preexec_fn, close_fds,
         for fd in done:
             _process.close(fd)
     def __repr__(self):

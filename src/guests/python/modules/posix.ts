@@ -17,9 +17,16 @@ import { PyList, tuple, type Native, type Value } from '../values.ts';
 import type { Vm } from '../vm.ts';
 import { environmentOf } from './environ.ts';
 import { Deadline } from './socket-waits.ts';
-import { about, text } from './system.ts';
+import { about, orOsError, text } from './system.ts';
 
 const number = (v: Value | undefined) => asIndex(v!)!;
+
+/** From a user's ID, a group's ID and a list of further groups. */
+export const identityOf = ([uid, gid, groups]: readonly Value[]) => ({
+  uid: number(uid),
+  gid: number(gid),
+  groups: (groups as PyList).items.map(number).sort((a, b) => a - b),
+});
 
 /** As wait(2) tells it in one number. */
 const statusOf = ({ exitCode, termSignal }: WaitStatus) =>
@@ -87,7 +94,9 @@ const POSIX: Record<string, Native> = {
     return null;
   },
   *fsync(vm, [fd]) {
-    yield* about(vm, null, () => sys.fsync(fd === undefined ? undefined : number(fd)));
+    // A file that is synced by its descriptor is still open, so CPython hasn't flushed it.
+    if (fd === undefined) yield* about(vm, null, () => sys.fsync());
+    else yield* orOsError(vm, null, () => sys.fsync(number(fd)));
     return null;
   },
   *terminal(vm, [fd]) {
@@ -97,8 +106,12 @@ const POSIX: Record<string, Native> = {
   fork,
   waitpid: (vm, [pid, options]) => wait(vm, number(pid), number(options)),
   *ids() {
-    const { uid, gid } = yield* sys.getuid();
-    return tuple(uid, gid);
+    const { uid, gid, groups } = yield* sys.getuid();
+    return tuple(uid, gid, new PyList([...groups]));
+  },
+  *become(vm, ids) {
+    yield* orOsError(vm, null, () => sys.setuid(identityOf(ids)));
+    return null;
   },
   umask: (_vm, [mask]) => sys.umask(number(mask)),
   setsid: () => sys.setsid(),

@@ -15,11 +15,12 @@ import { PyDict, PyList, PyTuple, tuple, type Value } from '../values.ts';
 import type { Vm } from '../vm.ts';
 import { environmentOf } from './environ.ts';
 import { fileOn } from './files.ts';
+import { identityOf } from './posix.ts';
 import { about } from './system.ts';
 
 const words = (v: Value | undefined) => (v as PyList).items.map((word) => String(word as string));
 
-function* start(vm: Vm, [path, args, fds, cwd, env]: readonly Value[]): Sys<Value> {
+function* start(vm: Vm, [path, args, fds, cwd, env, who]: readonly Value[]): Sys<Value> {
   const given = env === undefined || env === null ? undefined : plain(env);
   const own = given instanceof PyDict ? [...given.entries.values()] : undefined;
   const options = {
@@ -28,6 +29,7 @@ function* start(vm: Vm, [path, args, fds, cwd, env]: readonly Value[]): Sys<Valu
     env: own ? (Object.fromEntries(own) as Record<string, string>) : environmentOf(vm),
     fds: (fds as PyTuple).items.map((fd, at) => [at, fd as number] as const),
     ...(typeof cwd === 'string' ? { cwd } : {}),
+    ...(who instanceof PyTuple && { identity: identityOf(who.items) }),
   };
   return yield* about(vm, path!, () => sys.spawn(options));
 }

@@ -12,6 +12,7 @@ import {
   type Signal,
   type Sys,
 } from '../../../linux/kernel/index.ts';
+import { rowsOf } from '../../servers/gosu.ts';
 import { toFloat } from '../arithmetic.ts';
 import { natives } from '../builtins.ts';
 import { settle, NATIVE_MODULES, SOURCE_MODULES } from '../importing.ts';
@@ -43,12 +44,28 @@ import { traceObjects, frameOf } from '../trace-objects.ts';
 /** A failed call as the OSError that names the path. */
 export function* about<T>(vm: Vm, path: Value, make: () => Sys<T>, otherPath?: Value): Sys<T> {
   yield* settle(vm);
+  return yield* orOsError(vm, path, make, otherPath);
+}
+
+/** Like `about`, but leaves the buffers of open files alone. */
+export function* orOsError<T>(vm: Vm, path: Value, make: () => Sys<T>, otherPath?: Value): Sys<T> {
   const result = yield* sys.attemptExcept(vm.wait(make), 'EINTR');
   if (!(result instanceof SysError)) return result;
   throw new Raised(osError(result.errno, path, otherPath));
 }
 
 export const text = pathText;
+
+function* expandUser(vm: Vm, path: string): Sys<string> {
+  const [, name, rest = ''] = /^~([^/]*)(.*)$/s.exec(path) ?? [];
+  if (name === undefined) return path;
+  let home = name === '' ? vm.environment['HOME'] : undefined;
+  if (home === undefined) {
+    const [at, key] = name === '' ? [2, String((yield* sys.getuid()).uid)] : [0, name];
+    home = (yield* rowsOf('/etc/passwd')).find((row) => row[at] === key)?.[5];
+  }
+  return home === undefined ? path : home.replace(/\/+$/, '') + rest || '/';
+}
 
 const stream = (vm: Vm, name: 'stdin' | 'stdout' | 'stderr', fd: number) => {
   const made = new PyObject(STREAM);
@@ -189,10 +206,10 @@ function sysModule(vm: Vm): Names {
     ['platform', 'linux'],
     ['byteorder', 'little'],
     ['maxsize', 9_223_372_036_854_775_807n],
-    ['executable', '/usr/local/bin/python'],
+    ['executable', `${vm.prefix}/bin/python`],
     ...['prefix', 'base_prefix', 'exec_prefix', 'base_exec_prefix'].map((name): [string, Value] => [
       name,
-      '/usr/local',
+      name.startsWith('base') ? '/usr/local' : vm.prefix,
     ]),
     ['hexversion', (3 << 24) | (numbers[1]! << 16) | (numbers[2]! << 8) | 0xf0],
     ['implementation', implementation(info, numbers)],
@@ -356,9 +373,9 @@ function pathModule(): Names {
         splitext: (_vm, [p]) => tuple(...extension(text(p))),
         normpath: (_vm, [p]) => normal(text(p)),
         isabs: (_vm, [p]) => text(p).startsWith('/'),
-        expanduser: (vm, [p]) => text(p).replace(/^~(?=\/|$)/, vm.environment['HOME'] ?? '/root'),
       },
       {
+        expanduser: (vm, [p]) => expandUser(vm, text(p)),
         exists: (_vm, [p]) => probe(p, ''),
         isfile: (_vm, [p]) => probe(p, 'file'),
         isdir: (_vm, [p]) => probe(p, 'dir'),

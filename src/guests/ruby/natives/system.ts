@@ -87,12 +87,13 @@ const SYSTEM_CALLS = natives<Value>('Kernel', {
   __cwd: call(function* (_, ruby) {
     return ruby.text(yield* sys.getcwd());
   }),
-  /** [host's name, process, user] */
+  /** [host's name, process, user, group] */
   __who: call(function* (_, ruby) {
     return [
       ruby.text((yield* sys.uname()).nodename),
       yield* sys.getpid(),
       (yield* sys.getuid()).uid,
+      (yield* sys.getuid()).gid,
     ];
   }),
   __now: call(function* () {

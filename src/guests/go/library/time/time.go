@@ -117,19 +117,27 @@ const (
 type Location struct {
 	name   string
 	offset int
+	// In POSIX form, for a zone whose offset can change.
+	rule string
 }
 
-var UTC *Location = &Location{"UTC", 0}
-var Local *Location = &Location{"Local", 0}
+var UTC *Location = &Location{name: "UTC"}
+var Local *Location = &Location{name: "Local"}
+
+func ruleOf(name string) string
+func zoneAt(rule string, sec int64) (name string, offset int)
 
 func (l *Location) String() string { return l.name }
-func FixedZone(name string, offset int) *Location { return &Location{name, offset} }
+func FixedZone(name string, offset int) *Location { return &Location{name: name, offset: offset} }
 func LoadLocation(name string) (*Location, error) {
 	switch name {
 	case "", "UTC":
 		return UTC, nil
 	case "Local":
 		return Local, nil
+	}
+	if rule := ruleOf(name); rule != "" {
+		return &Location{name: name, rule: rule}, nil
 	}
 	return nil, errors.New("unknown time zone " + name)
 }
@@ -163,8 +171,14 @@ func UnixMilli(ms int64) Time { return Unix(ms/1000, ms%1000*1e6) }
 func UnixMicro(us int64) Time { return Unix(us/1e6, us%1e6*1e3) }
 
 func (t Time) zone() (string, int) {
-	if t.loc == nil || t.loc == Local {
+	if t.loc == nil {
 		return "UTC", 0
+	}
+	if t.loc.name == "Local" && t.loc.rule == "" {
+		t.loc.rule = ruleOf("Local")
+	}
+	if t.loc.rule != "" {
+		return zoneAt(t.loc.rule, t.sec-unixToInternal)
 	}
 	return t.loc.name, t.loc.offset
 }
@@ -183,8 +197,16 @@ func Date(year int, month Month, day, hour, min, sec, nsec int, loc *Location) T
 	}
 	t := Unix(seconds(year, int(month), day, hour, min, sec), int64(nsec))
 	t.loc = loc
-	_, offset := t.zone()
-	t.sec -= int64(offset)
+	return t.fromWallClock()
+}
+
+func (t Time) fromWallClock() Time {
+	wall := t.sec
+	// The first offset is a guess, because it is looked up by the wall clock.
+	for i := 0; i < 2; i++ {
+		_, offset := t.zone()
+		t.sec = wall - int64(offset)
+	}
 	return t
 }
 
@@ -357,7 +379,7 @@ func ParseInLocation(layout, value string, loc *Location) (Time, error) {
 			t.loc = FixedZone("", offset)
 		}
 	} else {
-		t.sec -= int64(loc.offset)
+		t = t.fromWallClock()
 	}
 	return t, nil
 }

@@ -141,7 +141,20 @@ def getgid():
     return _posix.ids()[1]
 geteuid, getegid = getuid, getgid
 def getgroups():
-    return [getgid()]
+    return _posix.ids()[2]
+def setuid(uid, /):
+    _posix.become(uid, getgid(), getgroups())
+def setgid(gid, /):
+    _posix.become(getuid(), gid, getgroups())
+def setgroups(groups, /):
+    if getuid() != 0:
+        raise PermissionError(1, 'Operation not permitted')
+    _posix.become(getuid(), getgid(), list(groups))
+def getgrouplist(user, group, /):
+    import grp
+    return [group] + [each.gr_gid for each in grp.getgrall() if user in each.gr_mem and each.gr_gid != group]
+def initgroups(username, gid, /):
+    setgroups(getgrouplist(username, gid))
 def getlogin():
     import pwd
     return pwd.getpwuid(getuid()).pw_name

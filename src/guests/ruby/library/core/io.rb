@@ -127,7 +127,7 @@ class File < IO
     alias unlink delete
 
     def expand_path(path, from = nil)
-      path = path.sub(/\A~/) { ENV["HOME"] }
+      path = path.sub(/\A~([^\/]+)?/) { Dir.home($1) }
       path = "#{from ? expand_path(from) : Dir.pwd}/#{path}" unless path.start_with?("/")
       parts = (path.split("/") - ["", "."]).each_with_object([]) { |part, kept| part == ".." ? kept.pop : kept << part }
       "/#{parts.join("/")}"
@@ -138,6 +138,7 @@ end
 class Dir
   class << self
     def pwd = __cwd
+    def home(name = nil) = (ENV["HOME"] unless name) || (require "etc"; (name ? Etc.getpwnam(name) : Etc.getpwuid).dir)
     def exist?(path) = File.directory?(path)
     def mkdir(path) = (__mkdir(path); 0)
     def children(path) = __list(path)

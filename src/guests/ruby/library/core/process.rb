@@ -6,6 +6,9 @@ module Process
   Status = Struct.new(:exitstatus) { def success? = exitstatus == 0 }
   def self.pid = __who[1]
   def self.uid = __who[2]
+  def self.gid = __who[3]
+  def self.euid = uid
+  def self.egid = gid
   def self.clock_gettime(_) = __now / 1e6
 end
 
@@ -100,7 +103,7 @@ module Kernel
   end
 
   def __signalled(name)
-    return $__traps[name].call({ "HUP" => 1, "INT" => 2, "QUIT" => 3, "TERM" => 15 }[name]) if $__traps[name]
+    return $__traps[name].call({ "HUP" => 1, "INT" => 2, "QUIT" => 3, "USR1" => 10, "USR2" => 12, "ALRM" => 14, "TERM" => 15 }[name]) if $__traps[name]
     raise name == "INT" ? Interrupt.new("") : SignalException.new("SIG#{name}")
   end
 
