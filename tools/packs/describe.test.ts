@@ -44,7 +44,7 @@ const PROJECTS = {
   TypeScript: project(
     'tsc --types node --module nodenext main.ts && tsx main.ts && nodemon -v',
     'express@^5.1.0 pg@^8.11.0 sharp@^0.35.0 bcrypt@^6.0.0',
-    'typescript@latest tsx@^4.0.0 nodemon@^3.0.0 mocha@^10.0.0 @types/express@^5.0.0 @types/node@^22.0.0',
+    'typescript@^7.0.0 tsx@^4.0.0 nodemon@^3.0.0 mocha@^10.0.0 @types/express@^5.0.0 @types/node@^22.0.0',
     {
       'main.ts':
         "import express from 'express'; express(); ['pg', 'sharp', 'bcrypt'].map(require);",
@@ -57,7 +57,7 @@ function simulate(files: Files, command = 'npm install') {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, engineVersion: '29' });
   for (const [name, text] of Object.entries(files))
     cluster.writeFile('node1', `/root/app/${name}`, text);
-  const run = `docker run -q -v /root/app:/app -w /app node:26-alpine sh -c '${command} >&2'`;
+  const run = `docker run -q -v /root/app:/app -w /app node:26-alpine sh -c '${command}' >&2`;
   const { stdout: lock, stderr } = cluster.exec(
     'node1',
     `${run} && cat /root/app/package-lock.json`,
@@ -88,6 +88,11 @@ test('a lock file describes placeholders and omitted development dependencies', 
   expect(entries['node_modules/left-pad']).toBeUndefined();
   expect(stderr).toContain('run `npm install` before `npm ci`');
   expect(lock).not.toContain('://');
+});
+
+test('a tag gets a warning, because real npm looks it up again', { tags: ['slow'] }, () => {
+  const { stderr } = simulate(project('', 'cors@latest', 'vite@^8.0.0'));
+  expect(stderr).toContain('run `npm install` before `npm ci`');
 });
 
 const SLOW = { tags: ['slow'], timeout: 300_000 };

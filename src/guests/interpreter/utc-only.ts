@@ -3,7 +3,7 @@ import { english } from '../../lib/base/index.ts';
 import { sys, zoneRule, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
 
 export const isUtc = (zone: string): boolean =>
-  /^(?:TZif2|:?(?:Etc\/)?(?:UTC|GMT)0?|\+00:00|)$/i.test(zone);
+  /^(?:TZif2|:?(?:Etc\/)?(?:UTC|GMT)0?|\+0?0:00|)$/i.test(zone);
 
 export const reportUtcOnly = (subject: string): Sys<boolean> =>
   sys.notice(subject, english`The time zone has no effect. This program's times are in UTC.`);

@@ -2,8 +2,8 @@
  * Where packages lie: beside the interpreter, in a user's own folder, or in a virtual environment, which is
  * known by the pyvenv.cfg above the program that was started (`Lib/site.py`, `Lib/venv`).
  */
+import { joinPath } from '../../lib/go-compat/index.ts';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
-import { normalizePath } from '../../linux/shell/index.ts';
 import { which } from '../servers/which.ts';
 import { osErrorText } from './os-error.ts';
 
@@ -49,6 +49,10 @@ function* withLinked(folders: readonly string[]): Sys<readonly string[]> {
   return all;
 }
 
+function* absolute(path: string): Sys<string> {
+  return joinPath(path.startsWith('/') ? '/' : yield* sys.getcwd(), path);
+}
+
 /** The virtual environment that a program belongs to. */
 function* environmentAbove(program: string, path: string): Sys<string | undefined> {
   const name = program.replace(/.*\//, '');
@@ -56,7 +60,7 @@ function* environmentAbove(program: string, path: string): Sys<string | undefine
   for (const place of places) {
     const found = yield* sys.attempt(sys.access(`${place}/${name}`, { execute: true }));
     if (found instanceof SysError) continue;
-    const above = normalizePath(yield* sys.getcwd(), `${place}/..`);
+    const above = yield* absolute(`${place}/..`);
     return (yield* sys.exists(`${above}/pyvenv.cfg`)) ? above : undefined;
   }
   return undefined;
@@ -94,7 +98,7 @@ function* writeEnvironments(folders: readonly string[], version: string): Sys<vo
   const short = version.split('.').slice(0, 2).join('.');
   const base = yield* which('python3', '/usr/local/bin:/usr/bin');
   for (const given of folders) {
-    const prefix = normalizePath(yield* sys.getcwd(), given);
+    const prefix = yield* absolute(given);
     for (const folder of ['/bin', '/include', `/lib/python${short}/site-packages`])
       yield* sys.makeDirectories(`${prefix}${folder}`, 0o755);
     yield* sys.writeFile(

@@ -6,6 +6,7 @@
  */
 import { wordTable } from '../../lib/base/index.ts';
 import { sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { findUser } from './gosu.ts';
 import { exitCodeOf, inBash } from './last-exec.ts';
 import { errorOf } from './privileges.ts';
 
@@ -55,11 +56,14 @@ export function* runInitScripts({ env }: ProcessStart, loader: Loader): Sys<numb
   let text = `set -eo pipefail; docker_process_sql() { ${loader.client} "$@"; }; `;
   text += `${loader.alias}=(docker_process_sql)${'\n'.repeat(loader.line - 1)}`;
   for (const name of names.sort()) text += yield* commandFor(`${SCRIPTS}/${name}`, loader);
+  // gosu has changed HOME along with the user.
+  const user = yield* findUser(String((yield* sys.getuid()).uid));
+  const home = env['HOME'] === '/root' && typeof user !== 'string' && { HOME: user.home };
   const [reader, writer] = yield* sys.pipe();
   const pid = yield* sys.spawn({
     path: '/bin/bash',
     argv: ['bash', '-c', `${text}echo >&${FINISHED_FD}`, inBash(loader.line).script],
-    env,
+    env: { ...env, ...home },
     fds: [0, 1, 2, FINISHED_FD].map((fd) => [fd, fd === FINISHED_FD ? writer : fd] as const),
   });
   const code = yield* exitCodeOf(pid);

@@ -237,6 +237,9 @@ test('.env is read as Compose reads it', () => {
     EndpointSpec: { Ports: [{ PublishedPort: 8080 }] },
     TaskTemplate: { ContainerSpec: { Env: ['DSN=app/dummy', 'TITLE=a "b" #c'] } },
   });
+  expect(readStack(input(`A=x${'\nA=$A$A'.repeat(40)}`))).toMatchObject({
+    error: { file: '.env' },
+  });
   expect(readStack(input('A=1\nDB_PASSWORD="hunter2'))).toEqual({
     kind: 'error',
     error: { file: '.env', line: 2, message: 'unterminated quoted value' },

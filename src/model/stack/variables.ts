@@ -1,6 +1,6 @@
 /** Values for the variables that a stack file uses but that nobody has set. */
 import { isDict, pairs, readDotEnv, ValueError, type Dict } from '../../docker/cli/stack/loader.ts';
-import { StackRefusal } from './refusal.ts';
+import { StackRefusal, STACK_LIMITS } from './refusal.ts';
 import { isSecret } from './secrets.ts';
 
 export const dict = (value: unknown): Dict => (isDict(value) ? value : {});
@@ -97,8 +97,8 @@ export function guessVariables(uses: readonly Use[]): Map<string, string> {
 }
 
 /**
- * Reads a `.env` file as Compose does, where `given` is its environment. Passwords become dummies, also where another
- * value refers to them.
+ * Reads a `.env` file as Compose does, where `given` is its environment. Passwords become dummies, also where
+ * another value refers to them.
  */
 export function readDotenv(text: string, given: Readonly<Record<string, string>>) {
   const found = new MaskedValues();
@@ -118,7 +118,13 @@ export function readDotenv(text: string, given: Readonly<Record<string, string>>
 }
 
 class MaskedValues extends Map<string, string> {
+  private length = 0;
+
   override set(name: string, value: string): this {
+    // Values that refer to each other can double with every line.
+    const limit = STACK_LIMITS.bytes;
+    if ((this.length += value.length) > 4 * limit)
+      throw new StackRefusal({ kind: 'bytes', limit }, undefined, '.env');
     return super.set(name, isSecret(name, value) ? DUMMY : value);
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The entries of package-lock.json. They describe what real npm would install, which is more than simulated npm does:
- * placeholders have dependencies and programs too, and native packages come in a build for each platform. Real npm
- * trusts an entry, and never repairs one that lacks these.
+ * The entries of package-lock.json. They describe what real npm would install, which is more than simulated npm
+ * does: placeholders have dependencies and programs too, and native packages come in a build for each platform.
+ * Real npm trusts an entry, and never repairs one that lacks these.
  */
 import { recordOf } from '../../../lib/base/index.ts';
 import type { Sys } from '../../../linux/kernel/index.ts';
@@ -14,8 +14,8 @@ import { TreeMaker, realName, resolve, suits, type Find, type Lock, type Tree } 
 type Names = Readonly<Record<string, string>>;
 export interface Entry {
   readonly dependencies?: Names;
-  readonly optionalDependencies?: Names;
-  readonly peerDependencies?: Names;
+  readonly optionalDependencies?: Names | undefined;
+  readonly peerDependencies?: Names | undefined;
   readonly [field: string]: unknown;
 }
 
@@ -170,7 +170,8 @@ export function* lockFileOf(manifest: Manifest, installed: Tree, lock?: Lock): S
   const entries = [...tree].flatMap(([path, found]: [string, Locked]) => {
     if (found.doubt === 'unknown') return [];
     const at = (name: string) => tree.get(resolve(tree, path, name) ?? '');
-    const [dev, optional] = [!production.has(path), !required.has(path)];
+    const dev = !production.has(path);
+    const optional = !required.has(path);
     return entriesOf(path, found, {
       ...entryOf(path, { name: found.name, version: found.version }),
       ...(found.entry ?? entryOf(path, found)),
@@ -190,16 +191,27 @@ export function* lockFileOf(manifest: Manifest, installed: Tree, lock?: Lock): S
   return {
     entries,
     placeholders: Object.fromEntries(doubted('unknown').map(([at, { version }]) => [at, version])),
-    warnings: warningsOf(doubted('unknown').length > 0, doubted('borrowed').length > 0),
+    warnings: warningsOf(
+      doubted('unknown').length > 0 || hasTag(tree, { ...devDependencies, ...dependencies }),
+      doubted('borrowed').length > 0,
+    ),
   };
 }
 
-function warningsOf(lacksEntries: boolean, borrows: boolean): readonly string[] {
+/** Real npm looks up a tag such as `latest` again, unless the entry has the address of a download. */
+const hasTag = (tree: ReadonlyMap<string, Locked>, wishes: Names) =>
+  Object.entries(wishes).some(([name, range]) => {
+    const found = tree.get(`node_modules/${name}`);
+    const hasAddress = found?.from?.kind === 'archive' || found?.entry?.['resolved'] !== undefined;
+    return /^\w+$/.test(range) && !isRange(range) && !hasAddress;
+  });
+
+function warningsOf(isIncomplete: boolean, borrows: boolean): readonly string[] {
   if (borrows)
     return [
       'package-lock.json has the dependencies of other versions. Outside Drydock, delete it and run `npm install`.',
     ];
-  return lacksEntries
-    ? ['package-lock.json lacks placeholders. Outside Drydock, run `npm install` before `npm ci`.']
+  return isIncomplete
+    ? ['package-lock.json is incomplete. Outside Drydock, run `npm install` before `npm ci`.']
     : [];
 }

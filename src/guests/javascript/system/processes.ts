@@ -125,7 +125,7 @@ export const PROCESSES = natives(
         version,
       });
     },
-    *become(vm, _self, [uid, gid, groups]) {
+    *become(_vm, _self, [uid, gid, groups]) {
       const ids = (groups as JsArray).items.map(Number).sort((a, b) => a - b);
       const identity = { uid: Number(uid), gid: Number(gid), groups: ids };
       return !((yield* sys.attempt(sys.setuid(identity))) instanceof SysError);

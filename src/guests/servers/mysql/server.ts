@@ -11,7 +11,7 @@ import {
   type ProcessStart,
   type Sys,
 } from '../../../linux/kernel/index.ts';
-import { reportLocalZone } from '../../interpreter/utc-only.ts';
+import { isUtc, reportLocalZone, reportUtcOnly } from '../../interpreter/utc-only.ts';
 import { catchSignals } from '../http-server.ts';
 import { reportIgnored } from '../ignored-settings.ts';
 import { timeText } from '../time-text.ts';
@@ -369,6 +369,8 @@ function* query(world: World, session: Session, text: string): Sys<Done> {
     yield* sys.notice('mysql', english`SET GLOBAL changes only the current session.`);
   if (/^\s*(select|do)\b[^'"]*\bsleep\s*\(\s*[\d.]*[1-9]/i.test(text))
     yield* sys.notice('mysql', english`SLEEP returns at once.`);
+  if (!isUtc(/^\s*set\b[^=]*\btime_zone\s*=\s*'(?!system')(.*?)'/i.exec(text)?.[1] ?? ''))
+    yield* reportUtcOnly('mysqld');
   const limit = /^\s*set\b[^=]*?(\w+_timeout|max_(?:execution|statement)_time)\b/i.exec(text);
   yield* reportIgnored('mysql', limit?.slice(1) ?? []);
   if (/^\s*create\s+user\b[^@]*@(?!\W?%)/i.test(text))

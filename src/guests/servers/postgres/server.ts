@@ -206,12 +206,8 @@ function* answerMessages(begun: World, client: Client, others: number): Sys<Turn
       if (code !== PROTOCOL) continue;
       world = { ...world, sessions: world.sessions + 1 };
       session = { ...startSession(body, world.sessions), settings: world.settings };
-      if (world.isStopping)
-        return { world, reply: yield* fatal(session, '57P03', STOPPING), held, isOver: true };
-      if (others >= Number(world.settings['max_connections'] ?? 100)) {
-        yield* recordRefusal(world, session, client, 'too-many');
-        return { world, reply: yield* fatal(session, '53300', TOO_MANY), held, isOver: true };
-      }
+      const refusal = yield* turnAway(world, session, client, others);
+      if (refusal !== undefined) return { world, reply: refusal, held, isOver: true };
       // pg_hba.conf trusts who is on the machine itself.
       const isOpen = isLocal(client) || world.cluster.roles[session.user] === '';
       if (!isOpen) reply += PASSWORD_WANTED;
@@ -256,6 +252,14 @@ function* answerMessages(begun: World, client: Client, others: number): Sys<Turn
       reply += errorMessage({ S: 'ERROR', C: '08P01', M: text }) + ready('I');
     }
   }
+}
+
+/** The error for a server that takes no more clients. */
+function* turnAway(world: World, session: Session, client: Client, others: number) {
+  if (world.isStopping) return yield* fatal(session, '57P03', STOPPING);
+  if (others < Number(world.settings['max_connections'] ?? 100)) return undefined;
+  yield* recordRefusal(world, session, client, 'too-many');
+  return yield* fatal(session, '53300', TOO_MANY);
 }
 
 function startSession(body: string, id: number): Session {

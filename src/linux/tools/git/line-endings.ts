@@ -36,7 +36,8 @@ function* attributesOf(repo: Repository, path: string): Sys<ReadonlyMap<string, 
 /** Undefined for a file that keeps its bytes. */
 export function* conversionOf(repo: Repository, path: string): Sys<Conversion | undefined> {
   const attributes = yield* attributesOf(repo, path);
-  const [text, eol] = [attributes.get('text'), attributes.get('eol')];
+  const text = attributes.get('text');
+  const eol = attributes.get('eol');
   if (text === 'unset') return undefined;
   if (eol === 'lf' || eol === 'crlf') return { isAuto: text === 'auto', eol };
   const autocrlf = ((yield* setting(repo.tool, 'core.autocrlf', repo)) ?? '').toLowerCase();

@@ -77,24 +77,23 @@ export function* runInit(tool: Context, args: readonly string[]): Sys<number> {
   return 0;
 }
 
+const CLONE_OPTIONS = {
+  short: 'qb:o:c:',
+  long: {
+    config: '=c',
+    quiet: 'q',
+    branch: '=b',
+    depth: '=depth',
+    bare: 'bare',
+    'single-branch': 'single',
+    recursive: 'recursive',
+    'recurse-submodules': 'recursive',
+    progress: 'progress',
+  },
+};
+
 export function* runClone(tool: Context, args: readonly string[]): Sys<number> {
-  const { flags, values, operands, all } = yield* tool.options(
-    {
-      short: 'qb:o:c:',
-      long: {
-        config: '=c',
-        quiet: 'q',
-        branch: '=b',
-        depth: '=depth',
-        bare: 'bare',
-        'single-branch': 'single',
-        recursive: 'recursive',
-        'recurse-submodules': 'recursive',
-        progress: 'progress',
-      },
-    },
-    args,
-  );
+  const { flags, values, operands, all } = yield* tool.options(CLONE_OPTIONS, args);
   const [from] = operands;
   if (from === undefined)
     return yield* fatal(
