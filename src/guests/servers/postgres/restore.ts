@@ -3,7 +3,7 @@ import { decodeUtf8 } from '../../../lib/base/index.ts';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel/index.ts';
 import { quoteName } from '../sql/functions-text.ts';
 import { called, fail, hint, refuseOption, type Called } from './client.ts';
-import { answer, type Target } from './connection.ts';
+import { LOST, answer, type Target } from './connection.ts';
 import type { Archive, ArchiveEntry } from './dump-archive.ts';
 import { MAGIC, connected, put, restrictKey, type ArchiveFile } from './dump-programs.ts';
 import { conflictIn, isRestored } from './dump-selection.ts';
@@ -113,7 +113,8 @@ function* restore(archive: Archive, call: Called, target: Target): Sys<number> {
       const reply = yield* answer(fd, text, function* () {
         return copy?.rows ?? '';
       });
-      if (!reply) return yield* fail(call, 'server closed the connection unexpectedly');
+      if (reply.state === LOST)
+        return yield* fail(call, 'server closed the connection unexpectedly');
       const error = reply.answers.find((one) => one.error)?.error;
       if (!error) continue;
       const why = errorText(error, text);
