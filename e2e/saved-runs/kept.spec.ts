@@ -261,6 +261,9 @@ test('a reload keeps the last Return and the last save, and leaves the keyboard 
     `reloadAtEnd = ({ key }) => key === 'Control' || setTimeout(() => location.reload())`,
   );
   await openPage(page, '/?nodes=1');
+  // Saving starts a moment after the first prompt.
+  await type(page, 'node1', 'touch work');
+  await keptRun(page);
   await prompt(page);
   for (const count of [1, 2]) {
     await page.keyboard.insertText('echo one >> work; wc -w work');
