@@ -1,15 +1,48 @@
 /** The rules of `.gitignore` files. Letter case doesn't count, as on macOS and Windows. */
 import ignore, { type Ignore } from 'ignore';
 import { pathIn } from './folder.ts';
+import { PatternIndex } from './pattern-index.ts';
 
 const literal = (path: string) => path.replace(/[\\*?[\]]/g, '\\$&');
 
+const noRules = () => ignore({ allowRelativePaths: true });
+
+/** With more candidates, putting their rules together for one path costs more than trying them all. */
+const MAX_CANDIDATES = 300;
+
+/** The patterns of one file. Each is compiled when a path first needs it. */
+class Patterns {
+  private readonly patterns: readonly string[];
+  private readonly index: PatternIndex;
+  private readonly compiled: Ignore[] = [];
+  private whole: Ignore | undefined;
+
+  constructor(patterns: readonly string[]) {
+    // Of equal patterns, only the last one can decide.
+    this.patterns = [...new Set(patterns.toReversed())].reverse();
+    this.index = new PatternIndex(this.patterns);
+  }
+
+  all(): Ignore {
+    return (this.whole ??= noRules().add(this.patterns));
+  }
+
+  /** The rules that may match the path. Undefined if there are too many. */
+  rulesFor(path: string): Ignore[] | undefined {
+    const { patterns, compiled } = this;
+    const found = this.index.candidates(path);
+    if (found.length > MAX_CANDIDATES) return undefined;
+    return found.map((at) => (compiled[at] ??= noRules().add([patterns[at]!])));
+  }
+}
+
 /** The rules that hold in one folder. Paths start at the checkout's top. */
 export class IgnoreRules {
-  private readonly rules: Ignore;
+  private readonly files: readonly Patterns[];
+  private whole: Ignore | undefined;
 
-  constructor(rules: Ignore = ignore({ allowRelativePaths: true })) {
-    this.rules = rules;
+  constructor(files: readonly Patterns[] = []) {
+    this.files = files;
   }
 
   /** Adds the `.gitignore` of `folder`. In one list, a deeper file can override what a higher one says. */
@@ -30,10 +63,14 @@ export class IgnoreRules {
   }
 
   ignores(path: string, isFolder: boolean): boolean {
-    return this.rules.ignores(isFolder ? `${path}/` : path);
+    const found = this.files.map((file) => file.rulesFor(path));
+    const rules = found.every((each) => each !== undefined)
+      ? noRules().add(found.flat())
+      : (this.whole ??= noRules().add(this.files.map((file) => file.all())));
+    return rules.ignores(isFolder ? `${path}/` : path);
   }
 
   private plus(patterns: readonly string[]): IgnoreRules {
-    return new IgnoreRules(ignore({ allowRelativePaths: true }).add(this.rules).add(patterns));
+    return new IgnoreRules([...this.files, new Patterns(patterns)]);
   }
 }
