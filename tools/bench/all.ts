@@ -29,6 +29,7 @@ import { measurePreview } from './preview.ts';
 import { measureQueue } from './queue.ts';
 import { measureRaft } from './raft.ts';
 import { measureReload } from './reload.ts';
+import { measureResume } from './resume.ts';
 import type { Measurement } from './row.ts';
 import { SCALE_PARTS } from './scale.ts';
 import { measureServe } from './serve.ts';
@@ -69,6 +70,7 @@ const MEASUREMENTS: Readonly<
   why: measureWhy,
   try: measureTry,
   reload: measureReload,
+  resume: measureResume,
   serve: measureServe,
   'cached-layer': measureCachedLayer,
   class: CLASS_PARTS,

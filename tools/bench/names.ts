@@ -30,6 +30,7 @@ export const BENCHMARKS = [
   'practice',
   'layers-view',
   'reload',
+  'resume',
   'serve',
   'cached-layer',
   'class',
