@@ -101,7 +101,7 @@ function resetPageModules(): void {
 }
 
 /** The steps of `main.tsx` and `app/draw.tsx` that don't render. */
-async function startPage() {
+async function startPage(beforeRun?: () => Promise<void>) {
   const cluster = await import('../ui/state/cluster.ts');
   const run = await (await import('../ui/runs/first-run.ts')).firstRun();
   const options = cluster.optionsFromAddress(location.search, location.hash);
@@ -135,6 +135,7 @@ async function startPage() {
   modules.followBranches();
   const left = run && modules.viewLeft(run.id);
   if (left !== undefined) modules.showView(left);
+  await beforeRun?.();
   await modules.loadFirstRun(run, left);
   return modules;
 }
@@ -158,14 +159,14 @@ async function unload(): Promise<void> {
 }
 
 /** Follows any navigation, and resolves to the page once its guide is ready for input. */
-export async function settled(): Promise<Page> {
+export async function settled(beforeRun?: () => Promise<void>): Promise<Page> {
   for (;;) {
     await tick(2);
     if (next) {
       await unload();
       [entries, next] = [next, undefined];
       resetPageModules();
-      page = await startPage();
+      page = await startPage(beforeRun);
     }
     if (page!.isBusy() || page!.urlOption('step') !== null) continue;
     await page!.syncState();
@@ -181,9 +182,10 @@ export function visit(address: string): Promise<Page> {
   return settled();
 }
 
-export function reload(): Promise<Page> {
+/** `beforeRun` is called on the new page, before it loads its run. */
+export function reload(beforeRun?: () => Promise<void>): Promise<Page> {
   location.reload();
-  return settled();
+  return settled(beforeRun);
 }
 
 /** The browser's Back button. */

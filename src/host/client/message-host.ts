@@ -17,6 +17,7 @@ import type {
   Speed,
   TerminalHandlers,
   SeekHandlers,
+  SeekWay,
   SentAction,
   Topic,
 } from '../protocol/cluster-host.ts';
@@ -240,6 +241,10 @@ export class MessageHost implements SimulatedHost {
     };
   }
 
+  hasUnopened(node: string): boolean {
+    return [...this.unopened.keys()].some((terminal) => terminal.startsWith(`${node}.`));
+  }
+
   openApi(node: string, request: ApiRequest, handlers: ApiHandlers): ApiExchange {
     const call = `a${++this.lastCall}`;
     this.calls.set(call, handlers);
@@ -383,8 +388,8 @@ export class MessageHost implements SimulatedHost {
     return this.control.saveRest(known, lastId);
   }
 
-  seek(at: number): Promise<void> {
-    return this.control.seek(at);
+  seek(at: number, way?: SeekWay): Promise<boolean> {
+    return this.control.seek(at, way);
   }
 
   async loadRun(run: string, at?: number): Promise<boolean> {
@@ -503,6 +508,9 @@ export class MessageHost implements SimulatedHost {
           break;
         case 'rewound':
           this.rewind(message.at);
+          break;
+        case 'seek-progress':
+          for (const { progressed } of this.seekHandlers) progressed?.(message.at);
           break;
         case 'arrived':
           this.lastCall = Math.max(this.lastCall, message.lastCall);

@@ -7,7 +7,14 @@ import { MAX_NODES, type ApiRequest, type LookAnswer, type Protocol } from '../.
 import { NO_BYTES, english } from '../../lib/base/index.ts';
 import { attempt } from '../copies/attempt.ts';
 import { BackgroundCopies } from '../copies/background.ts';
-import type { ClockState, ClusterReport, RunPart, Speed, Topic } from '../protocol/cluster-host.ts';
+import type {
+  ClockState,
+  ClusterReport,
+  RunPart,
+  SeekWay,
+  Speed,
+  Topic,
+} from '../protocol/cluster-host.ts';
 import { CopySchedule } from '../copies/copy-schedule.ts';
 import { ExecRecord } from '../run/execs.ts';
 import { needsOneThread, type Eventually, type Fleet } from '../fleet/fleet.ts';
@@ -315,12 +322,13 @@ export class ClusterDriver implements ClusterControl {
     return part!;
   }
 
-  seek(at: number): Promise<void> {
-    return this.runner.perform(async () => {
-      if (at < this.runner.loop.now) await this.seeker.goTo(this.seeker.wholeRun(), at);
-      else await this.runner.rush(at, () => false);
+  async seek(at: number, way: SeekWay = 'skip'): Promise<boolean> {
+    let isRestored = false;
+    await this.runner.perform(async () => {
+      isRestored = await this.seeker.seek(at, way);
       this.seeker.pause();
     });
+    return isRestored;
   }
 
   async load(text: string, at?: number): Promise<boolean> {
@@ -330,6 +338,7 @@ export class ClusterDriver implements ClusterControl {
       return false;
     }
     const travel = async () => {
+      await this.seeker.leave();
       const { plan, fleet } = this.runner;
       if (needsOneThread(run.scenario) && plan.workers !== 1) {
         fleet.stop();

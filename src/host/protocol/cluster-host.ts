@@ -210,13 +210,21 @@ export interface RunPart {
 
 export type SentAction = SavedRun['inputs'][number]['action'];
 
+/**
+ * How to seek forward. `skip`, the default, starts from a later snapshot if there is one. `play` reports all
+ * events and output on the way.
+ */
+export type SeekWay = 'skip' | 'play';
+
 /** Listeners for time travel. */
 export interface SeekHandlers {
   /**
-   * The cluster was rewound to `at`, so listeners should treat everything after that time as not having
+   * The cluster was restored to `at`, so listeners should treat everything after that time as not having
    * happened yet.
    */
   readonly rewound?: (at: number) => void;
+  /** The replay that follows `rewound` has reached this time. */
+  readonly progressed?: (at: number) => void;
   /**
    * Called when new input at time `at` makes a rewound run diverge from its recorded future. `run` is the
    * abandoned version, which `loadRun` can restore.
@@ -346,8 +354,11 @@ export interface ClusterHost {
   stepToMessage(wanted: Protocol | 'append'): Promise<boolean>;
 
   // The following methods are available only if `can.rewind` is true.
-  /** Seeks to a past or future time and pauses there. New input then branches the run. */
-  seek(at: number): Promise<void>;
+  /**
+   * Seeks to a past or future time and pauses there. New input then branches the run. A seek forward resolves to
+   * whether it skipped to a snapshot, which `SeekHandlers.rewound` reports.
+   */
+  seek(at: number, way?: SeekWay): Promise<boolean>;
   onSeek(handlers: SeekHandlers): () => void;
   /** Calls the listener as keys, a file or a fault are sent, before the cluster has logged them. */
   onSent(listener: (action: SentAction) => void): () => void;

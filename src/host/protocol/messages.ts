@@ -13,7 +13,15 @@ import type {
   Protocol,
 } from '../../api/index.ts';
 import type { NodeResult, NodeWork, Scenario } from '../../sim/loop/index.ts';
-import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed, Topic } from './cluster-host.ts';
+import type {
+  ClockState,
+  ClusterUpdate,
+  Refusals,
+  RunPart,
+  SeekWay,
+  Speed,
+  Topic,
+} from './cluster-host.ts';
 import type { ForkNews, ForkRecording, ForkRequest } from './fork-data.ts';
 import type { Patch } from './patch.ts';
 import type { Question, Reply } from '../sources/questions.ts';
@@ -152,6 +160,8 @@ export type FromCluster =
   | { readonly kind: 'notice'; readonly text: string; readonly offline?: boolean }
   /** The cluster was rewound to this time and continues from there. */
   | { readonly kind: 'rewound'; readonly at: number }
+  /** The seek has reached this time. */
+  | { readonly kind: 'seek-progress'; readonly at: number }
   /**
    * The seek has finished. The message carries the terminals' contents and the sequence number of the run's
    * last Engine API call.
@@ -279,7 +289,7 @@ export interface ClusterControl {
    */
   saveRest(known: number, lastId: number): Promise<RunPart>;
   /** Seeks to a past or future time and pauses there. */
-  seek(at: number): Promise<void>;
+  seek(at: number, way?: SeekWay): Promise<boolean>;
   /** Seeks to a time in a saved run (by default its end). Returns false if the text is not a run. */
   load(run: string, at?: number): Promise<boolean>;
 }

@@ -39,6 +39,8 @@ export interface SimulatedHost extends ClusterHost {
    * The first pack that has failed to download since a run was loaded, apart from failures that the run recorded.
    */
   missingPack(): Promise<MissingPack | undefined>;
+  /** Whether the run has a terminal on this node that `openTerminal` would show, instead of starting a shell. */
+  hasUnopened(node: string): boolean;
   /** Ends the cluster's worker without waiting for it, unlike `stop`. */
   kill(): void;
   /**

@@ -1,5 +1,5 @@
 /**
- * Run history for seeking back. A run consists of its seed and its inputs, so any point can be reached by
+ * Run history for seeking. A run consists of its seed and its inputs, so any point can be reached by
  * replaying from the start. Snapshots, which are copies of the whole cluster, shorten the replay. A snapshot
  * is valid for every run that has the same inputs up to the snapshot's time, including abandoned branches.
  */
@@ -19,12 +19,13 @@ const SNAPSHOT_AFTER_MS = 200;
  * so they get fewer snapshots.
  */
 const RUN_PER_SNAPSHOT = 5;
+const MIN_SNAPSHOTS = 2;
 const MAX_SNAPSHOTS = 16;
 /**
  * The maximum number of node copies across all snapshots. If two snapshots of a cluster would exceed this,
  * none are taken, and rewinding replays from the start.
  */
-const MAX_SNAPSHOT_NODES = 2 * MAX_COPIED_NODES;
+const MAX_SNAPSHOT_NODES = MIN_SNAPSHOTS * MAX_COPIED_NODES;
 
 interface Snapshot {
   readonly id: number;
@@ -43,6 +44,8 @@ export class History {
   /** Wall time that the last two snapshots took. The shorter one counts, so that one pause leaves no long gap. */
   private snapshotMs: number[] = [];
   private lastId = 0;
+  /** The snapshot of the present that the user left last. It is never dropped. */
+  private leftId = 0;
 
   constructor(fleet: Fleet) {
     this.fleet = fleet;
@@ -56,28 +59,29 @@ export class History {
 
   /**
    * Takes a snapshot if enough running time has passed since the last one. Call only between simulation
-   * windows.
+   * windows. A long seek takes fewer, because most of them would be dropped before it arrives.
    */
-  consider(loop: SimulationLoop, terminals: TerminalLog): void {
-    const most = Math.min(MAX_SNAPSHOTS, MAX_SNAPSHOT_NODES / loop.nodes.length);
-    if (most < 2) return;
+  consider(loop: SimulationLoop, terminals: TerminalLog, isSeeking: boolean): void {
+    if (roomFor(loop) === 0) return;
     const costMs = this.snapshotMs.length === 0 ? 0 : Math.min(...this.snapshotMs);
     if (this.spentMs < Math.max(SNAPSHOT_AFTER_MS, RUN_PER_SNAPSHOT * costMs)) return;
+    if (isSeeking && this.spentMs < this.workMs / MAX_SNAPSHOTS) return;
     this.spentMs = 0;
     const startedMs = performance.now();
-    const id = ++this.lastId;
-    this.fleet.keep(id);
-    const snapshot = {
-      id,
-      at: loop.now,
-      workMs: this.workMs,
-      loop: deepClone(loop),
-      terminals: terminals.copy(),
-    };
-    this.snapshots.push(snapshot);
-    this.snapshots.sort((a, b) => a.at - b.at);
-    if (this.snapshots.length > most) this.thin();
+    this.fleet.keep(this.add(deepClone(loop), terminals.copy()));
+    this.thin(loop);
     this.snapshotMs = [...this.snapshotMs.slice(-1), performance.now() - startedMs];
+  }
+
+  /** Whether the cluster is ahead of its run's snapshots, and small enough to become one. */
+  isWorthKeeping(loop: SimulationLoop): boolean {
+    return roomFor(loop) > 0 && loop.now > (this.latest(loop.save(), Infinity)?.at ?? 0);
+  }
+
+  /** Turns the cluster itself into a snapshot, without copying it. The fleet is empty until `restore`. */
+  keepLeft(loop: SimulationLoop, terminals: TerminalLog): void {
+    this.leftId = this.add(loop, terminals);
+    this.fleet.swap(this.leftId);
   }
 
   /** The run's latest snapshot at or before `at`. */
@@ -92,6 +96,9 @@ export class History {
   restore(run: SavedRun, at: number): Pick<Snapshot, 'loop' | 'terminals'> | undefined {
     const snapshot = this.latest(run, at);
     this.fleet.restore(snapshot?.id);
+    // Not earlier, or the state that was left could displace this snapshot.
+    const left = this.snapshots.find(({ id }) => id === this.leftId);
+    if (left) this.thin(left.loop);
     this.spentMs = 0;
     this.workMs = snapshot?.workMs ?? 0;
     if (!snapshot) return undefined;
@@ -100,16 +107,38 @@ export class History {
     return { loop, terminals: snapshot.terminals.copy() };
   }
 
-  /**
-   * Drops the snapshot with the least simulation work between its neighbors, always keeping the first and last.
-   */
-  private thin(): void {
-    let least = 1;
-    const gap = (i: number) => this.snapshots[i + 1]!.workMs - this.snapshots[i - 1]!.workMs;
-    for (let i = 2; i < this.snapshots.length - 1; i++) if (gap(i) < gap(least)) least = i;
-    const [snapshot] = this.snapshots.splice(least, 1);
-    this.fleet.forget(snapshot!.id);
+  /** Returns the ID under which the fleet must keep the nodes. */
+  private add(loop: SimulationLoop, terminals: TerminalLog): number {
+    const id = ++this.lastId;
+    // In the middle of an instant, the cluster is already past the state that a seek to `now` shows.
+    this.snapshots.push({ id, at: loop.edge(), workMs: this.workMs, loop, terminals });
+    this.snapshots.sort((a, b) => a.at - b.at);
+    return id;
   }
+
+  /**
+   * Drops the snapshots with the least simulation work between their neighbors, until the others fit. The first
+   * and the last are dropped last.
+   */
+  private thin(loop: SimulationLoop): void {
+    const { snapshots } = this;
+    while (snapshots.length > Math.max(MIN_SNAPSHOTS, roomFor(loop))) {
+      const gaps = snapshots.map(({ id }, i) => {
+        if (id === this.leftId) return Infinity;
+        const before = snapshots[i - 1];
+        const after = snapshots[i + 1];
+        return before && after ? after.workMs - before.workMs : Number.MAX_VALUE;
+      });
+      const [dropped] = snapshots.splice(gaps.indexOf(Math.min(...gaps)), 1);
+      this.fleet.forget(dropped!.id);
+    }
+  }
+}
+
+/** How many snapshots of this cluster may be kept. */
+function roomFor({ nodes }: SimulationLoop): number {
+  const most = Math.min(MAX_SNAPSHOTS, MAX_SNAPSHOT_NODES / nodes.length);
+  return most < MIN_SNAPSHOTS ? 0 : most;
 }
 
 /**

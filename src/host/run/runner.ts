@@ -42,8 +42,8 @@ const WINDOW_NODES = 4;
 const FORMING_SLICE_MS = 200;
 /** Maximum duration of a host timer; setTimeout can't handle Infinity. */
 const MAX_REST_MS = 60_000;
-/** Extra wall time between page updates during a seek, when the page only needs to show the clock advancing. */
-const SEEK_PAUSE_MS = 300;
+/** Wall time between two reports of a seek's progress. */
+const PROGRESS_MS = 300;
 /** The limit on the work of `stepUntil`, for a large or busy cluster. */
 const MAX_STEP_INSTANTS = 20_000;
 
@@ -71,7 +71,7 @@ export class Runner {
   outgoing: FromCluster[] = [];
   /** The recorded future of the run. Set after seeking back, until the run catches up with it or branches. */
   known: KnownRun | undefined;
-  /** True during a seek. Terminal output is shown only once the cluster reaches the target time. */
+  /** True during a seek. The page gets only its progress until the cluster reaches the target time. */
   isSeeking = false;
   /**
    * ID of the newest input of a loaded or rewound run. `edit` requests caused by inputs up to this one are
@@ -207,7 +207,7 @@ export class Runner {
   }
 
   private considerSnapshot(): void {
-    if (!this.plan.skipsSnapshots) this.history.consider(this.loop, this.terminals);
+    if (!this.plan.skipsSnapshots) this.history.consider(this.loop, this.terminals, this.isSeeking);
   }
 
   private async performAll(): Promise<void> {
@@ -215,14 +215,20 @@ export class Runner {
       const operations = this.operations;
       this.operations = [];
       for (const operation of operations) await operation();
-      await this.advance(this.loop.edge(), Infinity);
+      await this.settle();
     }
+  }
+
+  /** Applies the inputs that are due, and finishes an instant that has begun. */
+  async settle(): Promise<void> {
+    await this.advance(this.loop.edge(), Infinity);
   }
 
   /** Runs at full speed until a time is reached or a condition holds. */
   async rush(until: number, done: () => boolean): Promise<void> {
     const { reportsAtStops } = this.plan;
-    await this.advance(this.loop.edge(), Infinity);
+    await this.settle();
+    let reportedMs = performance.now();
     while (!this.stopped && !done()) {
       let isHeld = false;
       const ends = () => done() || (isHeld = this.isHeld);
@@ -232,6 +238,10 @@ export class Runner {
       if (!reportsAtStops || this.flowControl.isFull) this.flush();
       if (!reportsAtStops && this.updateWait() <= 0) await this.sendUpdate();
       if (reached && !isHeld) break;
+      if (this.isSeeking && performance.now() - reportedMs >= PROGRESS_MS) {
+        reportedMs = performance.now();
+        this.send([{ kind: 'seek-progress', at: this.loop.now }]);
+      }
       await (this.isHeld ? this.woken() : this.turn.yield());
     }
     this.pacer.anchor(performance.now(), this.loop.now);
@@ -337,9 +347,8 @@ export class Runner {
   }
 
   private updateWait(): number {
-    if (this.gate.isFull) return Infinity;
-    const waitMs = this.updates.waitMs(performance.now(), this.pacer.state(this.loop.now));
-    return this.isSeeking ? waitMs + SEEK_PAUSE_MS : waitMs;
+    if (this.gate.isFull || this.isSeeking) return Infinity;
+    return this.updates.waitMs(performance.now(), this.pacer.state(this.loop.now));
   }
 
   async sendUpdate(): Promise<void> {

@@ -1,10 +1,15 @@
-/** Seeking: restoring an earlier state, replaying the run from there, and branching on new input. */
+/** Seeking: restoring a snapshot, replaying the run from there, and branching on new input. */
+import { SECOND_US } from '../../lib/base/index.ts';
 import { SimulationLoop, type SavedRun } from '../../sim/loop/index.ts';
 import { KnownRun, lastCallOf, sized, sizesOf, terminalsOf } from './known-run.ts';
 import { RunChecksums } from './run-checksums.ts';
 import type { Runner } from './runner.ts';
+import type { SeekWay } from '../protocol/cluster-host.ts';
 import { TerminalLog } from '../protocol/terminal-log.ts';
 import { UpdateMaker } from '../updates/update-maker.ts';
+
+/** A shorter step forward is simulated, which spares the page a redraw of its terminals. */
+const MIN_SKIP_US = SECOND_US;
 
 export class Seeker {
   private readonly runner: Runner;
@@ -28,9 +33,32 @@ export class Seeker {
     return { ...loop.save(), ...(build === undefined ? {} : { machines: build }), marks };
   }
 
-  wholeRun(): SavedRun {
+  private wholeRun(): SavedRun {
     const run = this.savedRun();
     return { ...run, until: Math.max(run.until, this.runner.known?.until ?? 0) };
+  }
+
+  /** Goes to another time of the current run. Returns whether it started from a snapshot, or from the start. */
+  async seek(at: number, way: SeekWay): Promise<boolean> {
+    const { loop, history } = this.runner;
+    const canSkip = () => (history.latest(loop.save(), at)?.at ?? 0) >= loop.now + MIN_SKIP_US;
+    if (at >= loop.now && (way === 'play' || !canSkip())) {
+      await this.runner.rush(at, () => false);
+      return false;
+    }
+    await this.leave();
+    await this.goTo(this.wholeRun(), at);
+    return true;
+  }
+
+  /** Keeps the cluster's present for a return. `goTo` must follow. */
+  async leave(): Promise<void> {
+    const { loop, history, plan, terminals } = this.runner;
+    if (plan.skipsSnapshots || !history.isWorthKeeping(loop)) return;
+    await this.runner.settle();
+    // A return doesn't repeat the latest events, so the page needs them now.
+    await this.runner.sendUpdate();
+    history.keepLeft(loop, terminals);
   }
 
   /** Replays from the latest snapshot before the target time, or from the start. */

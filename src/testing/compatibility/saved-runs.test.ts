@@ -206,6 +206,36 @@ for (const release of Object.keys(CHEAPEST).slice(1)) {
   });
 }
 
+test.each(Object.keys(CHEAPEST).slice(2))(
+  '%s: a long resume reports its progress, and ends as a plain load does',
+  { tags: ['slow'] },
+  async (release) => {
+    const { run } = readRun(readGolden(release, CHEAPEST[release]!, 'link.txt')) as SharedRun;
+    const until = 900 * SECOND_US;
+    const long = JSON.stringify({ ...(JSON.parse(run) as object), until });
+    const load = async (at?: number) => {
+      const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', awaitsRun: true });
+      onTestFinished(() => host.stop());
+      const starts: number[] = [];
+      const progress: number[] = [];
+      const times: number[] = [];
+      host.paceBy(() => Promise.resolve());
+      host.onSeek({ rewound: (to) => starts.push(to), progressed: (to) => progress.push(to) });
+      host.subscribe(({ clock }) => times.push(clock.now));
+      await host.start();
+      await host.loadRun(long, at);
+      await expect.poll(() => times).not.toEqual([]);
+      const hash = await host.traceHash();
+      const text = host.hasUnopened('node1') && (await printedIn(host, 'node1'));
+      return { progress, end: { starts, first: times[0], text, hash } };
+    };
+    const resumed = await load(until);
+    const plain = await load();
+    expect(resumed.end).toEqual(plain.end);
+    expect(resumed.progress.filter((at) => at > 0 && at < until)).not.toEqual([]);
+  },
+);
+
 test(
   "a fix for an earlier release's run is untried, and has its costs",
   { tags: ['slow'] },

@@ -25,6 +25,7 @@ import { announce, saveMyFiles } from '../terminal/editor/downloads.ts';
 import { applyNotice, useCluster } from '../state/cluster-store.ts';
 import { usePage } from '../state/page-store.ts';
 import { copyText } from '../kit/clipboard.ts';
+import { useRuns } from '../state/run/runs-state.ts';
 import { useIsCalm } from '../state/screen-store.ts';
 import { useSeek } from '../state/seek.ts';
 import { StallNotice, WaitingNote, WayBack } from '../sharing/StallNotice.tsx';
@@ -68,6 +69,15 @@ function Notice({ text }: { readonly text: string }) {
   );
 }
 
+/** Whether a large cluster is starting. */
+function useIsStarting(): boolean {
+  // A resumed run has its own progress, which doesn't cover the page.
+  const isResumed = useRuns((s) => !!s.wentOn);
+  return useCluster(
+    (s) => !s.failure && (s.ready ? !!s.forming : !isResumed && isLarge(s.model.nodes.length)),
+  );
+}
+
 export function App() {
   const guideOpen = usePage((s) => s.guideOpen);
   const paletteOpen = usePage((s) => s.paletteOpen);
@@ -82,9 +92,7 @@ export function App() {
   const notice = useCluster((s) => s.notice);
   const ready = useCluster((s) => s.ready);
   const sizesOpen = usePage((s) => s.sizesOpen);
-  const isStarting = useCluster(
-    (s) => !s.failure && (s.ready ? !!s.forming : isLarge(s.model.nodes.length)),
-  );
+  const isStarting = useIsStarting();
   const phone = useIsPhone();
   const isCalm = useIsCalm();
   usePageKeys(PAGE_ACTIONS);

@@ -64,7 +64,7 @@ export async function goTo(at: number, run?: string): Promise<void> {
   if (run !== undefined) await repeating(host().loadRun(run, at));
   // Unlike a bare seek, this keeps the story of what came before.
   else if (!isReplay) await seekTo(at).then(seeksFinished);
-  else await repeating(host().seek(at));
+  else await repeating(host().seek(at, 'play'));
   // Any input starts a new branch. This one changes nothing.
   if (!isReplay) await host().chaos('list');
   // The next script's waits start from the page's clock.

@@ -3,9 +3,11 @@ import { dateLocale, t } from '../../i18n/index.ts';
 import { toJson } from '../../lib/base/index.ts';
 import { inSlices } from '../kit/in-slices.ts';
 import { host, hostStarted } from '../state/cluster.ts';
+import { syncState } from '../state/cluster-waits.ts';
 import { knowLines } from '../state/command-store.ts';
 import { noteNotSaved, noteResumed } from '../state/run/runs-state.ts';
-import { loadKnown, takeCurrentBuild, useSeek } from '../state/seek.ts';
+import { loadKnown, seekTo, takeCurrentBuild, useSeek } from '../state/seek.ts';
+import { useInputGate } from '../terminal/input-gate.ts';
 import type { KeptRun } from './kept-run.ts';
 import { keptStory } from './kept-story.ts';
 import { Autosave } from './autosave.ts';
@@ -67,12 +69,20 @@ async function repeat(whole: WholeRun, left: unknown): Promise<void> {
   knowLines(piece.lines);
   if (left === undefined) showView(kept.view);
   noteResumed(formatDate(kept.touched));
+  showEditor(left ?? kept.view);
   await loadKnown(text, kept.at, keptStory(kept));
   // Unreleased simulator builds are not kept, so replay the inputs on the current one.
   if (useSeek.getState().homeless) await takeCurrentBuild();
-  showEditor(left ?? kept.view);
+  if (useInputGate.getState().held.length > 0) await prepareForKeys(kept);
   host().setSpeed(kept.speed);
   if (!kept.paused) host().resume();
+}
+
+/** The user has typed during the replay. In a run that was left in its past, the keys would start a branch. */
+async function prepareForKeys({ at, head }: KeptRun): Promise<void> {
+  // The terminals must have their text first, and it can arrive after the replay's answer.
+  await syncState();
+  if (at < head.until) await seekTo(head.until);
 }
 
 /** Starts saving a new run, or whatever the user adds to a run opened from a link. */

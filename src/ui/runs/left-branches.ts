@@ -120,7 +120,7 @@ async function asRun({ branch, view, id }: Unsaved, run: KeptRun) {
     size: sizeOf(piece),
     title: branch.name || (own.map(lineOf).find(Boolean) ?? run.title),
     lines: lines.length,
-    picture: pictureOf(branch.model),
+    picture: pictureOf(branch.cluster.model),
     story: storyToKeep(branch.known),
     view,
   };

@@ -167,6 +167,45 @@ describe('a reload', () => {
     expect(await stored()).toEqual([': a c', 'Monday: a b']);
   });
 
+  test.each([
+    ['stays in the past', false],
+    ['goes to the present for keys that were typed meanwhile', true],
+  ])('after a rewind %s', async (_what, hasKeys) => {
+    const fork = await enter('a');
+    const end = await enter('b');
+    await rewind(fork);
+    await stored();
+    page = await reload(async () => {
+      const { holdInput, whenInputIsOpen } = await import('../terminal/input-gate.ts');
+      holdInput('loading');
+      if (hasKeys) whenInputIsOpen(() => undefined);
+    });
+    const { now } = await page.simulated().clock();
+    expect([now, await notes()]).toEqual(hasKeys ? [end, 'a\nb\n'] : [fork - 1, 'a\n']);
+  });
+
+  test('shows the editor’s text before the nodes have the file', async () => {
+    await enter('a');
+    const open = async () => {
+      const { FileSession } = await import('../terminal/editor/file-session.ts');
+      return new FileSession(page.useEditor.getState().files[0]!);
+    };
+    page.openFile(FILE.node, FILE.path);
+    await (await open()).refresh();
+    await enter('b');
+    let early: unknown;
+    page = await reload(async () => {
+      const { useSeek } = await import('../state/seek.ts');
+      const { useEditor } = await import('../terminal/editor/editor-store.ts');
+      useSeek.subscribe(({ underway }) => underway && (early ??= useEditor.getState().bases));
+    });
+    expect(early).toEqual({ 'node1 /root/notes': 'a\n' });
+    const session = await open();
+    expect(session.state.getState().text).toBe('a\n');
+    await session.refresh();
+    expect(session.state.getState()).toMatchObject({ text: 'a\nb\n', base: 'a\nb\n' });
+  });
+
   test('keeps a file that was just saved', async () => {
     holdAnswers();
     await page.writeFile(FILE.node, FILE.path, 'saved');

@@ -83,7 +83,7 @@ export function hasNewDrafts(view: unknown): boolean {
   return editor ? editor.drafts !== drafts : Object.keys(drafts).length > 0;
 }
 
-/** Call this after the replay, because the editor reads files from the nodes. */
+/** Call this as the replay starts. The editor shows the text that it had, and reads the files afterward. */
 export function showEditor(view: unknown): void {
   restoreEditor(((view ?? {}) as View).editor);
 }

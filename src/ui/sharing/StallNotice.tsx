@@ -28,7 +28,9 @@ export function WaitingNote() {
       {waiting.for === 'a repetition' && (
         <p className="corner-note">
           {repetitionWords(waiting.at, waiting.until)}
-          <progress value={waiting.at} max={waiting.until} aria-label={t`Replay progress`} />
+          {waiting.at !== undefined && (
+            <progress value={waiting.at} max={waiting.until} aria-label={t`Replay progress`} />
+          )}
         </p>
       )}
     </div>

@@ -67,7 +67,7 @@ async function fastForward(from: number, to: number): Promise<void> {
   for (let now = from; now < to; now += stepUs) {
     const { clock } = useCluster.getState();
     if (!clock.paused || Math.abs(clock.now - now) > stepUs) return;
-    await host().seek(Math.min(now + stepUs, to));
+    await host().seek(Math.min(now + stepUs, to), 'play');
     await syncState();
   }
 }

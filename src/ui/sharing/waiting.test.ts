@@ -50,6 +50,12 @@ test('time when the page was asleep or blocked does not count', () => {
   expect(kinds([{}, ...times(60, { heardMs: 900, rests: true })])).toEqual(['nothing']);
 });
 
+test('a resumed run reports its progress before the cluster is ready', () => {
+  const resume = { ready: false, heardMs: 0, repeats: { at: undefined, until: 26_000_000 } };
+  expect(told(times(3, resume))).toEqual(['nothing', 'nothing', 'a repetition']);
+  expect(repetitionWords(undefined, 26_000_000)).toBe('Replaying the run');
+});
+
 test('a replay reports its progress and has a higher threshold', () => {
   const repeats = { at: 9_400_000, until: 26_000_000 };
   expect(told(times(3, { repeats }))).toEqual(['nothing', 'nothing', 'a repetition']);

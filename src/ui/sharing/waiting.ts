@@ -14,8 +14,12 @@ export type Waiting =
   | { readonly for: 'nothing' }
   | { readonly for: 'the start' }
   | { readonly for: 'a check' }
-  /** Virtual microseconds. The end isn't known at first. */
-  | { readonly for: 'a repetition'; readonly at: number; readonly until: number | undefined }
+  /** Virtual microseconds. Neither is known at first, and an earlier simulator build may never report `at`. */
+  | {
+      readonly for: 'a repetition';
+      readonly at: number | undefined;
+      readonly until: number | undefined;
+    }
   | { readonly for: 'a computation'; readonly seconds: number };
 
 /** One poll of the cluster. Times are milliseconds on the page's clock. */
@@ -80,7 +84,8 @@ export function lookAgain(before: Watch, look: Look): Watch {
     Math.max(STUCK_MS, STUCK_STARTS * (watch.startMs ?? 0)) * (repeats ? STUCK_REPEATING : 1);
   // untranslated: the kinds of waiting
   const waiting = (): Waiting => {
-    if (!ready) return nowMs > SHORT_MS ? { for: 'the start' } : NOTHING;
+    if (!ready && nowMs <= SHORT_MS) return NOTHING;
+    if (!ready) return repeats ? { for: 'a repetition', ...repeats } : { for: 'the start' };
     if (watch.silentMs > patienceMs) {
       return { for: 'a computation', seconds: Math.round((nowMs - heardMs) / 1000) };
     }
@@ -98,22 +103,22 @@ export function watchCluster(): () => void {
   return everyWhileActive(LOOK_MS, () => {
     if (!host().can.rewind) return;
     const { clock, clockAt, knownUntil, ready } = useCluster.getState();
-    const { underway, target } = useSeek.getState();
+    const { underway, progress, target } = useSeek.getState();
     watch = lookAgain(watch, {
       nowMs: performance.now(),
-      heardMs: clockAt,
+      heardMs: Math.max(clockAt, progress?.heardMs ?? 0),
       checkedMs: simulated().copyHeardMs,
       ready,
       rests: document.hidden || (clock.paused && !underway),
-      repeats: underway && { at: clock.now, until: target ?? knownUntil },
+      repeats: underway && { at: progress?.at, until: target ?? knownUntil },
     });
     useWaiting.setState(watch.waiting, true);
   });
 }
 
 /** "Replaying the run: 9 of 26 s" */
-export function repetitionWords(at: number, until: number | undefined): string {
-  if (until === undefined) return t`Replaying the run`;
+export function repetitionWords(at: number | undefined, until: number | undefined): string {
+  if (at === undefined || until === undefined) return t`Replaying the run`;
   const [unit, us] = until < 180_000_000 ? ['s', 1_000_000] : ['min', 60_000_000];
   const end = Math.ceil(until / us);
   const done = Math.min(end, Math.floor(at / us));

@@ -1,8 +1,7 @@
 /** The branches of a run. Whatever discards later inputs leaves a branch, to which the user can return. */
 import { create } from 'zustand';
-import type { ClusterModel } from '../../model/index.ts';
 import { host } from './cluster.ts';
-import { useCluster } from './cluster-store.ts';
+import { useCluster, type ClusterState } from './cluster-store.ts';
 import type { CommandRecord } from './command-store.ts';
 import { eventsUntil, knownEvents, type KnownEvents } from './known-events.ts';
 import { isWork } from './run/is-work.ts';
@@ -18,7 +17,8 @@ export interface Branch {
   readonly leftAt: number;
   readonly until: number;
   readonly known: KnownEvents;
-  readonly model: ClusterModel;
+  /** The page's state at its end. */
+  readonly cluster: ClusterState;
 }
 
 interface BranchState {
@@ -62,7 +62,8 @@ export function followBranches(): void {
 
 /** Describes the page's run as a branch. `isOwn` selects the commands that the other branch lacks. */
 function leave(run: string, leftAt: number, isOwn: (command: CommandRecord) => boolean): Branch {
-  const { clock, knownUntil = 0, model } = useCluster.getState();
+  const cluster = useCluster.getState();
+  const { clock, knownUntil = 0 } = cluster;
   const { later, present } = useSeek.getState();
   const known = knownEvents(later);
   const own = known.commands.filter(isOwn);
@@ -72,7 +73,7 @@ function leave(run: string, leftAt: number, isOwn: (command: CommandRecord) => b
     leftAt,
     until: Math.max(clock.now, knownUntil),
     known,
-    model: present?.cluster.model ?? model,
+    cluster: present?.cluster ?? cluster,
   };
   for (const { left } of listeners) left?.(branch);
   return branch;
@@ -98,7 +99,7 @@ export async function returnTo(branch: Branch): Promise<void> {
   const leftAt = Math.min(branch.leftAt, own[0]?.at ?? Infinity);
   const left = leave(run, leftAt, ({ id, by }) => ids.has(by ?? id));
   offer(left, branch);
-  await loadKnown(branch.run, branch.until, branch.known);
+  await loadKnown(branch.run, branch.until, branch.known, branch.cluster);
   for (const { entered } of listeners) entered(branch);
 }
 

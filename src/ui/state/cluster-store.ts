@@ -174,20 +174,26 @@ export function applyUpdate(update: ClusterUpdate): void {
 
 export type EventLists = Pick<ClusterState, keyof typeof XRAY_LISTS | 'story'>;
 
-/** Nothing after that instant has happened yet; `past` is what is known to have happened until then. */
-export function rewindCluster(at: number, past: EventLists): void {
+/**
+ * Nothing after that instant has happened yet; `past` is what is known to have happened until then. `left` is
+ * the state in which the user left this run's present, which may lie ahead of the state that is shown.
+ */
+export function rewindCluster(at: number, past: EventLists, left?: ClusterState): void {
   resetSafetyChecks();
   restoreStory(at, past.story);
-  store.setState(({ heartbeats, play }) => ({
-    play: playUntil(play, at),
-    xray: past.xray,
-    hops: past.hops,
-    copyUps: past.copyUps,
-    builds: past.builds,
-    steps: past.steps,
-    flights: [],
+  const { heartbeats, play, faultHistory } = left ?? store.getState();
+  const isBack = left?.clock.now === at;
+  const lists = Object.entries(XRAY_LISTS).map(([name, [keep]]) => [
+    name,
+    (isBack ? left : past)[name as keyof typeof XRAY_LISTS].slice(-keep),
+  ]);
+  store.setState({
+    ...(Object.fromEntries(lists) as Partial<EventLists>),
+    play: isBack ? play : playUntil(play, at),
+    flights: isBack ? left.flights : [],
     heartbeats: Object.fromEntries(Object.entries(heartbeats).filter(([, sent]) => sent <= at)),
-  }));
+    faultHistory,
+  });
 }
 
 /** The cluster stopped for good. */

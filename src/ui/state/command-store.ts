@@ -77,7 +77,7 @@ export function knowLines(known: Iterable<readonly [number, string]>): void {
 /** Keeps those of the run's `commands` that come before `at`. The host reports the inputs at `at` again. */
 export function rewindCommands(at: number, commands: readonly CommandRecord[]): void {
   for (const input of typedAhead.values()) if (input.at >= at) typedAhead.delete(input.id);
-  useCommands.setState({ commands: commands.filter((c) => c.at < at) });
+  useCommands.setState({ commands: commands.filter((c) => c.at < at).slice(-COMMANDS_KEPT) });
 }
 
 let typed = 0;

@@ -19,6 +19,7 @@ import {
 export interface Present extends CommandState {
   readonly cluster: ClusterState;
   readonly wasPaused: boolean;
+  readonly strayedAt: number | undefined;
 }
 
 const POLL_MS = 50;
@@ -33,8 +34,10 @@ interface SeekState {
   readonly reopened?:
     | { readonly at: number; readonly notices: ClusterState['notices'] }
     | undefined;
-  /** A replay is in progress. No updates arrive until it finishes. */
+  /** A replay is in progress. */
   readonly underway: boolean;
+  /** How far it has come. Undefined until the simulator has said so. */
+  readonly progress: { readonly at: number; readonly heardMs: number } | undefined;
   /** The replay's target, if it isn't the end of the run. */
   readonly target: number | undefined;
   /** The run uses the simulator build of an earlier release. */
@@ -58,6 +61,7 @@ export const useSeek = create<SeekState>(() => ({
   present: undefined,
   rewoundTo: 0,
   underway: false,
+  progress: undefined,
   target: undefined,
   isOlder: false,
   homeless: undefined,
@@ -68,8 +72,11 @@ export const useSeek = create<SeekState>(() => ({
 /** The end of a replay whose story the page knows. The simulator doesn't report a story again. */
 interface Arrival {
   readonly at: number;
-  /** The events of the run that is being loaded. Undefined for the user's rewind within the current run. */
+  readonly isForward?: boolean;
+  /** The events of the run that is being loaded. Undefined for the user's seek within the current run. */
   readonly known?: KnownEvents;
+  /** The state in which the user left the run that is being loaded. */
+  readonly left?: ClusterState | undefined;
 }
 
 let arrival: Arrival | undefined;
@@ -79,7 +86,7 @@ let isResuming = false;
 
 /** Sets `underway` for the duration of a replay. */
 export async function repeating<T>(repetition: Promise<T>, target?: number): Promise<T> {
-  useSeek.setState({ underway: true, target });
+  useSeek.setState({ underway: true, progress: undefined, target });
   try {
     return await repetition;
   } finally {
@@ -88,8 +95,13 @@ export async function repeating<T>(repetition: Promise<T>, target?: number): Pro
 }
 
 /** Loads a run up to `at`, with the events that the page knows of it. */
-export async function loadKnown(run: string, at: number, known: KnownEvents): Promise<void> {
-  arrival = { at, known };
+export async function loadKnown(
+  run: string,
+  at: number,
+  known: KnownEvents,
+  left?: ClusterState,
+): Promise<void> {
+  arrival = { at, known, left };
   await repeating(host().loadRun(run, at), at);
 }
 
@@ -97,6 +109,7 @@ export async function loadKnown(run: string, at: number, known: KnownEvents): Pr
 export function followSeeks(): void {
   host().onSeek({
     rewound,
+    progressed,
     strayed: (strayedAt) => useSeek.setState({ strayedAt }),
     noPack: ({ pack, at }) => useSeek.setState({ strayedAt: at, missingPack: pack }),
     missingBuild(build, run, at) {
@@ -106,6 +119,8 @@ export function followSeeks(): void {
   });
   useCluster.subscribe(({ clock, knownUntil, notices }, before) => {
     if (clock === before.clock) return;
+    // A seek that plays reports its progress in ordinary updates.
+    if (useSeek.getState().underway) progressed(clock.now);
     if (reopensAt !== undefined && clock.now >= reopensAt) {
       useSeek.setState({ reopened: { at: reopensAt, notices } });
       reopensAt = undefined;
@@ -120,25 +135,34 @@ export function followSeeks(): void {
   });
 }
 
+function progressed(at: number): void {
+  useSeek.setState({ progress: { at, heardMs: performance.now() } });
+}
+
 /** The replay starts at `from`. */
 function rewound(from: number): void {
-  const { later, present } = useSeek.getState();
+  const { later, present: before, strayedAt } = useSeek.getState();
   const known = arrival?.known ?? knownEvents(later);
   const isLooking = arrival !== undefined && !arrival.known;
   const cluster = useCluster.getState();
   const wasPaused = cluster.clock.paused && !isResuming;
+  const present = isLooking
+    ? (before ?? { ...useCommands.getState(), cluster, wasPaused, strayedAt })
+    : undefined;
   useSeek.setState({
     later: eventsAfter(known, from),
-    present: isLooking ? (present ?? { ...useCommands.getState(), cluster, wasPaused }) : undefined,
-    rewoundTo: arrival?.at ?? 0,
+    present,
+    progress: undefined,
+    ...(!arrival?.isForward && { rewoundTo: arrival?.at ?? 0 }),
     ...(!isLooking && { reopened: undefined }),
     isOlder: host().isOlder,
     homeless: undefined,
-    strayedAt: undefined,
+    // The replay compares only the output after `from`.
+    strayedAt: (present?.strayedAt ?? Infinity) <= from ? present?.strayedAt : undefined,
     missingPack: undefined,
   });
   reopensAt = undefined;
-  rewindCluster(from, eventsUntil(known, from));
+  rewindCluster(from, eventsUntil(known, from), present?.cluster ?? arrival?.left);
   if (arrival?.known) reopensAt = arrival.at;
   rewindCommands(from, known.commands);
   if (arrival) restoreStory(arrival.at, eventsUntil(known, arrival.at).story);
@@ -177,10 +201,14 @@ export async function seekTo(at: number): Promise<void> {
 async function travelTo(at: number): Promise<void> {
   // During a drag, the page's clock lags several seeks behind.
   const { now } = await simulated().clock();
-  if (at < now) arrival = { at };
-  else if (at > now && useCluster.getState().knownUntil !== undefined)
-    restoreStory(at, eventsUntil(knownEvents(useSeek.getState().later), at).story);
-  await host().seek(at);
+  const { later, present } = useSeek.getState();
+  if (at > now && useCluster.getState().knownUntil !== undefined)
+    restoreStory(at, eventsUntil(knownEvents(later), at).story);
+  const isForward = at >= now;
+  arrival = { at, isForward };
+  // The page can skip only the events that it has seen.
+  const isRestored = await host().seek(at, present ? 'skip' : 'play');
+  if (isForward && !isRestored) arrival = undefined;
 }
 
 /** Seeks to just before the last command that changed something. */

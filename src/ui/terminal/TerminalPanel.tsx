@@ -11,6 +11,7 @@ import { lazyPart } from '../errors/lazy-part.tsx';
 import { useIsPhone } from '../kit/use-is-phone.ts';
 import { useNodeNames } from '../state/cluster-store.ts';
 import { setFinding, setShells, usePage } from '../state/page-store.ts';
+import { useSeek } from '../state/seek.ts';
 import { frontShell, shellsOn } from '../state/shells.ts';
 import { hasTouch, useIsBare } from './bars.ts';
 import { Editor, EditorBeside } from './editor/EditorPlace.tsx';
@@ -46,15 +47,17 @@ export function TerminalPanel({ canEnlarge = false, isEditorAbove = false, child
   const hasKeys = !useIsPhone() && hasTouch();
   const shells = useMemo(() => shellsOn(wanted, names), [wanted, names]);
   const isBare = useIsBare();
+  const isPast = useSeek((s) => s.present !== undefined);
   const isMeasured = useEditor((s) => s.lines > 0);
 
   useEffect(() => themeTerminals(theme), [theme]);
   useEffect(() => readTerminalsAloud(screenReader), [screenReader]);
   useEffect(() => {
-    if (names.length === 0) return;
+    // Closing a terminal in the past would change the run, and a node may only be missing until the return.
+    if (names.length === 0 || isPast) return;
     if (shells !== wanted) setShells(() => shells);
     keepTerminals(names, shells);
-  }, [names, shells, wanted]);
+  }, [names, shells, wanted, isPast]);
   useFindKey();
 
   if (names.length === 0) return <section className="terminals" aria-label={t`Terminals`} />;

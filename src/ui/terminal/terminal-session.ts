@@ -7,11 +7,12 @@ import { Terminal } from '@xterm/xterm';
 import { joinLines } from '../../lib/base/index.ts';
 import { t } from '../../i18n/index.ts';
 import type { HostTerminal, TerminalSize, TerminalState } from '../../host/index.ts';
-import { currentMode, host } from '../state/cluster.ts';
+import { currentMode, host, simulated } from '../state/cluster.ts';
 import { PAGE_ACTIONS } from '../state/page-actions.ts';
 import { showError, usePage, type Theme } from '../state/page-store.ts';
 import { noteLine } from '../state/command-store.ts';
 import { noteProgram } from '../state/room-store.ts';
+import { useSeek } from '../state/seek.ts';
 import { frontShell, idOf, type Shell, type Shells } from '../state/shells.ts';
 import { openFile } from './editor/editor-store.ts';
 import { copyText, readClipboard } from '../kit/clipboard.ts';
@@ -64,6 +65,8 @@ export class TerminalSession {
   private line: HostTerminal | undefined;
   private firstLine: HostTerminal | undefined;
   private opened = false;
+  /** Set while the shell waits for the user to return from the past. Calling it ends the wait. */
+  private stopWaiting: (() => void) | undefined;
   private appearing: IntersectionObserver | undefined;
   private isGone = false;
   private hasFont = false;
@@ -119,8 +122,13 @@ export class TerminalSession {
       (program) => noteProgram(idOf({ node, slot }), program),
     );
     this.terminal.onData((data) => {
-      if (REPLY.test(data)) this.send(data);
-      else whenInputIsOpen(() => void this.paused.type(data));
+      if (REPLY.test(data)) return this.send(data);
+      const isForShell = this.opened || this.stopWaiting !== undefined;
+      whenInputIsOpen(() => {
+        // A run that has loaded since may have no shell here.
+        if (isForShell) this.start();
+        void this.paused.type(data);
+      });
     });
     this.terminal.onWriteParsed(noteTerminalOutput);
     this.terminal.onWriteParsed(() => (this.echo.drawn = this.received));
@@ -136,7 +144,22 @@ export class TerminalSession {
     if (element) this.reattach(place, element);
     else this.open(place);
     this.resize();
-    if (!this.opened) this.connect();
+    if (!this.opened) this.startInPresent();
+  }
+
+  /** A shell that starts in the past would change the run from there on, so it waits for a key or the return. */
+  private startInPresent(): void {
+    if (!useSeek.getState().present || simulated().hasUnopened(this.node)) return this.connect();
+    this.stopWaiting ??= useSeek.subscribe(({ present }) => {
+      if (present) return;
+      this.endWait();
+      this.start();
+    });
+  }
+
+  private endWait(): void {
+    this.stopWaiting?.();
+    this.stopWaiting = undefined;
   }
 
   /** The rows wait until xterm has noticed that it is visible, or it would scroll the prompt out of view. */
@@ -179,6 +202,7 @@ export class TerminalSession {
   }
 
   private connect(): void {
+    this.endWait();
     this.opened = true;
     this.tail = '';
     const { cols, rows } = this.sizer.size;
@@ -400,6 +424,7 @@ export class TerminalSession {
 
   dispose(): void {
     this.isGone = true;
+    this.endWait();
     this.line?.close();
     this.sizer.dispose();
     noteProgram(idOf({ node: this.node, slot: this.slot }), undefined);

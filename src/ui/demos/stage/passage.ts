@@ -10,7 +10,9 @@ const BRAKE_MS = 200;
 
 export const shortly = () => new Promise((resolve) => setTimeout(resolve, LOOK_MS));
 
-export const pauseAt = (at: number): Promise<void> => repeating(host().seek(at), at);
+export async function pauseAt(at: number): Promise<void> {
+  await repeating(host().seek(at, 'play'), at);
+}
 
 /** The cluster must be paused at the start of the span. */
 export async function playPassage({ to }: Span, cue: Cue): Promise<void> {

@@ -21,7 +21,7 @@ export async function* picturesOf(
     advanceVideo(moment, Math.floor((100 * i) / frames.length));
     // The cluster stays paused. The speed decides how the views draw messages.
     host().setSpeed(speed);
-    await host().seek(at);
+    await host().seek(at, 'play');
     await syncState();
     if (stage.querySelector('.xterm')) await frontTerminal().drawn();
     await settled(stage);

@@ -7,7 +7,7 @@ import { Boundary } from '../../errors/Boundary.tsx';
 import { lazyPart } from '../../errors/lazy-part.tsx';
 import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
 import { currentMode, host } from '../../state/cluster.ts';
-import { useModel } from '../../state/cluster-store.ts';
+import { useCluster, useModel } from '../../state/cluster-store.ts';
 import { canType } from '../../state/page-keys.ts';
 import { BuildLimits } from './BuildLimits.tsx';
 import { fileLanguage, makeEditor, type CodeEditor } from './code-mirror.ts';
@@ -56,7 +56,8 @@ export function FileEditor({ file, front }: Props) {
   const hasPreview =
     isDockerfile(file.path) && isSmall && currentMode() !== 'real' && !host().isOlder;
   const { text = '', disk } = state;
-  const opened = front && editor && !disk?.readOnly && { ...file, editor, text };
+  const isReady = useCluster(({ ready }) => ready);
+  const opened = isReady && front && editor && !disk?.readOnly && { ...file, editor, text };
   return (
     <div className="editor-file" hidden={!front}>
       <div className="editor-text" ref={place} />

@@ -20,7 +20,7 @@ interface EditorState {
   readonly node: string;
   /** Unsaved text, by `draftKey`. */
   readonly drafts: Readonly<Record<string, string>>;
-  /** For each draft, the file's text that it started from. */
+  /** The file's text that a draft started from. Without a draft, the text to show until the file is read. */
   readonly bases: Readonly<Record<string, string>>;
 }
 
@@ -73,16 +73,16 @@ export function closeFile(file: OpenFile): void {
   keepDraft(file, undefined);
 }
 
-/** Stores a file's unsaved text. Pass undefined when it matches the file on disk. */
+/** Stores a file's unsaved text, which is undefined if it matches the file's own text, `base`. */
 export function keepDraft(file: OpenFile, text: string | undefined, base?: string): void {
   const key = draftKey(file);
   const { [key]: had, ...drafts } = useEditor.getState().drafts;
   const { [key]: hadBase, ...bases } = useEditor.getState().bases;
-  if (had === text && (text === undefined || hadBase === base)) return;
+  if (had === text && hadBase === base) return;
   const own = (value: string | undefined) => value !== undefined && { [key]: value };
   useEditor.setState({
     drafts: { ...drafts, ...own(text) },
-    bases: { ...bases, ...(text !== undefined && own(base)) },
+    bases: { ...bases, ...own(base) },
   });
 }
 

@@ -10,7 +10,7 @@ import { bytesOf } from './file-text.ts';
 import { onFileWritten, readFile, writeBeside, writeFile, type NodeFile } from './machine-files.ts';
 
 export interface FileState {
-  /** Undefined until the file has been read, unless there is a draft. */
+  /** Undefined until the file has been read, unless the editor has kept a text. */
   readonly text: string | undefined;
   /** The file's text that the editor's text started from. */
   readonly base: string | undefined;
@@ -23,6 +23,8 @@ export interface FileState {
 }
 
 const EVERY_MS = 500;
+/** The longest unchanged text that is kept with the run, whose record is written every few seconds. */
+const MAX_KEPT_LENGTH = 100_000;
 
 export const isUnsaved = ({ text, base }: FileState): boolean => text !== base;
 
@@ -41,7 +43,7 @@ export class FileSession {
     this.file = file;
     const { drafts, bases } = useEditor.getState();
     const store = createStore<FileState>(() => ({
-      text: drafts[draftKey(file)],
+      text: drafts[draftKey(file)] ?? bases[draftKey(file)],
       base: bases[draftKey(file)],
       disk: undefined,
       problem: undefined,
@@ -157,7 +159,10 @@ export class FileSession {
     this.update(change);
     const state = this.state.getState();
     // A read may end after the file was closed.
-    if (useEditor.getState().files.includes(this.file))
-      keepDraft(this.file, isUnsaved(state) ? state.text : undefined, state.base);
+    if (!useEditor.getState().files.includes(this.file)) return;
+    const { text, base, disk } = state;
+    const isKept = !disk?.readOnly && (base?.length ?? 0) <= MAX_KEPT_LENGTH;
+    if (isUnsaved(state)) keepDraft(this.file, text, base);
+    else keepDraft(this.file, undefined, isKept ? base : undefined);
   }
 }

@@ -9,6 +9,7 @@ import {
 import { equalBytes, decodeUtf8, NO_BYTES } from '../../../lib/base/index.ts';
 import { host } from '../../state/cluster.ts';
 import { currentModel } from '../../state/cluster-store.ts';
+import { seeksFinished } from '../../state/seek.ts';
 import { bytesOf, textOf, type FileText } from './file-text.ts';
 
 export interface NodeFile extends FileText {
@@ -21,7 +22,9 @@ export interface NodeFile extends FileText {
 export const NEW_MODE = 0o644;
 const NEW_FILE: NodeFile = { ...textOf(NO_BYTES), data: NO_BYTES, mode: NEW_MODE, isNew: true };
 
-function ask(node: string, path: string, route = 'files', more = '') {
+async function ask(node: string, path: string, route = 'files', more = '') {
+  // A run that is still loading may replace the cluster, which would then never answer.
+  await seeksFinished();
   const address = `/xray/${route}?path=${encodeURIComponent(path)}${more}`;
   return host().look(node, jsonRequest('GET', address));
 }

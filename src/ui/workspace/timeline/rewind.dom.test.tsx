@@ -7,13 +7,14 @@ import { currentRun, goOn, keepRun } from '../../runs/go-on.ts';
 import { openRunStore } from '../../runs/open-store.ts';
 import { MyRuns } from '../../runs/MyRuns.tsx';
 import { followBranches } from '../../state/branches.ts';
-import { simulated, startSession } from '../../state/cluster.ts';
+import { host, simulated, startSession } from '../../state/cluster.ts';
+import { useCommands } from '../../state/command-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { syncState } from '../../state/cluster-waits.ts';
 import { changeRun, saveRunNow } from '../../state/run/change-run.ts';
 import { useRuns } from '../../state/run/runs-state.ts';
 import { offerAll } from '../../state/screen-store.ts';
-import { followSeeks, seekTo } from '../../state/seek.ts';
+import { followSeeks, seekTo, seekToPresent } from '../../state/seek.ts';
 import { Timeline } from './Timeline.tsx';
 
 const now = () => useCluster.getState().clock.now;
@@ -89,6 +90,25 @@ test('a rewind keeps the story and the scale, dims the future, and says that thi
   await waitFor(() => expect(document.body.textContent).not.toContain('in the past'));
   expect(useCluster.getState().clock).toMatchObject({ now: end, paused: true });
   expect(story()).toEqual(original);
+});
+
+test('a return skips to the state that was left, and the page knows all that it knew there', async () => {
+  const known = () => {
+    const { clockAt: _at, flights, ...cluster } = useCluster.getState();
+    const commands = useCommands.getState().commands.map(({ wallAt: _wall, ...rest }) => rest);
+    return { ...cluster, flights: new Set(flights), commands };
+  };
+  const left = known();
+  expect([left.faultHistory.length, Object.keys(left.heartbeats).length]).not.toContain(0);
+  const starts: number[] = [];
+  const stop = host().onSeek({ rewound: (at) => starts.push(at) });
+  await rewind(crashedAt - SECOND_US);
+  expect(known().faultHistory).toEqual([]);
+  await seekToPresent();
+  await syncState();
+  stop();
+  expect(starts.at(-1)).toBe(left.clock.now);
+  expect(known()).toEqual(left);
 });
 
 test('new input in the past announces a branch, and both branches keep their stories', async () => {
