@@ -121,37 +121,45 @@ test('each branch returns to its own state', async () => {
   expect(await stateOf(cluster)).toEqual(original);
 });
 
-test('a resume reports its progress, and a seek forward uses its snapshots unless it plays', async () => {
-  const run = await (await record()).host.saveRun();
-  const cluster = await open();
-  const { host, seen } = cluster;
-  slowDown();
-  await host.loadRun(run);
-  vi.restoreAllMocks();
-  expect(seen.progress.length).toBeGreaterThan(3);
-  expect(seen.progress).toEqual(seen.progress.toSorted((a, b) => a - b));
-  await host.seek(35 * SECOND_US);
-  const start = seen.starts.at(-1)!;
-  expect(start).toBeGreaterThan(20 * SECOND_US);
-  await host.seek(16 * SECOND_US);
-  expect(await host.seek(17 * SECOND_US + 1, 'play')).toBe(false);
-  await host.seek(35 * SECOND_US);
-  expect(seen.starts.at(-1)).toBeGreaterThan(20 * SECOND_US);
-  await expectAsReplay(cluster);
-  await host.seek(16 * SECOND_US);
-  expect(await host.seek(END_US, 'play')).toBe(false);
-});
+test(
+  'a resume reports its progress, and a seek forward uses its snapshots unless it plays',
+  { tags: ['slow'] },
+  async () => {
+    const run = await (await record()).host.saveRun();
+    const cluster = await open();
+    const { host, seen } = cluster;
+    slowDown();
+    await host.loadRun(run);
+    vi.restoreAllMocks();
+    expect(seen.progress.length).toBeGreaterThan(3);
+    expect(seen.progress).toEqual(seen.progress.toSorted((a, b) => a - b));
+    await host.seek(35 * SECOND_US);
+    const start = seen.starts.at(-1)!;
+    expect(start).toBeGreaterThan(20 * SECOND_US);
+    await host.seek(16 * SECOND_US);
+    expect(await host.seek(17 * SECOND_US + 1, 'play')).toBe(false);
+    await host.seek(35 * SECOND_US);
+    expect(seen.starts.at(-1)).toBeGreaterThan(20 * SECOND_US);
+    await expectAsReplay(cluster);
+    await host.seek(16 * SECOND_US);
+    expect(await host.seek(END_US, 'play')).toBe(false);
+  },
+);
 
-test('the states that were left count toward the limit of snapshots', async () => {
-  const { host, seen } = await open({ nodes: 1 });
-  const [keep, swap, forget] = (['keep', 'swap', 'forget'] as const).map((name) =>
-    vi.spyOn(LocalFleet.prototype, name),
-  );
-  for (let second = 10; second < 70; second += 2) {
-    await host.runTo(second * SECOND_US);
-    await host.seek((second - 2) * SECOND_US);
-    await host.seek(second * SECOND_US);
-    expect(seen.starts.at(-1)).toBe(second * SECOND_US);
-  }
-  expect(keep!.mock.calls.length + swap!.mock.calls.length - forget!.mock.calls.length).toBe(16);
-});
+test(
+  'the states that were left count toward the limit of snapshots',
+  { tags: ['slow'] },
+  async () => {
+    const { host, seen } = await open({ nodes: 1 });
+    const [keep, swap, forget] = (['keep', 'swap', 'forget'] as const).map((name) =>
+      vi.spyOn(LocalFleet.prototype, name),
+    );
+    for (let second = 10; second < 70; second += 2) {
+      await host.runTo(second * SECOND_US);
+      await host.seek((second - 2) * SECOND_US);
+      await host.seek(second * SECOND_US);
+      expect(seen.starts.at(-1)).toBe(second * SECOND_US);
+    }
+    expect(keep!.mock.calls.length + swap!.mock.calls.length - forget!.mock.calls.length).toBe(16);
+  },
+);
