@@ -96,7 +96,7 @@ function* apacheSwitch({ argv }: ProcessStart): Sys<number> {
   return 0;
 }
 
-/** `apache2ctl` and `service apache2` in the php images, whose Apache reads its configuration only at the start. */
+/** `apache2ctl` and `service apache2` in the php images, whose Apache reads its configuration once. */
 function* apacheControl({ argv: [, ...args], env }: ProcessStart): Sys<number> {
   const command = args.join(' ');
   if (/^-D ?FOREGROUND$/.test(command))

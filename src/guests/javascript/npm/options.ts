@@ -7,8 +7,8 @@ const SUPPORT = {
   used: `audit cache= force fund global if-present ignore-scripts include= loglevel= omit= only= package= package-lock
     prefix= production registry= save save-dev save-exact save-optional save-prod update-notifier version yes location=`,
   /**
-   * These can't change a result: they tune downloads or the display, or belong to commands that are refused, such as
-   * `publish`, `version`, `search`, `diff`, `sbom` and `token`.
+   * These can't change a result: they tune downloads or the display, or belong to commands that are refused,
+   * such as `publish`, `version`, `search`, `diff`, `sbom` and `token`.
    */
   moot: `color progress unicode maxsockets= fetch-retries= fetch-retry-factor= fetch-retry-maxtimeout=
     fetch-retry-mintimeout= fetch-timeout= prefer-offline prefer-online cache-max= cache-min= user-agent= access=

@@ -1,9 +1,9 @@
 /**
- * The options of PostgreSQL's clients, from their `--help`. An entry is `LETTER/NAME`, then `=` if it takes a value,
- * and `@16` if it is newer than version 15.
+ * The options of PostgreSQL's clients, from their `--help`. An entry is `LETTER/NAME`, then `=` if it takes a
+ * value, and `@16` if it is newer than version 15.
  */
 
-export interface OptionTable {
+interface OptionTable {
   readonly used: string;
   /** Options that can't change a result here, most of them because they are about a feature that is missing. */
   readonly moot: string;

@@ -1,6 +1,7 @@
 /** A dump as text that psql reads in again, in the words of pg_dump (`pg_backup_archiver.c`). */
 import { quoteName } from '../sql/functions-text.ts';
 import type { Called } from './client.ts';
+import { split } from './describe.ts';
 import type { Archive, ArchiveEntry } from './dump-archive.ts';
 import { place } from './dump-entries.ts';
 
@@ -75,7 +76,7 @@ export function drops(archive: Archive, { has }: Called): string[] {
       return `DROP ${type} ${lax}${quoteName(key)} ON ${place(of)};\n`;
     if (type === 'EXTENSION') return `DROP EXTENSION ${lax}${quoteName(made.name)};\n`;
     if (type === 'DEFAULT') {
-      const column = made.name.slice(made.name.indexOf(' ') + 1);
+      const column = made.name.slice(split(of)[1].length + 1);
       return `ALTER TABLE ${lax}${place(of)} ALTER COLUMN ${quoteName(column)} DROP DEFAULT;\n`;
     }
     const name = made.owned?.replace(/^(MATERIALIZED )?\w+ /, '');

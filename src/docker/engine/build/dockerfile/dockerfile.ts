@@ -115,7 +115,7 @@ export function parseDockerfile(text: string, language = NEWEST): ParsedDockerfi
   };
 }
 
-/** Splits text into lines, and stops at one that is too long. Carriage returns stay, because heredocs keep them. */
+/** Splits text into lines, and stops at one that is too long. Carriage returns stay, for heredocs. */
 function splitLines(text: string): { raw: string[]; tooLong: boolean } {
   const parts = text.replace(/^\ufeff/, '').split('\n');
   if (parts.at(-1) === '') parts.pop();
