@@ -40,7 +40,8 @@ function namedIn(rule: Rule): Rule | undefined {
 }
 
 /** Only one of the schemas says which mappings are closed, and only the other which are open. */
-const isClosed = (rule: Rule) => 'isClosed' in rule || (rule.fields && !('open' in rule));
+const isClosed = (rule: Rule) =>
+  'isClosed' in rule || (rule.fields && !('open' in rule || 'openSince' in rule));
 
 const shapeOf = oncePer((rule: Rule): Shape => {
   const rules: readonly Rule[] = rule.oneOf ?? [rule];
