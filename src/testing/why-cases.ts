@@ -11,6 +11,7 @@ import {
   type Chain,
   type Source,
 } from '../model/why/index.ts';
+import { CallRecords } from '../model/waterfall/index.ts';
 import { tryFixes } from '../model/why/try-fix.ts';
 import type { Fact } from '../model/why/words.ts';
 import { versionNamed } from '../api/versions/index.ts';
@@ -48,10 +49,17 @@ export interface WhyCase {
   readonly focus?: readonly string[];
 }
 
+/** The records of calls, as a page has them that follows the request `id`. */
+export function callsOf(cluster: InlineCluster, id = ''): CallRecords {
+  const report = cluster.report({ withCalls: true, followed: [id] });
+  return new CallRecords(report, modelOf(report));
+}
+
 export function sourceOf(cluster: InlineCluster): Source {
   return {
     model: modelOf(cluster.report()),
     commands: cluster.commands().map(commandFacts),
+    calls: async (id) => callsOf(cluster, id),
     look: async (node, request) => cluster.machine(node).look!(request, cluster.now),
   };
 }

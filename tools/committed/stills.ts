@@ -8,6 +8,7 @@ import { appMapOf, stillMap, type AppMap } from '../../src/model/app-map/index.t
 import { DISK_LOOK, layersOf } from '../../src/model/scene/layers.ts';
 import { isAboutLoad } from '../../src/model/scene/load.ts';
 import { sceneOf, stillOf, withLoad } from '../../src/model/scene/scene.ts';
+import { CallRecords } from '../../src/model/waterfall/index.ts';
 import type { Files } from './generator.ts';
 
 const appStill = ({ inFlight: _inFlight, timers: _timers, ...scene }: Scene, map: AppMap) => ({
@@ -23,7 +24,8 @@ export function playForStills(demo: Demo, onTick: (cluster: InlineCluster) => vo
   const onBeat = (cluster: InlineCluster, { text, from, to, leader }: DemoBeat) => {
     const seconds = Math.round((to - from) / 1e6);
     // As on the stage, the model remembers the managers that have lost power.
-    model = modelOf(cluster.report({ withCalls: true }), model);
+    const report = cluster.report({ withCalls: true });
+    model = modelOf(report, model);
     const { highlight, view } = demo.beats[stills.length]!;
     const disk =
       view === 'layers'
@@ -31,7 +33,7 @@ export function playForStills(demo: Demo, onTick: (cluster: InlineCluster) => vo
         : undefined;
     const plain = { ...sceneOf(model, highlight, view), layers: layersOf(model, disk) };
     const scene = isAboutLoad(demo.beats) ? withLoad(plain, model) : plain;
-    app = view === 'app' ? appMapOf(model, cluster.now, app) : undefined;
+    app = view === 'app' ? appMapOf(model, new CallRecords(report, model), app) : undefined;
     const still = app ? appStill(scene, app) : stillOf(scene, cluster.now);
     stills.push(JSON.stringify({ text, seconds, leader, scene: still }));
   };

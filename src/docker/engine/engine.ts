@@ -233,6 +233,7 @@ export class Engine implements EngineParts, ImagePreparer, Wakeable {
       if (fault.on) this.hung = [...this.hung, container];
       for (const { globalPid } of cgroup.members)
         kernel.signal(globalPid, fault.on ? 'STOP' : 'CONT');
+      cgroup.meter?.setStopped(kernel.runtime.now, fault.on);
       const network = namespaces.net && this.core.stack.namespaceOf(namespaces.net.id);
       if (network?.history) network.history.hungContainer = fault.on ? container.id : undefined;
     } else if (fault.oom) killForMemory(kernel, container.running.cgroup);

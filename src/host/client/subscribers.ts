@@ -55,6 +55,7 @@ export class Subscribers {
       screens,
       requests,
       faults: rest.faults === 'unchanged' ? this.last?.faults : rest.faults,
+      linkHolds: rest.linkHolds === 'unchanged' ? this.last?.linkHolds : rest.linkHolds,
       notices: rest.notices === 'unchanged' ? this.last?.notices : rest.notices,
       commands: this.commandsAfter(rest.commands),
       links: links ?? this.last?.links ?? [],

@@ -337,14 +337,22 @@ export class InlineCluster {
     return this.local.loop.clients.report();
   }
 
-  /** The input of `modelOf`. */
-  report({ withCalls = false } = {}): ClusterReport {
+  /** The input of `modelOf`. `followed` are requests of `chaos traffic`, as in the `request:ID` topics. */
+  report({ withCalls = false, followed = [] as readonly string[] } = {}): ClusterReport {
     const read = (node: string) => {
-      const calls = withCalls ? this.machine(node).observe(['calls']).calls : undefined;
-      return calls ? { ...this.screen(node), calls } : this.screen(node);
+      if (!withCalls) return this.screen(node);
+      const { calls, callLog } = this.machine(node).observe(['calls', 'call-log']);
+      return calls && callLog ? { ...this.screen(node), calls, callLog } : this.screen(node);
     };
     const screens = Object.fromEntries(this.nodes.map((node) => [node, read(node)]));
-    return reportOf(this.local.loop, screens);
+    const { loop } = this.local;
+    const report = reportOf(loop, screens);
+    if (!withCalls) return report;
+    return {
+      ...report,
+      inFlight: loop.clients.inFlight(followed),
+      linkHolds: loop.lan.holds.read(),
+    };
   }
 
   /** The traces of the latest commands, oldest first. */

@@ -6,6 +6,7 @@ import type {
   ActiveFault,
   ApiHead,
   ApiRequest,
+  CallLogScreen,
   Channel,
   LookAnswer,
   MemberEntry,
@@ -100,6 +101,8 @@ export interface ClusterReport {
   readonly screens: Readonly<Record<string, NodeScreen>>;
   readonly requests?: RequestReport | undefined;
   readonly inFlight?: InFlightReport | undefined;
+  /** The holds of links, for a subscriber of `call-log`. */
+  readonly linkHolds?: CallLogScreen['holds'];
   /** The latest hops of connections, if the receiver keeps them. */
   readonly hops?: readonly XrayEvent[];
   /** Set only in the compact feed of a large cluster: the nodes that have screens and links. */
@@ -179,6 +182,7 @@ export interface ClusterUpdate {
   readonly requests?: RequestReport | undefined;
   /** Its requests that are under way. Earlier simulator builds and large clusters' feeds have none. */
   readonly inFlight?: InFlightReport | undefined;
+  readonly linkHolds?: ClusterReport['linkHolds'];
   /** The settings that this run has used, but whose effect isn't simulated. */
   readonly notices?: readonly RaisedNotice[] | undefined;
   /** The traces of the latest commands. Earlier simulator builds have none. */

@@ -108,7 +108,7 @@ export type ToCluster =
 /** An update that carries patches to the nodes' displayed state, before the page has applied them. */
 export interface RawUpdate extends Omit<
   ClusterUpdate,
-  'screens' | 'links' | 'faults' | 'requests' | 'outline' | 'notices' | 'commands'
+  'screens' | 'links' | 'faults' | 'requests' | 'outline' | 'notices' | 'commands' | 'linkHolds'
 > {
   readonly patches: readonly ScreenPatch[];
   /** The topics that were read for this update; by default, all. */
@@ -118,6 +118,7 @@ export interface RawUpdate extends Omit<
   readonly faults?: ClusterUpdate['faults'] | 'unchanged';
   readonly requests?: ClusterUpdate['requests'] | 'unchanged';
   readonly notices?: ClusterUpdate['notices'] | 'unchanged';
+  readonly linkHolds?: ClusterUpdate['linkHolds'] | 'unchanged';
   /** The command traces, with only the ID of each unchanged one; undefined if none changed. */
   readonly commands?: readonly (CommandTrace | number)[] | undefined;
   /**

@@ -49,6 +49,7 @@ export class UpdateMaker {
   private requestsSent: RequestReport | undefined;
   /** The time of the last update, if requests were under way then. Their report changes as time passes. */
   private inFlightAt: number | undefined;
+  private holdsSent: RawUpdate['linkHolds'];
   private noticesSent: RawUpdate['notices'];
   private readonly traces: TraceSource;
   private lastMs = -Infinity;
@@ -155,6 +156,7 @@ export class UpdateMaker {
       inputs,
       requests,
       inFlight,
+      linkHolds: this.takeHolds(whole),
       notices,
       commands,
       traffic: counts,
@@ -192,6 +194,12 @@ export class UpdateMaker {
     const faults = this.loop.activeFaults();
     this.faultsSent = JSON.stringify(faults);
     return whole || before !== this.faultsSent ? faults : 'unchanged';
+  }
+
+  private takeHolds(whole: boolean): RawUpdate['linkHolds'] {
+    const before = this.holdsSent;
+    this.holdsSent = this.topics?.includes('call-log') ? this.loop.lan.holds.read() : undefined;
+    return !whole && before === this.holdsSent ? 'unchanged' : this.holdsSent;
   }
 
   private takeRequests(whole: boolean): RawUpdate['requests'] {

@@ -295,10 +295,12 @@ export class Kernel {
 
   freeze(cgroup: Cgroup): void {
     cgroup.frozen = true;
+    cgroup.meter?.setStopped(this.runtime.now, true);
   }
 
   thaw(cgroup: Cgroup): void {
     cgroup.frozen = false;
+    cgroup.meter?.setStopped(this.runtime.now, false);
     for (const process of Array.from(this.namespaces.pid.processes.values()))
       if (process.isAlive && isWithin(process.cgroup, cgroup)) this.scheduler.release(process);
   }

@@ -2,6 +2,7 @@
  * A container's CPU time and requests in each of the last few seconds. The meter only counts: it sets no timer,
  * and nothing in a run depends on it.
  */
+import type { Span } from '../../api/index.ts';
 import { SECOND_US } from '../../lib/base/index.ts';
 
 /** The number of whole seconds that a meter remembers. */
@@ -23,6 +24,10 @@ export class LoadMeter {
   readonly listener: { noteWait(): void };
   waiting = 0;
   abandoned = 0;
+  /** The container's latest hang or pause. */
+  stop: Span | undefined;
+  private earlierBusyUs = 0;
+  private busySince: number | undefined;
   /** The seconds in which something happened, oldest first. */
   private readonly seconds: MeteredSecond[] = [];
   /** For each of those, the requests that waited at its start. */
@@ -37,6 +42,25 @@ export class LoadMeter {
     const second = this.at(now);
     second.cpuUs += us;
     second.stalledUs += stalledUs;
+  }
+
+  /** The time so far in which one of its processes ran or waited for a CPU. */
+  busyUs(now: number): number {
+    return this.earlierBusyUs + now - (this.busySince ?? now);
+  }
+
+  setBusy(now: number, isBusy: boolean): void {
+    this.earlierBusyUs = this.busyUs(now);
+    this.busySince = isBusy ? now : undefined;
+  }
+
+  get isStopped(): boolean {
+    return this.stop !== undefined && this.stop.endedAt === undefined;
+  }
+
+  setStopped(now: number, isStopped: boolean): void {
+    if (isStopped === this.isStopped) return;
+    this.stop = Object.freeze(isStopped ? { startedAt: now } : { ...this.stop!, endedAt: now });
   }
 
   arrive(now: number): void {

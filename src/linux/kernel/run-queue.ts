@@ -61,7 +61,10 @@ export class RunQueue implements Wakeable {
   private enter(process: Process): void {
     this.leave(process);
     process.queuedIn = process.cgroup;
-    if (process.cgroup.runnable++ === 0) this.groups.push(process.cgroup);
+    if (process.cgroup.runnable++ === 0) {
+      this.groups.push(process.cgroup);
+      process.cgroup.meter?.setBusy(this.kernel.runtime.now, true);
+    }
     this.size++;
     this.shares = undefined;
   }
@@ -74,6 +77,7 @@ export class RunQueue implements Wakeable {
     this.size--;
     if (process.owedUs > 0) this.jobs.delete(process);
     if (--group.runnable > 0) return;
+    group.meter?.setBusy(this.kernel.runtime.now, false);
     groups[groups.indexOf(group)] = groups.at(-1)!;
     groups.pop();
   }

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline/index.ts';
 import { SECOND_US } from '../../lib/base/index.ts';
+import { callsOf } from '../../testing/why-cases.ts';
 import { modelOf } from '../cluster/model.ts';
 import { inject, must } from '../cluster/testdata/swarm.ts';
 import { appMapOf, type AppMap } from './index.ts';
@@ -11,7 +12,7 @@ function watch(cluster: InlineCluster) {
   let map: AppMap | undefined;
   return (seconds: number) => {
     cluster.runFor(seconds * SECOND_US);
-    map = appMapOf(modelOf(cluster.report({ withCalls: true })), cluster.now, map);
+    map = appMapOf(modelOf(cluster.report({ withCalls: true })), callsOf(cluster), map);
     const { boxes, edges, troubles, hidden } = map;
     const nameOf = (id: string) => boxes.find((box) => box.id === id)!.name || id;
     const listed = edges.map(({ from, to, state, reason }) => [
@@ -21,7 +22,7 @@ function watch(cluster: InlineCluster) {
     return {
       boxes: boxes.map(({ id }) => nameOf(id)),
       edges: Object.fromEntries(listed) as Record<string, string>,
-      troubles: troubles.map((chain) => chain.map(({ to }) => nameOf(to)).join(' > ')),
+      troubles: troubles.map(({ chain }) => chain.map(({ to }) => nameOf(to)).join(' > ')),
       hidden,
     };
   };

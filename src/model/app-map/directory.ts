@@ -7,6 +7,8 @@ import type { NodeFacts } from '../cluster/facts.ts';
 import { groupBy } from '../cluster/groups.ts';
 import type { Owner } from './owners.ts';
 
+export type Dialed = Pick<CallEdge, 'container' | 'host' | 'address' | 'port'>;
+
 const isLoopback = (address: string) => /^(127\.|::1$|0\.0\.0\.0$)/.test(address);
 
 export class Directory {
@@ -43,7 +45,7 @@ export class Directory {
     this.onHost = new Set([undefined, ...shared.map(({ id }) => id)]);
   }
 
-  callerOf({ container }: CallEdge): Owner | undefined {
+  callerOf({ container }: Pick<Dialed, 'container'>): Owner | undefined {
     return this.byContainer.get(container);
   }
 
@@ -60,12 +62,12 @@ export class Directory {
   }
 
   /** The name of a callee that is no container. A node has many servers, so its name comes with the port. */
-  hostOf({ host, address, port }: CallEdge): string {
+  hostOf({ host, address, port }: Dialed): string {
     return this.nodeAt.has(address) ? `${this.nodeAt.get(address)}:${port}` : host;
   }
 
   /** `itself`: the call doesn't leave its container. */
-  calleeOf(edge: CallEdge, node: string): Owner | 'itself' | undefined {
+  calleeOf(edge: Dialed, node: string): Owner | 'itself' | undefined {
     const { container, host, address, port } = edge;
     if (isLoopback(address))
       return (this.onHost.has(container) ? this.publisherOf(port, node) : undefined) ?? 'itself';

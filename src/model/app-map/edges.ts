@@ -36,7 +36,7 @@ const REASONS: Readonly<Record<RequestOutcome, CallFailureReason>> = {
   http: '5xx',
 };
 
-const failureOf = (outcome: CallOutcome | undefined) =>
+export const failureOf = (outcome: CallOutcome | undefined): CallFailureReason | undefined =>
   isFailedCall(outcome) ? REASONS[outcome] : undefined;
 
 /** A node's clock stands still between its events, so whatever depends on the time is decided here. */

@@ -1,6 +1,7 @@
 /** The types of the app map: who calls whom. It is plain data, so a scene can hold it. */
 import type { ActiveFault } from '../../api/index.ts';
 import type { CallFailureReason, InFlightFacts } from '../cluster/wait-facts.ts';
+import type { Part } from '../waterfall/index.ts';
 
 /** An object of the cluster, as the page selects it. */
 export type AppObject =
@@ -25,9 +26,10 @@ export interface AppBox {
   readonly id: string;
   /**
    * `clients` sends the requests of `chaos traffic` and of commands on nodes. `host` is a name or an address that
-   * belongs to no container. `removed` stands for callers that no longer exist.
+   * belongs to no container. `removed` stands for callers that no longer exist, and `hidden` for the boxes
+   * that are left out.
    */
-  readonly kind: 'service' | 'container' | 'clients' | 'host' | 'removed';
+  readonly kind: 'service' | 'container' | 'clients' | 'host' | 'removed' | 'hidden';
   readonly name: string;
   /** Its name in labs, as `KIND:NAME`. */
   readonly labName?: string;
@@ -62,8 +64,19 @@ export interface AppEdge {
   readonly isIdle: boolean;
 }
 
-/** A chain of edges that wait or fail, from the outermost caller to the box at which it ends. */
-export type Trouble = readonly AppEdge[];
+/** The cause of calls that are slow or fail. */
+export interface Trouble extends Pick<Part, 'link'> {
+  /** `spread`: calls are slow, but no service or link has a large share of their time. */
+  readonly kind: Part['kind'] | 'spread';
+  /** Undefined if the cause is no box. */
+  readonly box?: string | undefined;
+  /** How the call that shows the cause has failed. */
+  readonly reason?: CallFailureReason | undefined;
+  /** The box answers no calls. */
+  readonly isSilent?: boolean;
+  /** The last few calls that lead to the cause. Their callers wait, or else get errors. */
+  readonly chain: readonly (Pick<AppEdge, 'from' | 'to'> & { readonly isWait: boolean })[];
+}
 
 export interface AppMap {
   readonly now: number;
@@ -72,7 +85,7 @@ export interface AppMap {
   readonly edges: readonly AppEdge[];
   /** The number of boxes that are left out. */
   readonly hidden: number;
-  /** One for each box at which a chain ends, the gravest first. */
+  /** One for each box or link at fault. The one that most clients notice comes first. */
   readonly troubles: readonly Trouble[];
   readonly marks: InFlightFacts;
 }

@@ -1,7 +1,7 @@
 /** The nodes' records of calls, joined into rows that have both ends. */
 import { CALLS_MAX, CLIENT_FLOWS, flowOfCall } from '../../api/index.ts';
 import type { CallLogScreen, CallOutcome, CallRecord, ClientCall } from '../../api/index.ts';
-import type { FailureReason, ServedRecord } from '../../api/index.ts';
+import type { FailureReason, Hold, SentRequest, ServedRecord, Span } from '../../api/index.ts';
 import type { ClusterReport, XrayEvent } from '../../host/index.ts';
 import { oncePer } from '../../lib/base/index.ts';
 import type { ClusterModel } from '../cluster/facts.ts';
@@ -10,7 +10,8 @@ import { groupBy } from '../cluster/groups.ts';
 import type { CallRow, Party } from './facts.ts';
 
 type Cluster = Pick<ClusterModel, 'nodes' | 'services'>;
-type OnNode<T> = T & { readonly node: string };
+export type OnNode<T> = T & { readonly node: string };
+export type Served = OnNode<ServedRecord>;
 
 const CLIENT_OUTCOMES: Readonly<Record<FailureReason, CallOutcome>> = {
   refused: 'refused',
@@ -19,6 +20,10 @@ const CLIENT_OUTCOMES: Readonly<Record<FailureReason, CallOutcome>> = {
   '5xx': 'http',
   invalid: 'http',
 };
+
+/** A failed lookup has no port, and is outdated by any later call to that name. */
+const edgeKey = (container: string | undefined, { host }: Pick<CallRow, 'host'>) =>
+  `${container} ${host}`;
 
 const indexOf = oncePer(({ made, served }: CallLogScreen) => {
   const calls = Object.values(made);
@@ -29,20 +34,29 @@ const indexOf = oncePer(({ made, served }: CallLogScreen) => {
   return {
     calls,
     byParent: groupBy(calls, ({ parent }) => parent),
+    latest: new Map(
+      inOrder(calls.filter(isRequest)).map((call) => [edgeKey(call.container, call), call.id]),
+    ),
+    byCaller: groupBy(calls, ({ container }) => container),
+    byServer: groupBy(Object.values(served), ({ container }) => container),
     since: Math.max(fullSince(calls), fullSince(Object.values(served))),
   };
 });
 
-/** The names of tasks, by the IDs of their containers. */
+const holdsByFlow = oncePer((holds: Readonly<Record<string, Hold>>) =>
+  groupBy(Object.values(holds), ({ flow }) => flow),
+);
+
+/** The names of tasks and of their services, by the IDs of their containers. */
 const taskNames = oncePer(
   (services: Cluster['services']) =>
     new Map(
-      services.flatMap(({ history, record: { Spec } }) =>
+      services.flatMap(({ history, shortName: service, record: { Spec } }) =>
         history.map(
           ({ container, record, name }) =>
             [
               container?.id ?? record.Status.ContainerStatus?.ContainerID,
-              without(Spec.Labels?.['com.docker.stack.namespace'], name),
+              { name: without(Spec.Labels?.['com.docker.stack.namespace'], name), service },
             ] as const,
         ),
       ),
@@ -73,8 +87,21 @@ export class CallRecords {
   private readonly logs: readonly (readonly [node: string, log: CallLogScreen])[];
   private readonly hops: readonly XrayEvent[];
   private readonly clients: readonly ClientCall[];
+  /** The requests of `chaos traffic` that the picture draws: the latest, and some that wait. */
+  private readonly drawn: ReadonlyMap<string, SentRequest>;
+  private readonly port: number | undefined;
+  private readonly linkHolds: ClusterReport['linkHolds'];
+  /** An account asks for the same lists again and again. */
+  private readonly lists = new Map<string, readonly unknown[]>();
 
-  constructor({ now = 0, screens, inFlight, hops = [] }: ClusterReport, cluster: Cluster) {
+  constructor(report: ClusterReport, cluster: Cluster) {
+    const { now = 0, screens, inFlight, requests, linkHolds, hops = [] } = report;
+    const waiting = inFlight?.waiting.flatMap(({ oldest }) => oldest) ?? [];
+    this.drawn = new Map(
+      [...waiting, ...(inFlight?.traveling ?? [])].map((each) => [each.id, each]),
+    );
+    this.port = requests?.targets ? undefined : requests?.port;
+    this.linkHolds = linkHolds;
     this.cluster = cluster;
     this.now = now;
     this.hops = hops;
@@ -89,8 +116,28 @@ export class CallRecords {
     return this.logs.length > 0;
   }
 
+  /** False on simulator builds that record calls, but not what held them up. */
+  get hasHolds(): boolean {
+    return this.logs[0]?.[1].holds !== undefined;
+  }
+
+  /** The time of which a node has dropped records. */
+  droppedOn(node: string): Span {
+    const log = this.logOf(node);
+    return { startedAt: 0, endedAt: log && indexOf(log).since };
+  }
+
+  private logOf(node: string): CallLogScreen | undefined {
+    return this.logs.find(([name]) => name === node)?.[1];
+  }
+
+  private list<T>(key: string, make: () => readonly T[]): readonly T[] {
+    if (!this.lists.has(key)) this.lists.set(key, make());
+    return this.lists.get(key) as readonly T[];
+  }
+
   hasLog(node: string): boolean {
-    return this.logs.some(([name]) => name === node);
+    return this.logOf(node) !== undefined;
   }
 
   /** The time from which every node has all its records. */
@@ -103,7 +150,70 @@ export class CallRecords {
     const client = this.clients.find((each) => each.id === id);
     if (client) return this.clientRow(client);
     const served = id.startsWith(CLIENT_FLOWS) ? this.served(id) : undefined;
-    return served && this.servedRow(served);
+    const drawn = this.areKept ? this.drawn.get(id) : undefined;
+    return drawn ? this.drawnRow(drawn, served) : served && this.servedRow(served);
+  }
+
+  /** The latest requests of `chaos traffic`, as their clients saw them. */
+  traffic(): CallRow[] {
+    const singles = this.clients.filter(({ isSingle }) => isSingle).map(({ id }) => id);
+    return [...new Set([...this.drawn.keys(), ...singles])].flatMap((id) => this.row(id) ?? []);
+  }
+
+  /** The holds of the packets that were sent on a call's connection since it started. */
+  holdsOf({ id, startedAt }: CallRow): OnNode<Hold>[] {
+    const flow = flowOfCall(id);
+    const on = (node: string, holds: CallLogScreen['holds']) =>
+      ((holds && holdsByFlow(holds).get(flow)) ?? []).map((hold) => ({ ...hold, node }));
+    return this.list(`holds ${flow}`, () => [
+      ...this.logs.flatMap(([node, { holds }]) => on(node, holds)),
+      ...on('', this.linkHolds),
+    ]).filter((hold) => hold.startedAt >= startedAt);
+  }
+
+  /** The time in which a call's server didn't run. A frozen node can't record that. */
+  stopOf(served: Served): Span | undefined {
+    const isFrozen = nodeNamed(this.cluster, served.node)?.power === 'frozen';
+    return isFrozen && served.endedAt === undefined ? served : served.stop;
+  }
+
+  /** The calls of a container's programs, oldest first. */
+  callsBy({ node, container }: Party): readonly CallRow[] {
+    const log = this.logOf(node);
+    return this.list(`made ${container}`, () =>
+      inOrder((log && indexOf(log).byCaller.get(container)) ?? [])
+        .filter(({ isByCommand }) => !isByCommand)
+        .map((call) => this.madeRow(node, call)),
+    );
+  }
+
+  servedBy({ node, container = '' }: Party): readonly Served[] {
+    const log = this.logOf(node);
+    return this.list(`served ${container}`, () =>
+      ((log && indexOf(log).byServer.get(container)) ?? []).map((served) => ({ ...served, node })),
+    );
+  }
+
+  /** Whether its caller hasn't called the same host since. */
+  isLatest(call: CallRow): boolean {
+    if (!call.from)
+      return (
+        call.client?.isSingle === true &&
+        this.clients.findLast(({ isSingle }) => isSingle) === call.client
+      );
+    const log = this.logOf(call.from.node);
+    return (
+      log !== undefined && indexOf(log).latest.get(edgeKey(call.from.container, call)) === call.id
+    );
+  }
+
+  /** The outermost call on record for which a call was made. */
+  rootOf(call: CallRow): CallRow {
+    for (let row = call; ;) {
+      const parent = row.parent === undefined ? undefined : this.row(row.parent);
+      if (!parent) return row;
+      row = parent;
+    }
   }
 
   /** The latest request on a connection. */
@@ -111,9 +221,12 @@ export class CallRecords {
     return this.select((call) => flowOfCall(call.id) === flow && isRequest(call)).at(-1);
   }
 
-  childrenOf(id: string): CallRow[] {
-    return this.logs.flatMap(([node, log]) =>
-      (indexOf(log).byParent.get(id) ?? []).map((call) => this.madeRow(node, call)),
+  /** Oldest first. */
+  childrenOf(id: string): readonly CallRow[] {
+    return this.list(`children ${id}`, () =>
+      this.logs.flatMap(([node, log]) =>
+        inOrder(indexOf(log).byParent.get(id) ?? []).map((call) => this.madeRow(node, call)),
+      ),
     );
   }
 
@@ -146,10 +259,11 @@ export class CallRecords {
     const traffic = this.logs
       .flatMap(([, { served }]) => Object.values(served))
       .filter(({ id }) => id.startsWith(CLIENT_FLOWS));
+    // A request that never reached a server has only its client's record.
+    const sent = [...this.drawn.values()].map(({ id, sentAt }) => ({ id, startedAt: sentAt }));
+    const ids = new Set(inOrder([...traffic, ...sent]).map(({ id }) => id));
     return [
-      ...inOrder(traffic)
-        .slice(-most)
-        .map(({ id }) => this.row(id)!),
+      ...[...ids].slice(-most).flatMap((id) => this.row(id) ?? []),
       ...this.select((call) => !call.isByCommand && !call.parent && isRequest(call), most),
     ];
   }
@@ -170,7 +284,7 @@ export class CallRecords {
       .map(({ node, call }) => this.madeRow(node, call));
   }
 
-  private served(id: string): OnNode<ServedRecord> | undefined {
+  served(id: string): Served | undefined {
     for (const [node, { served }] of this.logs) if (served[id]) return { ...served[id], node };
     return undefined;
   }
@@ -182,15 +296,18 @@ export class CallRecords {
   }
 
   /** Names a container, even one that is gone, as long as its task is on record. */
-  private party(node: string, id: string | undefined): Party {
-    if (id === undefined) return { name: node, node };
+  party(node: string, id: string | undefined): Party {
+    if (id === undefined) return { name: node, service: node, node, container: id };
     const { cluster } = this;
     const task = taskNames(cluster.services).get(id);
-    if (task !== undefined) return { name: task, node };
+    if (task !== undefined) return { ...task, node, container: id };
     const container = nodeNamed(cluster, node)?.engine?.containers.find((each) => each.id === id);
     const { Labels: labels } = container?.record ?? {};
-    const name = container?.name ?? id.slice(0, 12);
-    return { name: without(labels?.['com.docker.compose.project'], name), node };
+    const name = without(
+      labels?.['com.docker.compose.project'],
+      container?.name ?? id.slice(0, 12),
+    );
+    return { name, service: labels?.['com.docker.compose.service'] ?? name, node, container: id };
   }
 
   private madeRow(node: string, call: CallRecord): CallRow {
@@ -205,7 +322,10 @@ export class CallRecords {
     return {
       ...FROM_CLIENT,
       id,
-      to: this.serverOf(id),
+      to:
+        this.serverOf(id) ??
+        this.partyAt(failure && 'at' in failure ? failure.spot : this.drawn.get(id)?.spot),
+      port,
       host: entry,
       target: `${entry}:${port}`,
       label,
@@ -217,8 +337,29 @@ export class CallRecords {
     };
   }
 
+  private partyAt(spot: SentRequest['spot'] | undefined): Party | undefined {
+    return spot?.container && this.party(spot.node, spot.container.id);
+  }
+
+  private drawnRow(request: SentRequest, served: Served | undefined): CallRow {
+    const { id, entry, sentAt, endedAt, failure, spot } = request;
+    const isAnswered = endedAt !== undefined && failure !== 'timeout';
+    return {
+      ...FROM_CLIENT,
+      id,
+      to: this.serverOf(id) ?? this.partyAt(spot),
+      host: entry,
+      target: this.port ? `${entry}:${this.port}` : entry,
+      label: served?.label,
+      startedAt: sentAt,
+      endedAt,
+      status: isAnswered ? served?.status : undefined,
+      outcome: failure ? CLIENT_OUTCOMES[failure] : isAnswered ? 'answered' : undefined,
+    };
+  }
+
   /** A request of `chaos traffic` that only its server remembers. */
-  private servedRow(served: OnNode<ServedRecord>): CallRow {
+  private servedRow(served: Served): CallRow {
     const { id, node, container, label, startedAt, abandonedAt, endedAt, isAnswered, status } =
       served;
     const to = this.party(node, container);

@@ -1,59 +1,239 @@
-/** The division of a request's time among its calls. */
-import { groupBy } from '../cluster/groups.ts';
-import type { CallRow, LongestWait } from './facts.ts';
-import { inOrder } from './records.ts';
+/**
+ * The division of a call's time. Each instant gets one kind and one owner, from the records of both ends:
+ *
+ *     call starts ── network ── arrives ── queue ── is read ── work, calls ── is answered ── network ── call ends
+ *
+ * - Network time belongs to the container or link that held the call's packets, at whichever end that is.
+ * - Time in a further call is divided in the same way. Of calls that overlap, the last to end counts.
+ * - Time in a queue is passed on if all the requests ahead were waiting for calls of their own, because more workers
+ *   wouldn't help then. So is time in which an idle server had only other requests' calls open, as with a full pool.
+ */
+import { isFailedCall, type Hold, type Span } from '../../api/index.ts';
+import { MILLISECOND_US } from '../../lib/base/index.ts';
+import type { CallRow, Part, Party } from './facts.ts';
+import type { CallRecords, OnNode, Served } from './records.ts';
+import { divide, endOf, lengthOf, overlaps, type Stretch } from './spans.ts';
 
-interface Span {
-  readonly startedAt: number;
-  readonly endedAt: number | undefined;
+/** A call, and the one that waited for it. */
+export interface Step {
+  readonly call: CallRow;
+  readonly above?: Step;
+  readonly via?: Part['via'];
 }
 
-/** The time within `outer` during which at least one of the spans lasts. */
-function covered(spans: readonly Span[], outer: Span, now: number): number {
-  let total = 0;
-  let reached = outer.startedAt;
-  for (const { startedAt, endedAt = now } of inOrder(spans)) {
-    const end = Math.min(endedAt, outer.endedAt ?? now);
-    total += Math.max(0, end - Math.max(startedAt, reached));
-    reached = Math.max(reached, end);
+export type Piece = Pick<Part, 'kind' | 'party' | 'link' | 'us'> & { readonly step: Step };
+
+/** A shorter stretch isn't worth a search through the records of other requests. */
+const SEARCH_US = MILLISECOND_US;
+
+const isLong = (stretch: Stretch) => lengthOf(stretch) >= SEARCH_US;
+
+export const hasFailed = ({ outcome }: Pick<CallRow, 'outcome'>): boolean =>
+  outcome !== 'lost' && isFailedCall(outcome);
+
+/** The caller got an error, rather than nothing. */
+export const isRejected = (call: CallRow): boolean =>
+  hasFailed(call) && call.outcome !== 'silent' && call.outcome !== 'timeout';
+
+export const isOwed = ({ kind }: Pick<CallRow, 'kind'>): boolean =>
+  kind === 'request' || kind === 'setup';
+
+export function piecesOf(records: CallRecords, first: Step): Piece[] {
+  const { startedAt, endedAt = records.now } = first.call;
+  const divider = new Divider(records);
+  divider.todo.push([first, { startedAt, endedAt }]);
+  // A chain of calls can be longer than the stack is deep.
+  for (const [step, stretch] of divider.todo) divider.call(step, stretch);
+  return divider.pieces;
+}
+
+class Divider {
+  readonly todo: [Step, Stretch][] = [];
+  readonly pieces: Piece[] = [];
+  private readonly records: CallRecords;
+
+  constructor(records: CallRecords) {
+    this.records = records;
   }
-  return total;
-}
 
-const largest = <T>(items: readonly T[], sizeOf: (item: T) => number): T =>
-  items.reduce((a, b) => (sizeOf(b) > sizeOf(a) ? b : a));
+  private add(step: Step, kind: Part['kind'], party: Party | undefined, all: readonly Stretch[]) {
+    for (const stretch of all) this.pieces.push({ step, kind, party, us: lengthOf(stretch) });
+  }
 
-/** `rows` are in depth-first order. A call counts only while everything above it waits. */
-export function longestWait(
-  rows: readonly CallRow[],
-  during: readonly CallRow[],
-  now: number,
-): LongestWait {
-  const children = groupBy(rows.slice(1), ({ parent }) => parent);
-  const ends = new Map<string | undefined, number>();
-  const parts = rows.map((row) => {
-    const endedAt = Math.min(row.endedAt ?? now, ends.get(row.parent) ?? now);
-    ends.set(row.id, endedAt);
-    const span = { startedAt: row.startedAt, endedAt };
-    const own = endedAt - row.startedAt - covered(children.get(row.id) ?? [], span, now);
-    return { row, ...span, us: Math.max(0, own) };
-  });
-  const pairs = groupBy(parts, ({ row }) => `${row.from?.name} ${row.to?.name ?? row.target}`);
-  // Calls that overlap take their time only once.
-  const timeOf = (pair: typeof parts) =>
-    Math.min(
-      pair.reduce((sum, { us }) => sum + us, 0),
-      covered(pair, rows[0]!, now),
+  private follow(above: Step, call: CallRow, stretch: Stretch, via = above.via): void {
+    // Servers that wait for each other lead back to the same call.
+    for (let at: Step | undefined = via && above; at; at = at.above)
+      if (at.call.id === call.id) return this.add(above, 'unknown', above.call.to, [stretch]);
+    this.todo.push([{ call, above, via }, stretch]);
+  }
+
+  call(step: Step, stretch: Stretch): void {
+    const { call } = step;
+    const served = this.records.served(call.id);
+    const outside = divide([stretch], served ? [served] : [], (_, inside) =>
+      this.inServer(step, served!, inside),
     );
-  const longest = largest([...pairs.values()], timeOf);
-  const { row, us, ...span } = largest(longest, (part) => part.us);
-  const others = during.filter(
-    ({ from }) => from?.name === row.to?.name && from?.node === row.to?.node,
-  );
-  const isBusy = us > 0 && 2 * covered(others, span, now) >= us;
-  return {
-    row,
-    share: timeOf(longest) / Math.max(1, parts[0]!.endedAt - parts[0]!.startedAt),
-    meanwhile: isBusy ? largest(others, (other) => covered([other], span, now)) : undefined,
-  };
+    const moving = divide(outside, call.pause ? [call.pause] : [], (_, part) =>
+      this.add(step, 'work', call.from, [part]),
+    );
+    const holds = this.records.holdsOf(call);
+    const give = (hold: OnNode<Hold>, part: Stretch) => this.held(step, hold, part);
+    // A packet that was dropped explains only the time in which none was known to be on its way.
+    const delayed = holds.filter(({ endedAt }) => endedAt !== undefined);
+    const rest = divide(divide(moving, delayed, give), holds, give);
+    if (served && this.isOnlyNetwork(call, served)) this.add(step, 'network', undefined, rest);
+    else this.add(step, 'unknown', call.to, rest);
+  }
+
+  /** Whether the server had no part in the time that no hold explains. */
+  private isOnlyNetwork(call: CallRow, { startedAt, endedAt }: Served): boolean {
+    // The clients of `chaos traffic` wait for the whole answer, which the server may send slowly.
+    if (!call.from) return false;
+    if (this.records.hasHolds) return true;
+    // Without holds, a late answer may have been held in the server's container.
+    const backUs = (call.endedAt ?? this.records.now) - (endedAt ?? Infinity);
+    return endedAt !== undefined && 4 * backUs < startedAt - call.startedAt;
+  }
+
+  private held(step: Step, hold: OnNode<Hold>, stretch: Stretch): void {
+    if (hold.by === 'link') {
+      const link = { from: hold.from, to: hold.to };
+      this.pieces.push({ step, kind: 'link', party: undefined, link, us: lengthOf(stretch) });
+      return;
+    }
+    const party = this.records.party(hold.node, hold.container);
+    if (hold.by === 'backlog') this.inQueue(step, party, stretch);
+    else this.add(step, hold.by === 'stop' ? 'stopped' : 'delay', party, [stretch]);
+  }
+
+  private inServer(step: Step, served: Served, stretch: Stretch): void {
+    const party = this.records.party(served.node, served.container);
+    const stop = this.records.stopOf(served);
+    const running = divide([stretch], stop ? [stop] : [], (_, part) =>
+      this.add(step, 'stopped', party, [part]),
+    );
+    const unread = { startedAt: served.startedAt, endedAt: served.readAt };
+    const read = divide(running, this.records.hasHolds ? [unread] : [], (_, part) =>
+      this.inQueue(step, party, part),
+    );
+    const own = this.inCalls(step, served, read);
+    const rest = served.isBusy ? own : this.inOthersCalls(step, party, served, own);
+    const kept = divide(rest, [this.records.droppedOn(served.node)], (_, part) =>
+      this.add(step, 'unknown', party, [part]),
+    );
+    if (!this.records.hasHolds) return this.add(step, 'unknown', party, kept);
+    const alone = served.isBusy ? this.sharingCpu(step, party, served, kept) : kept;
+    this.add(step, 'work', party, alone);
+  }
+
+  /** Takes the time in a request's own calls, and returns the rest. */
+  private inCalls(step: Step, served: Served, stretches: Stretch[], via = step.via): Stretch[] {
+    const calls = this.records.childrenOf(served.id).filter(({ kind }) => kind !== 'unknown');
+    const give = (call: CallRow, part: Stretch) => this.follow(step, call, part, via);
+    // A server needn't have waited for a call that outlasts its answer.
+    const awaited = calls.filter((call) => endOf(call) <= endOf(served));
+    const rest = divide(divide(stretches, awaited, give), calls, give);
+    if (!rest.some(isLong)) return rest;
+    // A call ends with the first byte of its answer, but the caller also waits for the others.
+    const holds = calls.flatMap((call) =>
+      this.records.holdsOf(call).flatMap((hold) => (hold.endedAt ? { ...hold, call } : [])),
+    );
+    const received = divide(rest, holds, (hold, part) =>
+      this.held({ call: hold.call, above: step, via }, hold, part),
+    );
+    return this.betweenTries({ ...step, via }, served, calls, received);
+  }
+
+  /** Takes the time from each error until the next try, or until the client left. */
+  private betweenTries(
+    step: Step,
+    served: Served,
+    calls: readonly CallRow[],
+    stretches: Stretch[],
+  ) {
+    const pauses = calls.filter(isRejected).flatMap((call) => {
+      const startedAt = endOf(call);
+      const next = calls.find((each) => each.host === call.host && each.startedAt >= startedAt);
+      const isStuck = served.abandonedAt !== undefined || !served.isAnswered;
+      return next || isStuck ? { call, startedAt, endedAt: next?.startedAt } : [];
+    });
+    return divide(stretches, pauses, ({ call }, part) =>
+      this.add({ call, above: step, via: step.via }, 'failed', call.to, [part]),
+    );
+  }
+
+  /** Takes the time in which the server waited for calls that aren't known to be this request's. */
+  private inOthersCalls(step: Step, party: Party, served: Served, stretches: Stretch[]) {
+    if (!stretches.some(isLong)) return stretches;
+    const via = step.via ?? { party, isQueue: false };
+    const calls = this.records
+      .callsBy(party)
+      .filter((call) => call.parent !== served.id && isOwed(call) && overlaps(call, served))
+      .filter((call) => !this.isStanding(call, served));
+    const rest = divide(stretches, calls, (call, part) => this.follow(step, call, part, via));
+    // A driver may reconnect in the background, and keep requests waiting meanwhile.
+    const background = calls.filter(({ parent }) => parent === undefined);
+    return this.betweenTries({ ...step, via }, served, background, rest);
+  }
+
+  /** Whether a call is like a long poll: it serves no request, and a running server keeps it throughout one. */
+  private isStanding(call: CallRow, during: Span): boolean {
+    if (call.parent || call.startedAt >= during.startedAt || endOf(call) < endOf(during))
+      return false;
+    const served = this.records.served(call.id);
+    return served !== undefined && !this.records.stopOf(served);
+  }
+
+  /** The requests that a server had read, but not answered, at some time in a stretch. */
+  private inProgress(party: Party, stretch: Stretch) {
+    return this.records.servedBy(party).flatMap((served) => {
+      const span = { startedAt: served.readAt ?? Infinity, endedAt: served.endedAt };
+      return overlaps(span, stretch) ? { ...span, served } : [];
+    });
+  }
+
+  private inQueue(step: Step, party: Party, stretch: Stretch): void {
+    if (!isLong(stretch)) return this.add(step, 'work', party, [stretch]);
+    const finished = this.records
+      .servedBy(party)
+      .filter(
+        ({ endedAt = Infinity }) => stretch.startedAt < endedAt && endedAt <= stretch.endedAt,
+      );
+    const ahead = this.inProgress(party, stretch);
+    // A queue that stands still is in front of a server that is stuck, unless that server is computing.
+    const isMoving = finished.length > 0 || ahead.some(({ served }) => served.isBusy);
+    const via = step.via ?? { party, isQueue: true };
+    const between = divide([stretch], ahead, ({ served }, part) => {
+      if (served.isBusy && ahead.length > 1 && this.hasWork(party, part))
+        return this.add(step, 'queue', party, [part]);
+      const own = this.inCalls(step, served, [part], via);
+      const rest = served.isBusy ? own : this.inOthersCalls({ ...step, via }, party, served, own);
+      this.add(step, isMoving ? 'queue' : 'work', party, rest);
+    });
+    const isBusy = finished.some((served) => served.isBusy);
+    this.add(step, isBusy ? 'queue' : 'work', party, between);
+  }
+
+  /** The requests that had no call open in the middle of a stretch. */
+  private workingIn(party: Party, { startedAt, endedAt }: Stretch): Served[] {
+    const middle = { startedAt: (startedAt + endedAt) / 2, endedAt: (startedAt + endedAt + 1) / 2 };
+    return this.inProgress(party, middle)
+      .map(({ served }) => served)
+      .filter(({ id }) => !this.records.childrenOf(id).some((call) => overlaps(call, middle)));
+  }
+
+  private hasWork(party: Party, stretch: Stretch): boolean {
+    return this.workingIn(party, stretch).length > 0;
+  }
+
+  /** Threads that share a busy CPU wait in its queue. Takes the others' shares, and returns this request's. */
+  private sharingCpu(step: Step, party: Party, served: Served, stretches: Stretch[]): Stretch[] {
+    return stretches.map((stretch) => {
+      if (!isLong(stretch)) return stretch;
+      const others = this.workingIn(party, stretch).filter(({ id }) => id !== served.id).length;
+      const turn = stretch.endedAt - Math.round(lengthOf(stretch) / (others + 1));
+      this.add(step, 'queue', party, [{ ...stretch, endedAt: turn }]);
+      return { ...stretch, startedAt: turn };
+    });
+  }
 }

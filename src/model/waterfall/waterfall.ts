@@ -1,12 +1,9 @@
 /** The tree of a request's calls. Nodes drop old records, so a waterfall remembers those that it has shown. */
 import { flowOfCall } from '../../api/index.ts';
 import { groupBy } from '../cluster/groups.ts';
+import { accountOf } from './account.ts';
 import type { CallRow, NestedRow, Waterfall } from './facts.ts';
 import { inOrder, type CallRecords } from './records.ts';
-import { longestWait } from './time.ts';
-
-/** A chain of calls can loop, as when a proxy forwards to itself. */
-const MAX_DEPTH = 32;
 
 interface Memory {
   readonly now: number;
@@ -31,28 +28,27 @@ export function waterfallOf(
   const tree = new Tree(records, memory);
   const root = (memory && tree.row(before!.rows[0].id)) ?? rootOf(records, id);
   if (!root) return undefined;
-  const rows = tree.below(root, 0) as [NestedRow, ...NestedRow[]];
+  const rows = tree.below(root) as [NestedRow, ...NestedRow[]];
   const unplaced = rows.flatMap((row) => records.callsDuring(row.id).map((call) => call.id));
   const duringIds = [...new Set([...(memory?.duringIds ?? []), ...unplaced])].filter(
     (each) => each !== root.id,
   );
   const during = joined(duringIds.flatMap((each) => tree.row(each) ?? [])).flatMap((row) =>
-    tree.below(row, 0),
+    tree.below(row),
   );
   const isPartial = memory ? before!.isPartial : records.since > root.startedAt;
-  const waterfall = { rows, during, isPartial, wait: longestWait(rows, during, records.now) };
+  // The account of a request that has ended stays, because its records will go.
+  const [shown] = before?.rows ?? [];
+  const isSettled = memory && root.endedAt !== undefined && root.endedAt === shown!.endedAt;
+  const account = isSettled ? before!.account : accountOf(records, root);
+  const waterfall = { rows, during, isPartial, account };
   memories.set(waterfall, { now: records.now, seen: tree.seen, duringIds });
   return waterfall;
 }
 
 function rootOf(records: CallRecords, id: string): CallRow | undefined {
-  let row = records.row(id) ?? records.rowOnFlow(id);
-  for (let depth = 0; row?.parent !== undefined && depth < MAX_DEPTH; depth++) {
-    const parent = records.row(row.parent);
-    if (!parent) break;
-    row = parent;
-  }
-  return row;
+  const row = records.row(id) ?? records.rowOnFlow(id);
+  return row && records.rootOf(row);
 }
 
 class Tree {
@@ -76,7 +72,8 @@ class Tree {
 
   private merged(old: CallRow, live: CallRow | undefined): CallRow | undefined {
     // A client's own record says more than its server's, and a removed container has no name.
-    if (live && (live.client || !old.client || old.endedAt === undefined))
+    const isServers = live && !live.from && live.startedAt > old.startedAt;
+    if (live && (old.endedAt === undefined || live.client || !(old.client || isServers)))
       return { ...live, from: old.from, to: old.to ?? live.to };
     if (old.endedAt !== undefined) return old;
     // A connection that was made, but hasn't been used, is no call.
@@ -84,16 +81,30 @@ class Tree {
     return { ...old, endedAt: this.memory!.now, outcome: 'lost' };
   }
 
-  below(row: CallRow, depth: number): NestedRow[] {
+  /** In depth-first order. A chain of calls can be longer than the stack is deep. */
+  below(first: CallRow): NestedRow[] {
+    const rows: NestedRow[] = [];
+    const todo = [{ ...first, depth: 0 }];
+    for (let row = todo.pop(); row; row = todo.pop()) {
+      const depth = row.depth + 1;
+      rows.push(row);
+      todo.push(
+        ...this.childrenOf(row)
+          .map((child) => ({ ...child, depth }))
+          .reverse(),
+      );
+    }
+    return rows;
+  }
+
+  private childrenOf(row: CallRow): CallRow[] {
     if (!this.seen.has(row.id)) this.seen.set(row.id, row);
-    if (depth === MAX_DEPTH) return [{ ...row, depth }];
     const live = new Map(this.records.childrenOf(row.id).map((call) => [call.id, call]));
     const ids = new Set([
       ...(this.remembered.get(row.id) ?? []).map(({ id }) => id),
       ...live.keys(),
     ]);
-    const children = joined([...ids].flatMap((id) => this.row(id, live.get(id)) ?? []));
-    return [{ ...row, depth }, ...children.flatMap((child) => this.below(child, depth + 1))];
+    return joined([...ids].flatMap((id) => this.row(id, live.get(id)) ?? []));
   }
 }
 

@@ -8,6 +8,6 @@ export { explain } from './explain.ts';
 export type { Source } from './inquiry.ts';
 export { factText, linkText, relationText } from './words.ts';
 export { parseSubject, VERDICT_TEXT } from './subject.ts';
-export { sourceOn } from './source-on.ts';
+export { callsOn, sourceOn } from './source-on.ts';
 export { savedFact, type SavedFact } from './saved.ts';
 export { focusOf } from './focus.ts';

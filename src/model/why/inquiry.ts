@@ -12,6 +12,7 @@ import { decodeUtf8 } from '../../lib/base/index.ts';
 import { joinPath } from '../../lib/go-compat/index.ts';
 import type { ClusterModel } from '../cluster/facts.ts';
 import type { CommandFacts, DockerCall } from '../commands/facts.ts';
+import { waterfallOf, type CallRecords, type Waterfall } from '../waterfall/index.ts';
 import type { Subject } from './chain.ts';
 import type { Finding } from './finding.ts';
 import type { Answer } from './rule.ts';
@@ -27,6 +28,10 @@ export interface Source {
   readonly reach?: Reach | undefined;
   /** The present time on the clock of `commands`. */
   readonly now?: (() => number) | undefined;
+  /** Reads the records of calls, with its client's record of the request `id`. Real engines have none. */
+  readonly calls?: ((id: string) => Promise<CallRecords>) | undefined;
+  /** The request that the user is looking at. The nodes may have dropped its records. */
+  readonly shown?: Waterfall | undefined;
   look(node: string, request: ApiRequest): Promise<LookAnswer>;
 }
 
@@ -217,6 +222,12 @@ export class Inquiry {
   async creatorOf({ node, Id }: Inspected): Promise<CommandFacts | undefined> {
     const xray = await this.json<{ cause?: number }>(node, `/xray/containers/${Id}`);
     return this.source.commands?.find(({ id }) => id === xray?.cause);
+  }
+
+  /** The calls and the account of the request that a call, such as that of a `RequestFailure`, belongs to. */
+  async request(id: string): Promise<Waterfall | undefined> {
+    const { shown, calls } = this.source;
+    return shown?.rows[0].id === id ? shown : calls && waterfallOf(await calls(id), id);
   }
 
   /** The latest `docker` calls, oldest first. */

@@ -1,9 +1,18 @@
 /** LAN addressing and message delivery. Unassigned addresses are silent, like an unanswered ARP request. */
 import { MILLISECOND_US } from '../../lib/base/index.ts';
-import type { Channel, Input, MessageContent, MessageKind } from '../../api/index.ts';
+import { HoldLog } from '../../api/index.ts';
+import type {
+  Channel,
+  Input,
+  MessageContent,
+  MessageKind,
+  NetPayload,
+  Span,
+} from '../../api/index.ts';
 import { Deliveries } from './agenda.ts';
+import { DEFAULT_LINK } from './link.ts';
 import type { NodeEntry } from './node-table.ts';
-import { Network } from './network.ts';
+import { Network, sameSettings } from './network.ts';
 import { nodeName } from './scenario.ts';
 import { Traffic } from './traffic.ts';
 
@@ -33,6 +42,8 @@ interface Wire {
 export class Lan {
   readonly network: Network;
   readonly traffic = new Traffic();
+  /** The packets of calls that a faulty link has delayed or lost. */
+  readonly holds = new HoldLog();
   readonly deliveries = new Deliveries(this.traffic);
   private readonly byIndex = new Map<number, NodeEntry>();
   private readonly byAddress = new Map<string, NodeEntry>();
@@ -126,12 +137,28 @@ export class Lan {
     return { ...content, updates, ...('target' in content && { target: nameOf(content.target) }) };
   }
 
+  private noteHold(from: string, to: string, payload: NetPayload, span: Span): void {
+    if (payload.net !== 'connect' && payload.net !== 'segment') return;
+    if (span.endedAt && sameSettings(this.network.settings(from, to), DEFAULT_LINK)) return;
+    const hold = { ...span, by: 'link', from, to } as const;
+    const place = `${from}>${to}#${payload.leg}`;
+    if (payload.net === 'connect') this.holds.add({ ...hold, flow: payload.packet.flow }, place);
+    else this.holds.add({ ...hold, flow: payload.flow }, place, payload.segment);
+  }
+
   private transmit(origin: Origin, target: NodeEntry, input: Input, wire: Wire): void {
     const { node, at, seq, cause } = origin;
     const from = node.config.name;
     const to = target.config.name;
     const arrivals = this.network.transmit(from, to, at, wire.bytes, wire.channel);
     const { channel, label, kind } = wire;
+    if (
+      input.kind === 'message' &&
+      channel === 'request' &&
+      from !== to &&
+      !this.network.isIntact()
+    )
+      this.noteHold(from, to, input.payload as NetPayload, { startedAt: at, endedAt: arrivals[0] });
     const shown = label !== undefined && target !== node;
     const flight = shown
       ? this.traffic.record({

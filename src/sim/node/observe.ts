@@ -40,7 +40,8 @@ export function observeMachine(
       source('load') && { load: hasLoad(system) ? loadOf(system.daemon!.engine.core) : NO_LOAD }),
     ...(source('load') && callers?.[0] && { hasCalls: true, callers }),
     ...(system && source('calls') && { calls: system.stack.calls.readEdges(system.runtime.now) }),
-    ...(system && source('call-log') && { callLog: system.stack.calls.readLog() }),
+    ...(system &&
+      source('call-log') && { callLog: system.stack.calls.readLog(system.runtime.now) }),
     ...(system && source('timers') && { timers: timersOf(system, daemon!) }),
   };
 }

@@ -28,7 +28,7 @@ export function mergeReport(
   update: ClusterUpdate,
   hops: ClusterReport['hops'] = [],
 ): ClusterReport {
-  const { clock, nodes, links, faults, requests, inFlight, outline } = update;
+  const { clock, nodes, links, faults, requests, inFlight, linkHolds, outline } = update;
   const names = outline?.detailed ?? nodes.map(({ name }) => name);
   const screens = names.flatMap((name) => {
     const screen = update.screens[name] ?? report.screens[name];
@@ -42,6 +42,7 @@ export function mergeReport(
     screens: Object.fromEntries(screens),
     requests,
     inFlight,
+    linkHolds,
     hops,
     detailed: outline?.detailed,
   };

@@ -12,24 +12,21 @@ const RECENT_US = 2 * SECOND_US;
 interface FollowState {
   /** The ID of a call or a connection. Without one, the waterfall follows the user's latest request. */
   readonly id: string | undefined;
-  /** The name under which Why? knows its failure, if that came with the click. */
-  readonly why: string | undefined;
   /** Set while a view has a place for the waterfall below its drawing. */
   readonly place: 'open' | 'closed' | undefined;
 }
 
 export const useFollow = create<FollowState>(() => ({
   id: undefined,
-  why: undefined,
   place: undefined,
 }));
 
-function choose(id?: string, why?: string): void {
-  useFollow.setState(({ place }) => ({ id, why, place: place && 'open' }));
+function choose(id?: string): void {
+  useFollow.setState(({ place }) => ({ id, place: place && 'open' }));
 }
 
-export function followRequest(id?: string, why?: string): void {
-  choose(id, why);
+export function followRequest(id?: string): void {
+  choose(id);
   if (!useFollow.getState().place && usePage.getState().view !== 'request') setView('request');
   // On a phone, the picture above the guide is too low.
   showCard('canvas');
@@ -40,12 +37,11 @@ export function followMark(name: string): boolean {
   const isStreak = name.startsWith('traffic-');
   const streak = currentReport().requests?.streaks?.find(({ id }) => `traffic-${id}` === name);
   const id = isStreak ? streak?.last.id : name;
-  if (id !== undefined) followRequest(id, isStreak ? name : undefined);
+  if (id !== undefined) followRequest(id);
   return id !== undefined;
 }
 
-export const closeWaterfall = (): void =>
-  useFollow.setState({ id: undefined, why: undefined, place: 'closed' });
+export const closeWaterfall = (): void => useFollow.setState({ id: undefined, place: 'closed' });
 
 /** Offers the calling view's place for the waterfall, and returns whether the waterfall is open there. */
 export function usePlaceForWaterfall(): boolean {

@@ -1,7 +1,8 @@
 /** A node's record of calls: the open ones, the latest ended ones, and totals. Nothing here affects a run. */
-import { CALLS_MAX } from '../../../api/index.ts';
+import { CALLS_MAX, HoldLog } from '../../../api/index.ts';
 import type { CallEdge, CallLogScreen, CallRecord, Dial } from '../../../api/index.ts';
 import type { FailedRequest, ServedRecord } from '../../../api/index.ts';
+import type { LoadMeter } from '../load-meter.ts';
 import { EdgeMeter } from './call-edge.ts';
 
 const EDGES_MAX = 256;
@@ -25,6 +26,14 @@ class Ring<T> {
   }
 }
 
+/** A container's meter, and its busy time when a call arrived. */
+type Reading = readonly [meter: LoadMeter | undefined, busyUs: number];
+
+function loadDuring({ startedAt }: Served, [meter, busyUs]: Reading, now: number) {
+  const stop = (meter?.stop?.endedAt ?? now) >= startedAt ? meter?.stop : undefined;
+  return { isBusy: 2 * ((meter?.busyUs(now) ?? 0) - busyUs) > now - startedAt, stop };
+}
+
 const byId = <T extends { readonly id: string }>(records: readonly T[]) =>
   Object.fromEntries(records.map((record) => [record.id, record]));
 
@@ -36,8 +45,9 @@ export class CallLog {
   private readonly callerSet = new Set<string>();
   private readonly edges = new Map<string, EdgeMeter>();
   private readonly made = new Ring<CallRecord>();
-  private readonly serving = new Set<Served>();
+  private readonly serving = new Map<Served, Reading>();
   private readonly served = new Ring<Served>();
+  private readonly holds = new HoldLog();
 
   /** A name's addresses share an edge, because a task's replacement has a new one. */
   edgeFor(dial: Dial): EdgeMeter {
@@ -62,9 +72,14 @@ export class CallLog {
     this.made.add(call);
   }
 
-  beginServing(call: Served): void {
+  addHold(...hold: Parameters<HoldLog['add']>): void {
     this.revision++;
-    this.serving.add(call);
+    this.holds.add(...hold);
+  }
+
+  beginServing(call: Served, meter: LoadMeter | undefined): void {
+    this.revision++;
+    this.serving.set(call, [meter, meter?.busyUs(call.startedAt) ?? 0]);
     if (call.caller !== undefined && call.caller !== call.container && !call.isProbe)
       this.notePair(`${call.caller}>${call.container}`);
   }
@@ -78,6 +93,7 @@ export class CallLog {
 
   endServing(call: Served): void {
     this.revision++;
+    Object.assign(call, loadDuring(call, this.serving.get(call)!, call.endedAt!));
     this.serving.delete(call);
     if (!call.isProbe) this.served.add(call);
   }
@@ -85,7 +101,7 @@ export class CallLog {
   /** The container's request, if it has exactly one. */
   onlyRequestOf(container: string | undefined): Served | undefined {
     let only: Served | undefined;
-    for (const call of this.serving) {
+    for (const call of this.serving.keys()) {
       if (call.container !== container) continue;
       if (only) return undefined;
       only = call;
@@ -96,7 +112,7 @@ export class CallLog {
   /** The container that has sent the most of a container's open requests. */
   callerOf(container: string): string | undefined {
     const counts = new Map<string | undefined, number>();
-    for (const { container: own, caller } of this.serving)
+    for (const { container: own, caller } of this.serving.keys())
       if (own === container && caller !== own) counts.set(caller, (counts.get(caller) ?? 0) + 1);
     return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
   }
@@ -110,13 +126,15 @@ export class CallLog {
     return Object.fromEntries(Array.from(this.edges, ([key, edge]) => [key, edge.read(now)]));
   }
 
-  readLog(): CallLogScreen {
+  readLog(now: number): CallLogScreen {
     const open = [...this.edges.values()].flatMap((edge) => [...edge.open]);
-    const serving = [...this.serving].filter(({ isProbe }) => !isProbe);
-    const copies = <T extends object>(calls: T[]) => calls.map((call) => ({ ...call }));
+    const serving = [...this.serving]
+      .filter(([{ isProbe }]) => !isProbe)
+      .map(([call, reading]) => ({ ...call, ...loadDuring(call, reading, now) }));
     return {
-      made: byId([...this.made.values, ...copies(open)]),
-      served: byId([...this.served.values, ...copies(serving)]),
+      made: byId([...this.made.values, ...open.map((call) => ({ ...call }))]),
+      served: byId([...this.served.values, ...serving]),
+      holds: this.holds.read(),
     };
   }
 }

@@ -64,6 +64,7 @@ export class CallRecorder {
       kind,
       parent: this.parent?.id,
       startedAt,
+      pause: undefined,
       endedAt: undefined,
       outcome: undefined,
       status: undefined,
@@ -117,7 +118,9 @@ export class CallRecorder {
     // A driver's callbacks log in and send the first query on behalf of whoever opened the connection.
     this.parent =
       served ?? (isPrompt && this.parent?.endedAt === undefined ? this.parent : undefined);
-    this.begin(name, isPrompt && this.sentBytes === 0 ? this.startedAt : now);
+    const isFirst = isPrompt && this.sentBytes === 0;
+    this.begin(name, isFirst ? this.startedAt : now);
+    if (isFirst) this.open!.pause = { startedAt: this.readyAt!, endedAt: now };
     this.readyAt = undefined;
   }
 

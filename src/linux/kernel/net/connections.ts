@@ -347,7 +347,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   /** Drops a first packet that finds the backlog full. The client sends it again, until it gives up. */
   private overflow(track: Track, listener: ListenSocket): void {
     const { flow, client } = track;
-    this.on.hop(flow, { step: 'dropped', ...recordOverflow(this.runtime, listener, track) });
+    this.on.hop(flow, { step: 'dropped', ...recordOverflow(this.on, listener, track) });
     track.hasOverflowed = true;
     if (client.kind === 'pending') client.pending.startRetries();
     else if (client.kind === 'lan') this.answerArp(client);

@@ -227,7 +227,7 @@ const meterFor = ({ protocol, owner }: ListenSocket, client: string): LoadMeter 
 
 /** Records a first packet that found the backlog full. However often it is repeated, it is one request. */
 export function recordOverflow(
-  runtime: Runtime,
+  { runtime, calls }: { readonly runtime: Runtime; readonly calls: CallLog },
   listener: ListenSocket,
   { packet, hasOverflowed }: Track,
 ): DropCause {
@@ -236,6 +236,8 @@ export function recordOverflow(
   const isHung = container && container === listener.namespace.history.hungContainer;
   recordStop(runtime, packet, isHung ? { why: 'hung', container } : { why: 'dropped', drop });
   if (!hasOverflowed) meterFor(listener, packet.src)?.arrive(runtime.now);
+  const by = listener.owner?.meter?.isStopped ? 'stop' : 'backlog';
+  if (container) calls.addHold({ flow: packet.flow, startedAt: runtime.now, by, container }, by);
   return drop;
 }
 
@@ -285,6 +287,9 @@ export class ServerWatcher implements SocketWatcher {
       caller: dial?.container,
       label: (dial ? nameOfCall(data) : nameOfTraffic(data)).label,
       startedAt: this.runtime.now,
+      readAt: undefined,
+      isBusy: false,
+      stop: undefined,
       abandonedAt: undefined,
       endedAt: undefined,
       isAnswered: false,
@@ -292,7 +297,7 @@ export class ServerWatcher implements SocketWatcher {
       isProbe: this.isProbe,
       upstream: undefined,
     };
-    this.log.beginServing(this.call);
+    this.log.beginServing(this.call, this.listener.owner?.meter);
   }
 
   private endCall(answer?: Uint8Array): void {
@@ -306,7 +311,10 @@ export class ServerWatcher implements SocketWatcher {
   }
 
   readBy(caller: Process): void {
-    if (this.call) takeRequest(caller, this.call);
+    if (!this.call) return;
+    this.call.readAt ??= this.runtime.now;
+    this.log.revision++;
+    takeRequest(caller, this.call);
   }
 
   received(data: Uint8Array): void {

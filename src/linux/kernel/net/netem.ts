@@ -4,6 +4,7 @@
  */
 import { isPartOf, type WorkloadDelay, type WorkloadNames } from '../../../api/index.ts';
 import type { Runtime, Wakeable } from '../../../lib/base/index.ts';
+import type { CallLog } from './call-log.ts';
 import type { NetNamespace } from './namespace.ts';
 import type { PendingConnect } from './pending-connect.ts';
 import type { Segment } from './segment.ts';
@@ -26,14 +27,16 @@ export class Netem implements Wakeable {
   private readonly runtime: Runtime;
   private readonly host: NetemHost;
   private readonly sender: Sender;
+  private readonly log: CallLog;
   private rules: readonly WorkloadDelay[] = [];
   /** What each namespace has sent, oldest first. */
   private readonly queues = new Map<NetNamespace, { at: number; outgoing: Outgoing }[]>();
 
-  constructor(runtime: Runtime, host: NetemHost, sender: Sender) {
+  constructor(runtime: Runtime, host: NetemHost, sender: Sender, log: CallLog) {
     this.runtime = runtime;
     this.host = host;
     this.sender = sender;
+    this.log = log;
   }
 
   get isActive(): boolean {
@@ -63,7 +66,15 @@ export class Netem implements Wakeable {
     queue.push({ at, outgoing });
     this.queues.set(ns, queue);
     this.runtime.setTimer(at - this.runtime.now, this, 'due', ns);
+    this.record(ns.container!, outgoing, at);
     return true;
+  }
+
+  private record(container: string, outgoing: Outgoing, endedAt: number): void {
+    const hold = { by: 'delay', container, startedAt: this.runtime.now, endedAt } as const;
+    if ('flow' in outgoing) return this.log.addHold({ ...hold, flow: outgoing.flow }, 'out');
+    const { track, toServer, segment } = outgoing;
+    this.log.addHold({ ...hold, flow: track.flow }, toServer ? 'out' : 'back', segment);
   }
 
   wake(_tag: string, ns: unknown): void {

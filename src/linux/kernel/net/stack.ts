@@ -312,7 +312,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   }
 
   startNetem(host: NetemHost): Netem {
-    return (this.netem ??= new Netem(this.runtime, host, this.connections));
+    return (this.netem ??= new Netem(this.runtime, host, this.connections, this.calls));
   }
 
   private mine(namespace: NetworkNamespace): NetNamespace {

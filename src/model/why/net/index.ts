@@ -1,5 +1,7 @@
 /** The rules for requests, networks and swarms. */
+import { flowOfCall, isFailedCall } from '../../../api/index.ts';
 import type { Dial, Evidence, FailedRequest, Stop } from '../../../api/index.ts';
+import { SECOND_US } from '../../../lib/base/index.ts';
 import type { CommandFacts } from '../../commands/facts.ts';
 import type { Subject } from '../chain.ts';
 import { serviceSurprise } from '../history/services.ts';
@@ -65,10 +67,11 @@ function failureAt(dial: Dial, stop: Stop): FailedRequest {
 }
 
 /**
- * A request is named by its flow, its target or its port. `traffic`, `traffic-SECOND` and `traffic-STREAK` are
- * `chaos traffic`.
+ * A request is named by its call's ID, its flow, its target or its port. `traffic`, `traffic-SECOND` and
+ * `traffic-STREAK` are `chaos traffic`.
  */
-async function explainRequest(q: Inquiry, { name, node }: Subject) {
+async function explainRequest(q: Inquiry, { name, node }: Subject): Answer {
+  if (name && flowOfCall(name) !== name) return explainCall(q, name);
   const traffic = /^traffic(?:-(\d+)|-(\w+\/.*))?$/.exec(name ?? '');
   if (traffic) return failedTraffic(q, traffic[2] ?? Number(traffic[1] ?? Infinity));
   const entry = (await requestsOf(q)).findLast(
@@ -80,6 +83,25 @@ async function explainRequest(q: Inquiry, { name, node }: Subject) {
   );
   if (entry) return failedRequest(q, entry);
   return name === String(q.model.requests?.report.port) ? failedTraffic(q, Infinity) : undefined;
+}
+
+async function explainCall(q: Inquiry, id: string): Answer {
+  const { rows = [] } = (await q.request(id)) ?? {};
+  const [root] = rows;
+  if (root && !root.from && !root.client?.isSingle) {
+    const { failure } = root.client ?? {};
+    return failedTraffic(
+      q,
+      failure && 'at' in failure ? failure : Math.floor(root.startedAt / SECOND_US),
+    );
+  }
+  const failed = rows.find(
+    ({ from, outcome }) => from && outcome !== 'lost' && isFailedCall(outcome),
+  );
+  if (!failed) return undefined;
+  // A lookup has no connection.
+  const name = failed.target === failed.host ? failed.host : flowOfCall(failed.id);
+  return explainRequest(q, { type: 'request', name, node: failed.from!.node });
 }
 
 /** A container by its own name, its task's or its Compose service's. */

@@ -54,15 +54,17 @@ interface Failed {
   readonly timeoutUs: number;
 }
 
-/** `chaos traffic` reports a failure. This explains the latest one up to a second, or of a streak. */
+/** `chaos traffic` reports a failure. This explains a given one, or the latest up to a second or of a streak. */
 export const failedTraffic = rule(
   'traffic request failed',
-  async (q: Inquiry, which: number | string): Answer => {
+  async (q: Inquiry, which: RequestFailure | number | string): Answer => {
     const report = q.model.requests?.report;
     const failure =
-      typeof which === 'number'
-        ? latest(q, which)
-        : report?.streaks?.find(({ id }) => id === which)?.last;
+      typeof which === 'object'
+        ? which
+        : typeof which === 'number'
+          ? latest(q, which)
+          : report?.streaks?.find(({ id }) => id === which)?.last;
     if (!failure || !report) return undefined;
     const { at, reason, where, status } = failure;
     const target: TrafficTarget = report.targets?.find(

@@ -17,7 +17,7 @@ function callOf(request: Request, endedAt?: number, failure?: RequestFailure): C
     startedAt: ticket.sentAt,
     endedAt,
     status: reader.head?.status,
-    failure: failure && { reason: failure.reason, why: failure.why },
+    failure,
     hops: trail.hops.map(({ at, node, hop }) => ({ ...hop, at, node })),
   });
 }

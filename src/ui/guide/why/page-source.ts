@@ -1,7 +1,7 @@
 /** The page's cluster, as explanations read it. */
 import { commandFacts } from '../../../model/index.ts';
-import type { Source } from '../../../model/why/index.ts';
-import { currentMode, host } from '../../state/cluster.ts';
+import { callsOn, type Source } from '../../../model/why/index.ts';
+import { currentMode, host, simulated } from '../../state/cluster.ts';
 import { currentModel, useCluster } from '../../state/cluster-store.ts';
 import { useCommands } from '../../state/command-store.ts';
 import { backendKind, onlineLevel } from '../../state/mode.ts';
@@ -14,6 +14,7 @@ export function pageSource(): Source {
     commands: useCommands.getState().traces?.map(commandFacts),
     reach: isOnServer ? (onlineLevel() ?? 'offline') : undefined,
     now: () => virtualNow(useCluster.getState()),
+    calls: currentMode() === 'real' ? undefined : callsOn(simulated()),
     look: host().look.bind(host()),
   };
 }

@@ -50,7 +50,7 @@ export function useAnswer(question: Question): Answer | undefined {
   useEffect(() => {
     let isOpen = true;
     const ask = async () => {
-      const source = pageSource();
+      const source = { ...pageSource(), shown: question.waterfall };
       const at = useCluster.getState().clock.now;
       const chain = question.chain ?? (await explain(source, question.subject));
       if (!isOpen) return;

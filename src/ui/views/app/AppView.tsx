@@ -45,8 +45,8 @@ function SimulatedApp() {
 function Note({ map: { boxes, edges, hidden } }: { readonly map: AppMap }) {
   const isRecorded = useModel(({ calls }) => Object.keys(calls.byNode).length > 0);
   const isLarge = useIsLarge();
-  const shown = boxes.length;
-  const all = boxes.length + hidden;
+  const shown = boxes.filter(({ kind }) => kind !== 'hidden').length;
+  const all = shown + hidden;
   const notes = [
     boxes.length === 0 && t`Start a service or a container to see whom it calls.`,
     host().isOlder && !isRecorded

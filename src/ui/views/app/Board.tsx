@@ -84,7 +84,7 @@ function Flow({ map }: { readonly map: AppMap }) {
   const isUpright = width < UPRIGHT_BELOW;
   const layout = useLayout(map, width - 2 * SIDE_PX, isUpright);
   useNeededHeight(isUpright ? 0 : Math.min(MAX_NEEDED_PX, HEAD_PX + MIN_FIT * layout.height));
-  const extent = useFit(layout, map.troubles[0]?.at(-1)!.to);
+  const extent = useFit(layout, map.troubles[0]?.box);
   return (
     <ReactFlow {...FLOW} translateExtent={extent}>
       <ViewportPortal>

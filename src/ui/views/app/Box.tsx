@@ -16,7 +16,7 @@ export type Handlers = (object: AppObject, name: string, isMenu?: boolean) => SV
 interface Props {
   readonly box: AppBox;
   readonly rect: Rect;
-  /** Set if a chain of waits or failures ends here. */
+  /** Set if it is the cause of calls that are slow or fail. */
   readonly tone: 'broken' | 'warning' | undefined;
   readonly highlight: string | undefined;
   /** Without them, the box is a picture to be read from afar, and has fewer words. */

@@ -1,6 +1,6 @@
 /** The app map as SVG. The App view, the stage, the gallery and articles all draw it. */
 import type { ReactNode, SVGProps } from 'react';
-import type { AppEdge, AppMap } from '../../../model/app-map/index.ts';
+import type { AppEdge, AppMap, Trouble } from '../../../model/app-map/index.ts';
 import { textWidth } from '../../kit/measure-text.ts';
 import { queuesOf } from '../marks/strips.ts';
 import { svgPath } from '../marks/ways.ts';
@@ -22,11 +22,16 @@ interface Props extends Pick<SVGProps<SVGSVGElement>, 'role' | 'aria-label'> {
 const toneOf = ({ state }: AppEdge): 'warning' | 'broken' =>
   state === 'slow' ? 'warning' : 'broken';
 
+const toneOfCause = ({ reason, isSilent }: Trouble): 'warning' | 'broken' =>
+  reason || isSilent ? 'broken' : 'warning';
+
 export function Drawing({ map, layout, highlight, handlers, children, ...aria }: Props) {
-  const ends = new Map(map.troubles.map((chain) => [chain.at(-1)!.to, toneOf(chain.at(-1)!)]));
+  const ends = new Map(map.troubles.map((trouble) => [trouble.box, toneOfCause(trouble)]));
+  const chains = map.troubles.flatMap(({ chain }) => chain);
   // An edge that only passes on the trouble of a later one isn't at fault.
   const edgeTone = (edge: AppEdge) => {
-    if (edge.state === 'fine') return undefined;
+    const isWaitedOn = chains.some(({ from, to }) => from === edge.from && to === edge.to);
+    if (edge.state === 'fine') return isWaitedOn ? 'warning' : undefined;
     return ends.has(edge.to) || edge.isIdle ? toneOf(edge) : 'warning';
   };
   return (

@@ -1,7 +1,9 @@
 /** The map of the page's cluster. */
 import { useMemo, useState } from 'react';
 import { appMapOf, type AppMap } from '../../../model/app-map/index.ts';
-import { useCluster, useModel } from '../../state/cluster-store.ts';
+import type { CallRecords } from '../../../model/waterfall/index.ts';
+import { useModel } from '../../state/cluster-store.ts';
+import { useCallRecords } from '../../state/use-call-records.ts';
 import { useTopic } from '../../state/use-topic.ts';
 import { useFaults } from '../faults/use-faults.ts';
 
@@ -9,16 +11,16 @@ import { useFaults } from '../faults/use-faults.ts';
 class Maps {
   private last: AppMap | undefined;
 
-  next(cluster: Parameters<typeof appMapOf>[0], now: number): AppMap {
-    return (this.last = appMapOf(cluster, now, this.last));
+  next(cluster: Parameters<typeof appMapOf>[0], records: CallRecords): AppMap {
+    return (this.last = appMapOf(cluster, records, this.last));
   }
 }
 
 export function useAppMap(): AppMap {
   useTopic('calls');
   const model = useModel((all) => all);
-  const now = useCluster(({ clock }) => clock.now);
+  const records = useCallRecords();
   const faults = useFaults();
   const [maps] = useState(() => new Maps());
-  return useMemo(() => maps.next({ ...model, faults }, now), [maps, model, faults, now]);
+  return useMemo(() => maps.next({ ...model, faults }, records), [maps, model, faults, records]);
 }

@@ -1,12 +1,6 @@
 /** The app map in words: its labels, the sentence about what is wrong, and its description for screen readers. */
 import { form, formatList, formatNumber, plural, t } from '../../../i18n/index.ts';
-import {
-  isWait,
-  type AppBox,
-  type AppEdge,
-  type AppMap,
-  type AppRow,
-} from '../../../model/app-map/index.ts';
+import type { AppBox, AppEdge, AppMap, AppRow, Trouble } from '../../../model/app-map/index.ts';
 import { secondsText } from '../load/load-words.ts';
 import { faultText } from '../words/fault-words.ts';
 import { stateWord } from '../words/terms.ts';
@@ -14,6 +8,8 @@ import { badgeText } from '../words/timer-words.ts';
 
 export function titleOf({ kind, name }: AppBox): string {
   if (kind === 'clients') return t`Clients`;
+  const count = Number(name);
+  if (kind === 'hidden') return plural(count, form`${count} more box`, form`${count} more boxes`);
   return kind === 'removed' ? t`Removed containers` : name;
 }
 
@@ -58,30 +54,49 @@ export function edgeText(map: AppMap, edge: AppEdge): string {
   return [t`Calls from ${from} to ${to}`, figures.join(', ')].filter(Boolean).join(': ');
 }
 
-function endText({ state, reason }: AppEdge, name: string): string {
-  if (state === 'silent') return t`${name} doesn't answer.`;
+function failureText({ reason }: Trouble, name: string): string {
   if (reason === 'unresolved') return t`The name ${name} doesn't resolve.`;
   if (reason === 'unreachable') return t`${name} is unreachable.`;
   if (reason === 'refused') return t`${name} refuses connections.`;
   if (reason === 'reset') return t`${name} closes connections without an answer.`;
   if (reason === 'timeout') return t`${name} doesn't answer some calls in time.`;
-  return reason ? t`${name} answers with errors.` : t`${name} is slow to answer.`;
+  return t`${name} answers with errors.`;
+}
+
+function causeText(map: AppMap, trouble: Trouble): string {
+  const { kind, box, link, reason, isSilent, chain } = trouble;
+  if (link) {
+    const [a, b] = [link.from, link.to].sort();
+    return t`The link between ${a!} and ${b!} delays or loses packets.`;
+  }
+  if (kind === 'network') return t`Calls are held up on the network.`;
+  if (!box) return t`Requests are slow, but no single service takes much of their time.`;
+  const name = nameIn(map, box);
+  if (kind === 'failed') return failureText(trouble, name);
+  if (kind === 'queue') return t`${name} is overloaded.`;
+  if (kind === 'delay')
+    return chain.length > 0
+      ? t`${name} is slow to answer, because its packets are delayed.`
+      : t`The packets of ${name} are delayed.`;
+  if (isSilent) return t`${name} doesn't answer.`;
+  return reason === 'timeout' ? failureText(trouble, name) : t`${name} is slow to answer.`;
 }
 
 /** "db doesn't answer. api waits for db and web waits for api." Empty while all is well. */
 export function troubleText(map: AppMap): string {
-  const [chain] = map.troubles;
-  if (!chain) return '';
-  const end = chain.at(-1)!;
-  const clauses = chain.toReversed().flatMap((edge) => {
-    const from = nameIn(map, edge.from);
-    const to = nameIn(map, edge.to);
-    if (map.boxes.find(({ id }) => id === edge.from)!.rows.length === 0) return [];
-    if (isWait(edge)) return t`${from} waits for ${to}`;
-    return edge === end ? t`${from}'s calls to it fail` : t`${from} gets errors from ${to}`;
+  const [trouble] = map.troubles;
+  if (!trouble) return '';
+  const clauses = trouble.chain.toReversed().flatMap((call) => {
+    const from = nameIn(map, call.from);
+    const to = nameIn(map, call.to);
+    if (map.boxes.find(({ id }) => id === call.from)!.rows.length === 0) return [];
+    if (call.isWait) return t`${from} waits for ${to}`;
+    return call.to === trouble.box
+      ? t`${from}'s calls to it fail`
+      : t`${from} gets errors from ${to}`;
   });
   const list = formatList(clauses);
-  return [endText(end, nameIn(map, end.to)), list && t`${list}.`].filter(Boolean).join(' ');
+  return [causeText(map, trouble), list && t`${list}.`].filter(Boolean).join(' ');
 }
 
 export const describe = (map: AppMap): string =>

@@ -1,13 +1,13 @@
 /** The waterfall of one request, with the list of recent requests. Without records of calls, it shows hops. */
 import { ChevronDown } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
-import { CLIENT_FLOWS, flowOfCall } from '../../../api/index.ts';
+import { CLIENT_FLOWS } from '../../../api/index.ts';
 import { t } from '../../../i18n/index.ts';
-import { SECOND_US } from '../../../lib/base/index.ts';
-import { faultsAt, type Subject } from '../../../model/index.ts';
+import { faultsAt } from '../../../model/index.ts';
 import type { CallRow, Waterfall } from '../../../model/waterfall/index.ts';
 import { MenuButton, type MenuItem } from '../../kit/controls/Menu.tsx';
 import { rich } from '../../kit/language.ts';
+import { useHelp } from '../../lab-state/allowed-help.ts';
 import { currentMode, host } from '../../state/cluster.ts';
 import { useCluster, useModel } from '../../state/cluster-store.ts';
 import { followRequest, useFollow } from '../../state/request-store.ts';
@@ -98,7 +98,7 @@ function GoToMoment({ row }: { readonly row: CallRow | undefined }) {
   const isCalm = useIsCalm();
   if (!useOffers('rewind') || isCalm || !host().can.rewind || !isPast) return null;
   const go = () => {
-    followRequest(row!.id, useFollow.getState().why);
+    followRequest(row!.id);
     void seekTo(at);
   };
   return <button type="button" onClick={go}>{t`Go to this moment`}</button>;
@@ -116,17 +116,6 @@ const Result = ({ status, title, children }: ResultProps) => (
   </header>
 );
 
-/** The name under which Why? knows the request's failure. It doesn't know single requests, but their calls. */
-function subjectOf({ rows }: Waterfall): Subject | undefined {
-  const [root] = rows;
-  if (!failureOf(root)) return undefined;
-  if (!root.from && !root.client?.isSingle)
-    return { type: 'request', name: `traffic-${Math.floor(root.startedAt / SECOND_US)}` };
-  const failed = rows.find((row) => row.from && failureOf(row));
-  const name = failed && (failed.target === failed.host ? failed.host : flowOfCall(failed.id));
-  return failed && { type: 'request', name: name!, node: failed.from!.node };
-}
-
 function Recorded({
   waterfall,
   ways,
@@ -134,13 +123,14 @@ function Recorded({
 }: Pick<Followed, 'ways'> & { readonly waterfall: Waterfall; readonly now: number }) {
   const [root] = waterfall.rows;
   const faults = useCluster((s) => faultsAt(s.faultHistory, root.endedAt ?? now));
-  const why = useFollow((s) => s.why);
-  const subject: Subject | undefined = why ? { type: 'request', name: why } : subjectOf(waterfall);
+  const hasReasons = useHelp('reasons');
   return (
     <>
       <Result status={statusOfCall(root)} title={headlineOf(root, now)}>
-        {sentenceOf(waterfall, ways.get(root.id)?.path, faults)}{' '}
-        {subject && <WhyButton subject={subject} />}
+        {sentenceOf(waterfall, ways.get(root.id)?.path, faults, hasReasons)}{' '}
+        {failureOf(root) && (
+          <WhyButton subject={{ type: 'request', name: root.id }} waterfall={waterfall} />
+        )}
       </Result>
       <Calls waterfall={waterfall} ways={ways} now={now} />
     </>

@@ -2,7 +2,7 @@
 import { isFailedCall, type RequestOutcome } from '../../../api/index.ts';
 import { english, t, translated } from '../../../i18n/index.ts';
 import type { Faults } from '../../../model/index.ts';
-import type { CallRow, Waterfall } from '../../../model/waterfall/index.ts';
+import type { CallRow, Part, Waterfall } from '../../../model/waterfall/index.ts';
 import type { ChosenRequest } from './chosen.ts';
 import { formatTime } from './flows.ts';
 import { capitalize, verdictOf, type Status } from './words.ts';
@@ -68,44 +68,56 @@ export function headlineOf(row: CallRow, now: number): string {
   return to ? t`Answered by ${server} on ${to.node} in ${time}` : t`Answered in ${time}`;
 }
 
-/** One sentence: the call that made the request fail, or else the one that took its time. */
+/** The cause in the request's account. Without `hasReasons`, it says whom the request waited for, but not why. */
 export function sentenceOf(
-  waterfall: Waterfall,
+  { rows, during, account: { cause, isNoticed } }: Waterfall,
   path: ChosenRequest | undefined,
   faults: Faults,
+  hasReasons: boolean,
 ): string {
-  const { rows, during } = waterfall;
   const [root] = rows;
-  if (rows.length + during.length === 1) return sentenceOfOne(root, path, faults);
-  const last = rows.slice(1).findLast((row) => failureOf(row) && row.outcome !== 'http');
-  if (
-    !failureOf(root) ||
-    !last ||
-    last.outcome === 'silent' ||
-    last.outcome === 'timeout' ||
-    root.outcome === 'silent'
-  )
-    return waitSentence(waterfall);
-  const caller = callerOf(last);
-  const reason = translated(failureOf(last)!);
-  return t`The call from ${caller} to ${last.target} failed: ${reason}.`;
+  const isLone = rows.length + during.length === 1;
+  const isOwn = !cause || cause.call.id === root.id;
+  if (isLone && isOwn && (!cause || cause.kind === 'failed' || cause.kind === 'unknown'))
+    return sentenceOfOne(root, path, faults);
+  if (!cause)
+    return isNoticed
+      ? t`No single service took much of that time.`
+      : rows.some(failureOf)
+        ? t`It wasn't slow, although a call failed.`
+        : t`No call was slow or failed.`;
+  const sentence = cause.kind === 'failed' ? errorSentence(cause) : waitSentence(cause, hasReasons);
+  return [sentence, viaSentence(cause)].filter(Boolean).join(' ');
 }
 
-function waitSentence({ rows, wait: { row, share, meanwhile } }: Waterfall): string {
-  const caller = callerOf(row);
-  const callee = calleeOf(row);
-  if (meanwhile) {
-    const other = calleeOf(meanwhile);
-    return t`The longest wait was for ${callee}, which was waiting for ${other}, perhaps for another request.`;
-  }
-  if (row.id === rows[0].id)
-    return share > 0.5
-      ? t`Most of that time was spent in ${callee} and on the way there, not in its calls.`
-      : t`No single call took most of that time.`;
-  if (share >= 0.9) return t`Nearly all of that time, ${caller} waited for ${callee}.`;
-  return share > 0.5
-    ? t`For most of that time, ${caller} waited for ${callee}.`
-    : t`No single call took most of that time. ${caller} waited longest, for ${callee}.`;
+function errorSentence({ call, name }: Part): string {
+  if (call.outcome === 'http') return t`The error started in ${name}.`;
+  const caller = callerOf(call);
+  const reason = translated(failureOf(call)!);
+  const target = call.from ? call.target : name;
+  return t`The call from ${caller} to ${target} failed: ${reason}.`;
+}
+
+function waitSentence({ kind, name, link, us, call }: Part, hasReasons: boolean): string {
+  const time = formatTime(us);
+  if (link)
+    return t`For ${time}, it waited for packets on the link between ${link.from} and ${link.to}.`;
+  const caller = callerOf(call);
+  if (kind === 'network')
+    return t`For ${time}, it waited for packets between ${caller} and ${name}.`;
+  if (kind === 'unknown' || !hasReasons) return t`For ${time}, it waited for ${name}.`;
+  if (kind === 'delay') return t`For ${time}, it waited for delayed packets from ${name}.`;
+  if (kind === 'queue') return t`For ${time}, it waited in the queue of ${name}.`;
+  if (kind === 'stopped') return t`For ${time}, it waited for ${name}, which was hung or paused.`;
+  return t`For ${time}, it waited for ${name} itself, and not for a further call.`;
+}
+
+function viaSentence({ via }: Part): string {
+  if (!via) return '';
+  const server = via.party.name;
+  return via.isQueue
+    ? t`The requests ahead of it at ${server} had to wait first.`
+    : t`${server} may have made that call for another request.`;
 }
 
 function sentenceOfOne(row: CallRow, path: ChosenRequest | undefined, faults: Faults): string {

@@ -1,12 +1,18 @@
 /** The button on anything that is broken or surprising. It opens the explanation. */
 import { t } from '../../../i18n/index.ts';
 import type { Subject } from '../../../model/index.ts';
+import type { Waterfall } from '../../../model/waterfall/index.ts';
 import { useHelp } from '../../lab-state/allowed-help.ts';
 import { askWhy } from '../../lab-state/why-store.ts';
 import './why-button.css';
 
-/** Without a subject, the button explains the latest failure. */
-export function WhyButton({ subject }: { readonly subject?: Subject | undefined }) {
+interface Props {
+  /** Without a subject, the button explains the latest failure. */
+  readonly subject?: Subject | undefined;
+  readonly waterfall?: Waterfall;
+}
+
+export function WhyButton({ subject, waterfall }: Props) {
   const isAllowed = useHelp('why');
   const isHint = !useHelp('diagnosis');
   if (!isAllowed) return null;
@@ -19,7 +25,7 @@ export function WhyButton({ subject }: { readonly subject?: Subject | undefined 
       onClick={(event) => {
         // The object behind the button would open the inspector.
         event.stopPropagation();
-        askWhy(subject);
+        askWhy(subject, waterfall);
       }}
     >{t`Why?`}</button>
   );
