@@ -11,10 +11,10 @@ import {
   type Chain,
   type Source,
 } from '../model/why/index.ts';
-import { CallRecords } from '../model/waterfall/index.ts';
 import { tryFixes } from '../model/why/try-fix.ts';
 import type { Fact } from '../model/why/words.ts';
 import { versionNamed } from '../api/versions/index.ts';
+import { callsOf } from './call-records.ts';
 import { sample } from './sample.ts';
 
 export interface WhyCase {
@@ -47,12 +47,6 @@ export interface WhyCase {
   readonly never?: RegExp;
   /** The objects that stand out in the picture. */
   readonly focus?: readonly string[];
-}
-
-/** The records of calls, as a page has them that follows the request `id`. */
-export function callsOf(cluster: InlineCluster, id = ''): CallRecords {
-  const report = cluster.report({ withCalls: true, followed: [id] });
-  return new CallRecords(report, modelOf(report));
 }
 
 export function sourceOf(cluster: InlineCluster): Source {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline/index.ts';
 import { SECOND_US } from '../../lib/base/index.ts';
-import { callsOf } from '../../testing/why-cases.ts';
+import { callsOf } from '../../testing/call-records.ts';
 import { modelOf } from '../cluster/model.ts';
 import { inject, must } from '../cluster/testdata/swarm.ts';
 import { appMapOf, type AppMap } from './index.ts';
@@ -89,7 +89,18 @@ test('beyond 30 boxes, the failing and the busy ones stay', { tags: ['slow'] }, 
   must(cluster, 'node1', 'docker network create net');
   must(cluster, 'node1', `for i in $(seq 32); do ${run} idle$i alpine sleep 1d; done`);
   must(cluster, 'node1', `${run} z1 nginx; ${run} z2 nginx; ${run} z3 alpine sh -c '${calls}'`);
-  const { boxes, hidden, troubles } = watch(cluster)(5);
-  expect([boxes.length, hidden, troubles]).toEqual([30, 5, ['z2']]);
-  expect(boxes.slice(-3)).toEqual(['z1', 'z2', 'z3']);
+  const after = watch(cluster);
+  const { boxes, hidden, troubles } = after(5);
+  expect([boxes.length, hidden, troubles]).toEqual([31, 5, ['z2']]);
+  expect(boxes.slice(-4)).toEqual(['z1', 'z2', 'z3', '5']);
+
+  // With more busy boxes than fit, the arrows to the others end at the box that counts them.
+  must(
+    cluster,
+    'node1',
+    'docker exec z3 sh -c "for i in $(seq -s " " 32); do wget -q idle\\$i; done; true"',
+  );
+  const { edges } = after(8);
+  expect(Object.keys(edges)).toHaveLength(30);
+  expect(edges).toHaveProperty(['z3 > 5']);
 });

@@ -142,6 +142,22 @@ describe('requests', SLOW, () => {
     );
   });
 
+  test('never look answered after status 500, also on a connection that was kept alive', () => {
+    const watcher = watch();
+    const server =
+      'docker run -d -p 81:80 traefik/whoami; sleep 1; curl -d 500 127.0.0.1:81/health';
+    must(watcher.cluster, 'node1', server);
+    for (const paths of [['health'], ['', 'health']]) {
+      watcher.after(2);
+      must(
+        watcher.cluster,
+        'node1',
+        `curl ${paths.map((path) => `127.0.0.1:81/${path}`).join(' ')}`,
+      );
+      expect(watcher.after(0.1).inFlight.lives).toMatchObject([{ failure: '5xx' }]);
+    }
+  });
+
   test('of a task to a hung one never look answered', () => {
     const watcher = watch();
     const poll = "sh -c 'while true; do wget -T 1 -qO- 192.168.0.12; sleep 0.2; done'";

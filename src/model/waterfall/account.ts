@@ -26,10 +26,16 @@ export function accountOf(records: CallRecords, call: CallRow): Account {
   const parts = partsOf(piecesOf(records, { call }));
   const main = mainOf(parts);
   const noticed = isNoticed(call, records.now);
-  const isFault = main?.kind === 'delay' || main?.kind === 'link' || main?.kind === 'stopped';
-  const cause = isRejected(call) ? errorOf(records, call) : noticed || isFault ? main : undefined;
+  const cause = isRejected(call)
+    ? errorOf(records, call)
+    : noticed || isFault(main)
+      ? main
+      : undefined;
   return { parts, isNoticed: noticed, cause };
 }
+
+const isFault = (part: Part | undefined) =>
+  part?.kind === 'delay' || part?.kind === 'link' || part?.kind === 'stopped';
 
 const sum = (all: readonly { readonly us: number }[]) => all.reduce((us, each) => us + each.us, 0);
 
@@ -40,7 +46,9 @@ const largestFirst = <T extends { readonly us: number }>(
 
 function ownerOf({ party, link, kind, step: { call } }: Piece): string {
   if (link) return [link.from, link.to].sort().join(' ');
-  return kind === 'network' ? `${call.from?.service} ${call.host}` : (party?.service ?? call.host);
+  return kind === 'network'
+    ? `${call.from?.service} ${call.host}`
+    : (party?.service ?? call.publisher ?? call.host);
 }
 
 /** The owner with the most time comes first, and its largest part before its others. */
@@ -61,7 +69,11 @@ function partOf(pieces: readonly Piece[]): Part {
     kind,
     owner: ownerOf(longest),
     party,
-    name: party ? (isShared ? party.service : party.name) : step.call.target,
+    name: party
+      ? isShared
+        ? party.service
+        : party.name
+      : (step.call.publisher ?? step.call.target),
     link,
     us: sum(pieces),
     call: step.call,
@@ -84,8 +96,12 @@ function errorOf(records: CallRecords, first: CallRow): Part | undefined {
   }
   const { call } = step;
   const us = endOf(call) - call.startedAt;
-  const timed = isRejected(call) ? undefined : mainOf(partsOf(piecesOf(records, step)));
-  return timed ?? partOf([{ kind: 'failed', party: call.to, step, us }]);
+  const main = mainOf(partsOf(piecesOf(records, step)));
+  // A server closes a connection whose request is held up for too long.
+  const isLate = call.outcome === 'closed' && !records.served(call.id) && isFault(main);
+  return main && (isLate || !isRejected(call))
+    ? main
+    : partOf([{ kind: 'failed', party: call.to, step, us }]);
 }
 
 /** A server's own calls can make it answer with an error, or close the connection. They can't make it refuse. */

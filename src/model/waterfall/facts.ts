@@ -30,6 +30,8 @@ export interface CallRow
    */
   readonly outcome: CallOutcome | 'lost' | undefined;
   readonly client?: ClientCall;
+  /** For the clients of `chaos traffic`: the service that publishes their port. */
+  readonly publisher?: string | undefined;
 }
 
 export interface NestedRow extends CallRow {

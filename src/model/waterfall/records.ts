@@ -326,6 +326,7 @@ export class CallRecords {
         this.serverOf(id) ??
         this.partyAt(failure && 'at' in failure ? failure.spot : this.drawn.get(id)?.spot),
       port,
+      publisher: this.publisherOf(port),
       host: entry,
       target: `${entry}:${port}`,
       label,
@@ -335,6 +336,10 @@ export class CallRecords {
       outcome: failure ? CLIENT_OUTCOMES[failure.reason] : answer,
       client,
     };
+  }
+
+  private publisherOf(port: number): string | undefined {
+    return this.cluster.services.find(({ ports }) => ports.includes(port))?.shortName;
   }
 
   private partyAt(spot: SentRequest['spot'] | undefined): Party | undefined {
@@ -348,6 +353,7 @@ export class CallRecords {
       ...FROM_CLIENT,
       id,
       to: this.serverOf(id) ?? this.partyAt(spot),
+      ...(this.port && { port: this.port, publisher: this.publisherOf(this.port) }),
       host: entry,
       target: this.port ? `${entry}:${this.port}` : entry,
       label: served?.label,

@@ -211,7 +211,23 @@ class Divider {
       this.add(step, isMoving ? 'queue' : 'work', party, rest);
     });
     const isBusy = finished.some((served) => served.isBusy);
-    this.add(step, isBusy ? 'queue' : 'work', party, between);
+    const rest = isBusy ? between : this.inReading({ ...step, via }, party, between);
+    this.add(step, isBusy ? 'queue' : 'work', party, rest);
+  }
+
+  /** Takes the time in which a worker had accepted a connection, and waited for its request. */
+  private inReading(step: Step, party: Party, stretches: Stretch[]): Stretch[] {
+    if (!stretches.some(isLong)) return stretches;
+    const { records } = this;
+    const { from, host } = step.call;
+    const calls = [
+      ...records.servedBy(party).flatMap(({ id }) => records.row(id) ?? []),
+      ...(from ? records.callsBy(from).filter((call) => call.host === host) : []),
+    ];
+    const holds = calls
+      .flatMap((call) => records.holdsOf(call))
+      .filter(({ endedAt }) => endedAt !== undefined);
+    return divide(stretches, holds, (hold, part) => this.held(step, hold, part));
   }
 
   /** The requests that had no call open in the middle of a stretch. */

@@ -14,10 +14,10 @@ export class CommandCalls {
     this.byFlow.delete((calls.find(({ endedAt }) => endedAt !== undefined) ?? calls[0]!).flow);
   }
 
-  /** Only the first outcome of a wait counts. */
+  /** Only the first outcome of a wait counts, but an error status outweighs any earlier success. */
   ended(flow: string, endedAt: number, failure?: FailureReason): void {
     const call = this.byFlow.get(flow);
-    if (call && call.endedAt === undefined)
+    if (call && (call.endedAt === undefined || (failure === '5xx' && !call.failure)))
       this.byFlow.set(flow, Object.freeze({ flow, endedAt, failure }));
   }
 

@@ -78,7 +78,9 @@ export function sentenceOf(
   const [root] = rows;
   const isLone = rows.length + during.length === 1;
   const isOwn = !cause || cause.call.id === root.id;
-  if (isLone && isOwn && (!cause || cause.kind === 'failed' || cause.kind === 'unknown'))
+  // The hops of a lone call say more about how it failed.
+  const isUnexplained = !cause || cause.kind === 'failed' || cause.kind === 'unknown';
+  if (isLone && isOwn && (isUnexplained || (cause.link && path?.failure)))
     return sentenceOfOne(root, path, faults);
   if (!cause)
     return isNoticed
@@ -121,8 +123,11 @@ function viaSentence({ via }: Part): string {
 }
 
 function sentenceOfOne(row: CallRow, path: ChosenRequest | undefined, faults: Faults): string {
-  const { client, to, outcome, target } = row;
-  if (client?.failure) return translated(client.failure.why);
+  const { client, to, outcome, target, publisher } = row;
+  if (client?.failure) {
+    const why = translated(client.failure.why);
+    return !to && publisher ? t`The request didn't reach ${publisher}. ${why}` : why;
+  }
   if (path?.failure) return verdictOf(path, faults).reason;
   if (to && statusOfCall(row) === 'pending')
     return t`${to.name} on ${to.node} has the request, and hasn't answered.`;

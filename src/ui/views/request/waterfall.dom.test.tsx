@@ -55,7 +55,7 @@ test('nests the calls of a request, says where its time went, and opens hops', a
   await run("curl 'node2/?wait=300ms'");
   await expectRows(['1 node1 → web.1', ...CHAIN]);
   await expectText(
-    /Answered by web\.1 on node\d in 30\d.* Nearly all of that time, api\.1 waited for db\.1\./,
+    /Answered by web\.1 on node\d in 30\d.* For 30\d ms, it waited for db\.1 itself/,
   );
   await click(/^web\.1 → api\.1/);
   await expectText(/DNS api: 10\..*Connect.*Load balancer.*Accept.*Response/);
@@ -91,7 +91,7 @@ test('calls whose parent is unknown are listed without nesting', SLOW, async () 
   await run('curl 127.0.0.1:82');
   await expectRows(['1 node1 → nc']);
   await expectRows(['1 nc → db.1'], 'During this request');
-  await expectText(/for nc, which was waiting for db\.1, perhaps for another request/);
+  await expectText(/waited for db\.1 itself.* nc may have made that call for another request/);
 });
 
 test(
@@ -101,7 +101,7 @@ test(
     await run('chaos hang db; chaos traffic 80 40', 3);
     expect(followMark(currentModel().inFlight.failures[0]!.why)).toBe(true);
     const panel = render(<RequestPanel />);
-    const TIMED_OUT = /Gave up after 2\.0 s Nearly all of that time, api\.1 waited for db/;
+    const TIMED_OUT = /Gave up after 2\.0 s For 2\.0 s, it waited for db\.1, which was hung/;
     await expectText(TIMED_OUT);
     const failedAt = now();
     await run('chaos hang db off', 14);
@@ -109,7 +109,7 @@ test(
     await click('Go to this moment');
     await waitFor(() => expect(now()).toBeLessThanOrEqual(failedAt));
     await seekTo(now() - SECOND_US);
-    await expectText(/Waiting for 1\.0 s Nearly all of that time, api\.1 waited for db/);
+    await expectText(/Waiting for 1\.0 s For .*, it waited for db\.1, which was hung/);
     expect(rowsOf('Calls').slice(0, 2)).toEqual(['1 Client → web.1', CHAIN[0]]);
     panel.unmount();
     expect(useChosenRequest.getState().request).toBeUndefined();
