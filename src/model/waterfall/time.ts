@@ -23,6 +23,8 @@ export interface Step {
 
 export type Piece = Pick<Part, 'kind' | 'party' | 'link' | 'us'> & { readonly step: Step };
 
+type Waiting = Span & Pick<Served, 'id' | 'abandonedAt' | 'isAnswered'>;
+
 /** A shorter stretch isn't worth a search through the records of other requests. */
 const SEARCH_US = MILLISECOND_US;
 
@@ -82,7 +84,18 @@ class Divider {
     const delayed = holds.filter(({ endedAt }) => endedAt !== undefined);
     const rest = divide(divide(moving, delayed, give), holds, give);
     if (served && this.isOnlyNetwork(call, served)) this.add(step, 'network', undefined, rest);
-    else this.add(step, 'unknown', call.to, rest);
+    else this.add(step, 'unknown', call.to, served ? rest : this.inBacklog(step, rest));
+  }
+
+  /** Without holds, a call that never arrived may have found a full backlog. Takes its server's waits. */
+  private inBacklog(step: Step, stretches: Stretch[]): Stretch[] {
+    const { records } = this;
+    const { id, from, to, host, startedAt, endedAt } = step.call;
+    if (records.hasHolds) return stretches;
+    const others = from ? records.callsBy(from) : [];
+    const party = to ?? others.findLast((other) => other.host === host && other.to)?.to;
+    const waiting = { id, startedAt, endedAt, abandonedAt: undefined, isAnswered: false };
+    return party ? this.inOthersCalls(step, party, waiting, stretches) : stretches;
   }
 
   /** Whether the server had no part in the time that no hold explains. */
@@ -147,7 +160,7 @@ class Divider {
   /** Takes the time from each error until the next try, or until the client left. */
   private betweenTries(
     step: Step,
-    served: Served,
+    served: Waiting,
     calls: readonly CallRow[],
     stretches: Stretch[],
   ) {
@@ -163,7 +176,7 @@ class Divider {
   }
 
   /** Takes the time in which the server waited for calls that aren't known to be this request's. */
-  private inOthersCalls(step: Step, party: Party, served: Served, stretches: Stretch[]) {
+  private inOthersCalls(step: Step, party: Party, served: Waiting, stretches: Stretch[]) {
     if (!stretches.some(isLong)) return stretches;
     const via = step.via ?? { party, isQueue: false };
     const calls = this.records
