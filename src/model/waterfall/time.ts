@@ -82,12 +82,12 @@ class Divider {
     const give = (hold: OnNode<Hold>, part: Stretch) => this.held(step, hold, part);
     // A packet that was dropped explains only the time in which none was known to be on its way.
     const delayed = holds.filter(({ endedAt }) => endedAt !== undefined);
-    const rest = divide(divide(moving, delayed, give), holds, give);
+    const rest = this.inBacklog(step, divide(divide(moving, delayed, give), holds, give));
     if (served && this.isOnlyNetwork(call, served)) this.add(step, 'network', undefined, rest);
-    else this.add(step, 'unknown', call.to, served ? rest : this.inBacklog(step, rest));
+    else this.add(step, 'unknown', call.to, rest);
   }
 
-  /** Without holds, a call that never arrived may have found a full backlog. Takes its server's waits. */
+  /** Without holds, a call that is late to arrive may have found a full backlog. Takes its server's waits. */
   private inBacklog(step: Step, stretches: Stretch[]): Stretch[] {
     const { records } = this;
     const { id, from, to, host, startedAt, endedAt } = step.call;
