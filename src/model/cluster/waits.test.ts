@@ -144,10 +144,10 @@ describe('requests', SLOW, () => {
 
   test('never look answered after status 500, also on a connection that was kept alive', () => {
     const watcher = watch();
-    const server =
-      'docker run -d -p 81:80 traefik/whoami; sleep 1; curl -d 500 127.0.0.1:81/health';
+    const config = 'server { location /bad { return 500; } location / { return 200; } }';
+    const server = `echo '${config}' > site.conf; docker run -d -p 81:80 -v /root/site.conf:/etc/nginx/conf.d/default.conf nginx:1.28`;
     must(watcher.cluster, 'node1', server);
-    for (const paths of [['health'], ['', 'health']]) {
+    for (const paths of [['bad'], ['', 'bad']]) {
       watcher.after(2);
       must(
         watcher.cluster,

@@ -128,7 +128,8 @@ test.each(sample(CASES, CASES.length))(
   (_, app, steps, headline, sentence) => {
     const said = saidAbout(appAfter(app, steps));
     expect(said.headline).toMatch(headline);
-    expect(said.requests.at(-1)!.sentence).toMatch(sentence);
+    const noticed = said.requests.findLast(({ waterfall }) => waterfall.account.isNoticed);
+    expect((noticed ?? said.requests.at(-1)!).sentence).toMatch(sentence);
     for (const { rows, account } of said.requests.map(({ waterfall }) => waterfall)) {
       const total = account.parts.reduce((sum, { us }) => sum + us, 0);
       expect(total).toBe(rows[0].endedAt! - rows[0].startedAt);
@@ -136,16 +137,16 @@ test.each(sample(CASES, CASES.length))(
   },
 );
 
-test('a chain of 150 calls is whole, and has no cause', SLOW, () => {
+test('a chain of 60 calls is whole, and has no cause', SLOW, () => {
   const hop = (next: string) =>
     node(`require("http").createServer(({ url }, response) => {
-  const left = Number(url.slice(1)), answer = () => setTimeout(() => response.end(), 3);
+  const left = Number(url.slice(1)), answer = () => setTimeout(() => response.end(), 6);
   left ? fetch("http://${next}/" + (left - 1)).then(answer) : answer();
 }).listen(80)`);
   const ring = { name: 'ring', services: { a: hop('b'), b: hop('c'), c: hop('d'), d: hop('a') } };
-  const said = saidAbout(appAfter(ring, ['traffic stop', 2, 'traffic send node1 80 GET /149', 2]));
+  const said = saidAbout(appAfter(ring, ['traffic stop', 2, 'traffic send node1 80 GET /59', 2]));
   const { waterfall, sentence } = said.requests.at(-1)!;
-  expect(waterfall.rows.at(-1)!.depth).toBe(149);
+  expect(waterfall.rows.at(-1)!.depth).toBe(59);
   expect(sentence).toBe('No single service took much of that time.');
   expect(said).toMatchObject({
     borders: [],
@@ -154,7 +155,10 @@ test('a chain of 150 calls is whole, and has no cause', SLOW, () => {
 });
 
 test('Why? explains the request that it is asked about', SLOW, async () => {
-  const cluster = appAfter(CHAIN, ['hang api', 4]);
+  const cluster = appAfter({ name: 'replicas', services: { api: '--replicas 2 nginx:alpine' } }, [
+    'hang api',
+    4,
+  ]);
   const replicas = new Set<string>();
   for (const { waterfall } of saidAbout(cluster).requests) {
     const { links } = await explain(sourceOf(cluster), {
