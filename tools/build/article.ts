@@ -7,7 +7,7 @@ async function articleFiles(root: string, plugins: Plugin[]): Promise<Files> {
   const { heldMessages } = await loadCompiler();
   const define = { HELD_MESSAGES: JSON.stringify(heldMessages('src/ui/embed/figure/texts.ts')) };
   const reader = await buildReader('src/ui/embed/article/main.ts', 'article', plugins, define);
-  // Loaded on demand, because it imports the whole simulator.
+  // Loaded on demand, because the development server may never need it.
   const builtIn = await import('../../src/bin/article/built-in.ts');
   return new Map([...reader, ...builtIn.builtInArticleFiles(root)]);
 }

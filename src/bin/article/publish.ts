@@ -7,7 +7,7 @@ import { figuresOf, readTalk, type Talk } from '../../ui/embed/talk/read-talk.ts
 import { inertFile, isInertPicture } from '../inert-file.ts';
 import { idOf, textOf } from '../labs/find.ts';
 import { ARTICLE_PAGE, ARTICLES } from './published.ts';
-import { checkFigure } from './verify-figure.ts';
+import { checkFigure } from './check-figure.ts';
 
 /** Throws if the file isn't an article, or has an error. */
 export function readArticle(path: string): Talk {

@@ -3,12 +3,10 @@ import { parseContainerStart } from '../../api/index.ts';
 import { IMPLIED, versionNamed } from '../../api/versions/index.ts';
 import { InlineCluster } from '../../host/inline/index.ts';
 import { scriptCommand } from '../../labs/checks/script.ts';
-import { actionsOf, playControl, playSetup } from '../../labs/demos/play-figure.ts';
+import { playControl, playSetup } from '../../labs/demos/play-figure.ts';
 import type { FigureCluster } from '../../labs/demos/play-figure.ts';
-import { parseCheck, plainSentence, similarSentence } from '../../labs/format/check.ts';
 import type { Problems } from '../../labs/markdown.ts';
 import { RandomStream, SECOND_US } from '../../lib/base/index.ts';
-import { parseCondition } from '../../sim/conditions/index.ts';
 import {
   filled,
   initialPositions,
@@ -20,7 +18,7 @@ import {
 } from '../../ui/embed/figure/figure.ts';
 import { movesOf, type Claim, type FigureBlock } from '../../ui/embed/figure/read-figure.ts';
 import type { Move, Trial } from '../../ui/embed/figure/read-figure.ts';
-import { isPlayed } from '../../labs/lab/lab.ts';
+import { checkFigure, testOf } from './check-figure.ts';
 
 const POLL_US = SECOND_US / 4;
 const RANDOM_MOVES = 8;
@@ -123,28 +121,6 @@ class Run {
       this.cluster.runFor(Math.min(stepUs, end - this.cluster.now));
     }
     return !isLasting;
-  }
-}
-
-function testOf(written: string) {
-  const sentence = plainSentence(written);
-  const check = parseCheck(sentence);
-  if (check) return isPlayed(check) ? undefined : check;
-  const evaluate = parseCondition(sentence);
-  return evaluate && { evaluate, script: undefined };
-}
-
-/** Reports the scripts and claims that can't be read. */
-export function checkFigure({ figure, trials, line }: FigureBlock, problems: Problems): void {
-  for (const script of [figure.setup, ...figure.controls.map((control) => control.script)]) {
-    const actions = actionsOf(filled(script, figure, initialPositions(figure)));
-    if (typeof actions === 'string') problems.error(line, actions);
-  }
-  for (const step of trials.flat()) {
-    if (step.kind !== 'claim' || testOf(step.sentence)) continue;
-    const similar = similarSentence(step.sentence);
-    const help = similar ? `; a similar one is "${similar}"` : '';
-    problems.error(step.line, `a claim can't use the sentence "${step.sentence}"${help}`);
   }
 }
 
