@@ -1,6 +1,6 @@
 /** RegExp (ECMA-262, 22.2) over the host's own matcher, and the methods of strings that take patterns. */
 import { checkStringLength } from '../operators.ts';
-import { LinearRegExp, checkEntries } from '../../../lib/base/index.ts';
+import { LinearRegExp, checkEntries, memoized } from '../../../lib/base/index.ts';
 import type { Sys } from '../../../linux/kernel/index.ts';
 import { nestsTooDeeply } from '../../interpreter/pattern-depth.ts';
 import { textOf } from '../conversions.ts';
@@ -19,17 +19,26 @@ import {
 } from '../values.ts';
 import type { Vm } from '../vm.ts';
 
+/** The compiled patterns of each set of flags. False for a pattern that nests too deeply. */
+const compiled = memoized(64, (flags: string) =>
+  memoized(512, (source: string) => !nestsTooDeeply(source) && new LinearRegExp(source, flags)),
+);
+
+/** The result is shared, so callers must be done with it before they yield. */
 function hostOf(re: Pick<JsRegExp, 'source' | 'flags'>, flags = re.flags): RegExp {
-  if (nestsTooDeeply(re.source))
+  let regex: RegExp | false;
+  try {
+    regex = compiled(flags)(re.source);
+  } catch {
+    return fail('SyntaxError', regExpError(re.source, flags));
+  }
+  if (!regex)
     fail(
       'SyntaxError',
       `Invalid regular expression: /${re.source}/${re.flags}: Regular expression too large`,
     );
-  try {
-    return new LinearRegExp(re.source, flags);
-  } catch {
-    return fail('SyntaxError', regExpError(re.source, flags));
-  }
+  regex.lastIndex = 0;
+  return regex;
 }
 
 const lastIndexOf = (re: JsRegExp) => (re.props.get('lastIndex') as Slot).value as number;
