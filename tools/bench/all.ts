@@ -15,6 +15,7 @@ import { SEARCH_PARTS } from './stores.ts';
 import { measureWhy } from './why.ts';
 import { measureFirstRun } from './first-run.ts';
 import { measureGossip } from './gossip.ts';
+import { measureIdleApp } from './idle-app.ts';
 import { measureImages } from './images.ts';
 import { measureInterpreters } from './interpreters.ts';
 import { LAPTOP_PARTS } from './laptop.ts';
@@ -55,6 +56,7 @@ const MEASUREMENTS: Readonly<
   clone: measureClone,
   preview: measurePreview,
   compose: measureCompose,
+  'idle-app': measureIdleApp,
   interpreters: measureInterpreters,
   page: measurePage,
   lesson: measureLesson,

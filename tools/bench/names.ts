@@ -19,6 +19,7 @@ export const BENCHMARKS = [
   'clone',
   'preview',
   'compose',
+  'idle-app',
   'interpreters',
   'page',
   'lesson',

@@ -12,6 +12,8 @@ const SLICE = 4000;
 const PASSES = 400;
 /** Of the heap: to copy so many takes a tenth of the time of a pass, about. */
 const BYTES_PER_PASS = 128;
+/** A program that has run fewer slices at its first checkpoint is as quick to replay as to copy. */
+const FEW_SLICES = 32;
 /** New objects after which the heap is measured again. */
 const MEASURE = 40_000;
 /** A large heap takes long to measure, so it is measured after more new objects, up to this many. */
@@ -33,6 +35,8 @@ export class Pace {
   private readonly effort: number;
   private passes = 0;
   private patience = PASSES;
+  /** Slices left until the first checkpoint is worth its copy. */
+  private youth = FEW_SLICES;
   private made = 0;
   /** Instructions left of this slice; work in between does not begin a new one. */
   left: number;
@@ -99,7 +103,10 @@ export class Pace {
     this.passes = 0;
     // A copy takes its time, so a program with a big heap goes further before the next.
     this.patience = PASSES + Math.trunc(measure().bytes / BYTES_PER_PASS);
-    yield* sys.checkpoint(state);
+    // Many programs, such as health checks, exit before their second checkpoint.
+    const isYoung = this.youth > 0;
+    this.youth = 0;
+    yield* isYoung ? sys.skipCheckpoint() : sys.checkpoint(state);
     // A copy begins at the top of its loop, and counts this pass there.
     this.passes++;
   }
@@ -107,6 +114,7 @@ export class Pace {
   /** After a slice. True when caught signals have arrived. */
   *pay(measure: () => HeapSize): Sys<boolean> {
     this.left = Math.min(this.left, 0) + this.slice;
+    if (this.youth > 0) this.youth--;
     this.made += SLICE / 16;
     if (this.made > MEASURE || this.isOverdrawn) this.record(measure());
     return yield* sys.work(this.sliceUs, this.memoryBytes, this.heap.hostBytes, this.effort);

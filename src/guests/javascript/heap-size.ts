@@ -7,7 +7,7 @@ import {
   type HeapSize,
 } from '../interpreter/heap.ts';
 import { Frame } from './frame.ts';
-import { MapEntry, Memory, Scope, Slot } from './values.ts';
+import { JsNative, MapEntry, Memory, Scope, Slot } from './values.ts';
 import type { Vm } from './vm.ts';
 
 /** Sizes of small objects of V8 on 64 bits. */
@@ -63,29 +63,35 @@ export function heapSize(vm: Vm): HeapSize {
   const pending: unknown[] = [vm.frames, vm.jobs, vm.realm, vm.held, vm.loop, [...vm.collecting]];
   let bytes = 0;
   let bufferBytes = 0;
+  let objects = 0;
   let entries = 0;
   while (pending.length > 0) {
     const next = pending.pop();
     if (typeof next === 'string') bytes += next.length;
-    if (typeof next !== 'object' || next === null || seen.has(next) || Object.isFrozen(next))
-      continue;
-    seen.add(next);
-    bytes += OBJECT_BYTES;
-    if (next instanceof Memory) bufferBytes += next.bytes.length;
+    if (typeof next !== 'object' || next === null) continue;
+    // A slot has only one owner, so it can't be reached twice.
+    if (!(next instanceof Slot)) {
+      if (seen.has(next) || Object.isFrozen(next)) continue;
+      seen.add(next);
+    }
+    objects++;
+    if (next instanceof Slot) pending.push(next.value, next.get, next.set);
+    else if (next instanceof JsNative) pending.push(next.proto, next.stored, next.held);
+    else if (next instanceof Memory) bufferBytes += next.bytes.length;
     else if (next instanceof Uint8Array) bufferBytes += next.length;
     else if (Array.isArray(next)) bytes += addAll(next, pending);
     else if (next instanceof Map) {
       bytes += addAll([...next.values()], pending);
       entries += next.size;
     } else if (next instanceof Scope) pending.push(next.vars, next.outer);
-    else if (next instanceof Slot) pending.push(next.value, next.get, next.set);
     else if (next instanceof Frame) pending.push(next.scope, next.stack, next.args, next.self);
     else if (next instanceof MapEntry) pending.push(next.key, next.value, next.next);
     else for (const key in next) pending.push((next as Record<string, unknown>)[key]);
   }
+  bytes += objects * OBJECT_BYTES;
   if (bytes > (vm.heapLimitBytes ?? Infinity)) throw new HeapFull();
   bytes += bufferBytes;
-  return { bytes, hostBytes: bytes + seen.size * HOST_OBJECT_BYTES + entries * HOST_ENTRY_BYTES };
+  return { bytes, hostBytes: bytes + objects * HOST_OBJECT_BYTES + entries * HOST_ENTRY_BYTES };
 }
 
 function addAll(items: readonly unknown[], pending: unknown[]): number {

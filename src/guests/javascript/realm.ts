@@ -63,7 +63,7 @@ export const functionOf = (vm: Vm, made: Native, held?: readonly Value[]): JsNat
 export function install(vm: Vm, target: JsObject, list: readonly Native[]): void {
   for (const each of list) {
     const fn = functionOf(vm, each);
-    const getter = /^get (.+)$/.exec(each.name)?.[1];
+    const getter = each.name.startsWith('get ') ? each.name.slice('get '.length) : undefined;
     const key: Key = SYMBOLS.get(getter ?? each.name) ?? getter ?? each.name;
     if (getter === undefined) defineHidden(target, key, fn);
     else target.props.set(key, new Slot(undefined, fn, undefined, true, false, false, true));

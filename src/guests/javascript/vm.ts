@@ -270,8 +270,8 @@ export class Vm {
   }
 
   /** A property, whatever has to run for it. */
-  *get(o: Value, key: Key): Sys<Value> {
-    return yield* lookup(this, o, key);
+  get(o: Value, key: Key): Sys<Value> {
+    return lookup(this, o, key);
   }
 
   *set(o: JsObject, key: Key, value: Value): Sys<void> {

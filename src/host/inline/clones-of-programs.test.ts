@@ -32,6 +32,19 @@ test('a Ruby server, a traced process and a call waiting for a file on another n
   }
 });
 
+test('a Node.js program that has skipped its first checkpoint', () => {
+  const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
+  const counter =
+    'let n = 0; const a = /a/g; setInterval(() => console.log(++n, a.test("a")), 900)';
+  cluster.exec('node1', `docker run -d --name app node:22-alpine node -e '${counter}'; sleep 1.5`);
+  const copy = cluster.clone();
+  for (const each of [copy, cluster]) {
+    const { stdout } = each.exec('node1', 'sleep 2; docker logs app | head -3');
+    expect(stdout).toBe('1 true\n2 false\n3 true\n');
+  }
+  expect(copy.traceHash()).toBe(cluster.traceHash());
+});
+
 const SLEEPER = `package main
 import ("fmt"; "time")
 func main() { for { fmt.Println("afloat"); time.Sleep(10 * time.Second) } }`;

@@ -66,6 +66,8 @@ export class Continuation {
   /** Name of the loop, if the pending call is a `turn` (which marks a loop iteration). */
   private loop: string | undefined;
   private asked: string | undefined;
+  /** Whether the pending call has saved the program's state, so that a replay starts after that call. */
+  private hasSaved = false;
 
   constructor(program: Program, image: Image) {
     this.program = program;
@@ -90,6 +92,7 @@ export class Continuation {
     this.program = program;
     this.journal = [];
     this.resumeState = { state: deepClone(state) };
+    this.hasSaved = true;
   }
 
   /**
@@ -107,7 +110,7 @@ export class Continuation {
 
   resume(value: unknown): Step {
     const call = this.pending!;
-    if (call === 'checkpoint') return this.note(this.resumeCheckpoint());
+    if (this.hasSaved) return this.note(this.resumeCheckpoint());
     const { loop, asked } = this;
     const entry: JournalEntry =
       loop === undefined ? { call, value, asked } : turnEntry(loop, value);
@@ -146,6 +149,7 @@ export class Continuation {
   }
 
   private resumeCheckpoint(): Step {
+    this.hasSaved = false;
     return this.generator ? this.generator.next(undefined) : this.revive();
   }
 
@@ -197,6 +201,7 @@ export class Continuation {
     made.pending = this.pending;
     made.loop = this.loop;
     made.asked = this.asked;
+    made.hasSaved = this.hasSaved;
     return made;
   }
 }

@@ -172,7 +172,7 @@ function answerTo(kernel: Kernel, process: Process, ask: (token: number) => void
 }
 
 export function checkpoint(_kernel: Kernel, process: Process, call: Call<'checkpoint'>): void {
-  process.continuation.checkpoint(call.state, call.program);
+  if (!call.isSkipped) process.continuation.checkpoint(call.state, call.program);
 }
 
 export function turn(_kernel: Kernel, process: Process, call: Call<'turn'>): unknown {

@@ -523,6 +523,8 @@ export const readJournal = (after: number) =>
  */
 export const checkpoint = (state: unknown, program?: T.Program) =>
   call<void>({ call: 'checkpoint', state, program });
+/** A `checkpoint` that saves nothing, because a replay is cheaper than a copy. It takes the same virtual time. */
+export const skipCheckpoint = () => call<void>({ call: 'checkpoint', isSkipped: true });
 /**
  * Marks one iteration of a long loop: discards the system call results recorded for cloning since the loop's
  * first iteration, and returns the state to continue with. `state` holds everything the loop changes. `key`

@@ -494,7 +494,7 @@ export type Syscall =
   | { call: 'compute'; job: unknown }
   | { call: 'edit'; path: string }
   | { call: 'service'; request: HostRequest }
-  | { call: 'checkpoint'; state: unknown; program: Program | undefined }
+  | { call: 'checkpoint'; state?: unknown; program?: Program | undefined; isSkipped?: true }
   | { call: 'turn'; key: string; state: unknown; us: number };
 
 /** The result of any system call. The helpers in sys.ts supply the specific type. */

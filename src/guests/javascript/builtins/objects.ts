@@ -20,6 +20,7 @@ import {
   setPrototype,
 } from '../properties.ts';
 import { proxyKeys } from '../proxies.ts';
+import { lookup } from '../reading.ts';
 import { functionOf, install, native, natives, protoFor, type } from '../realm.ts';
 import {
   Binding,
@@ -75,6 +76,9 @@ function stays(vm: Vm, before: Slot, about: JsObject, has: (name: string) => boo
   return isSame('value', before.value) && !(has('writable') && truthy(get(vm, about, 'writable')));
 }
 
+const ACCESSOR_FIELDS = ['get', 'set', 'enumerable', 'configurable'] as const;
+const VALUE_FIELDS = ['value', 'writable', 'enumerable', 'configurable'] as const;
+
 /** `Object.defineProperty`; what the description leaves out stays, or is false. */
 export function* defineBy(vm: Vm, o: JsObject, key: Key, about: Value): Sys<void> {
   if (!(about instanceof JsObject))
@@ -91,19 +95,25 @@ export function* defineBy(vm: Vm, o: JsObject, key: Key, about: Value): Sys<void
     fail('TypeError', `Cannot redefine property: ${String(key)}`);
   if (before === ABSENT && !o.extensible)
     fail('TypeError', `Cannot define property ${String(key)}, object is not extensible`);
-  const field = function* (name: string, otherwise: Value): Sys<Value> {
-    return has(name) ? yield* vm.get(about, name) : otherwise;
-  };
   const isAccessor = has('get') || has('set') || (old.isAccessor && !has('value'));
-  const made = new Slot(
-    isAccessor ? undefined : yield* field('value', old.value),
-    isAccessor ? ((yield* field('get', old.get)) as JsObject | undefined) : undefined,
-    isAccessor ? ((yield* field('set', old.set)) as JsObject | undefined) : undefined,
-    isAccessor,
-    !isAccessor && truthy(yield* field('writable', old.writable)),
-    truthy(yield* field('enumerable', old.enumerable)),
-    truthy(yield* field('configurable', old.configurable)),
-  );
+  const made = isAccessor
+    ? new Slot(undefined, old.get, old.set, true, false, old.enumerable, old.configurable)
+    : new Slot(
+        old.value,
+        undefined,
+        undefined,
+        false,
+        old.writable,
+        old.enumerable,
+        old.configurable,
+      );
+  for (const name of isAccessor ? ACCESSOR_FIELDS : VALUE_FIELDS) {
+    if (!has(name)) continue;
+    const value = yield* lookup(vm, about, name);
+    if (name === 'value') made.value = value;
+    else if (name === 'get' || name === 'set') made[name] = value as JsObject | undefined;
+    else made[name] = truthy(value);
+  }
   const plain = made.writable && made.enumerable && made.configurable;
   const index = o instanceof JsArray ? indexOf(key) : -1;
   if (index >= 0) setItem(o as JsArray, index, made.value);

@@ -121,13 +121,15 @@ export type Located =
   | { readonly kind: 'within file'; readonly path: string }
   | { readonly kind: 'directory'; readonly path: string };
 
+function* examine(path: string): Sys<Located> {
+  const stat = yield* sys.stat(path);
+  if (stat.type === 'dir') return { kind: 'directory', path };
+  yield* sys.access(path, { execute: true });
+  return { kind: 'file', path };
+}
+
 function* check(path: string): Sys<Located> {
-  const located = yield* sys.attempt(function* (): Sys<Located> {
-    const stat = yield* sys.stat(path);
-    if (stat.type === 'dir') return { kind: 'directory', path };
-    yield* sys.access(path, { execute: true });
-    return { kind: 'file', path };
-  });
+  const located = yield* sys.attempt(examine(path));
   if (!(located instanceof SysError)) return located;
   if (located.errno === 'ENOTDIR') return { kind: 'within file', path };
   return located.errno === 'EACCES' ? { kind: 'denied', path } : { kind: 'missing' };
