@@ -7,6 +7,7 @@ import { PoError, readPo, type Entry } from '../../src/i18n/po.ts';
 import { pseudo } from '../../src/i18n/pseudo.ts';
 import type { HeldMessages } from '../../src/i18n/standalone.ts';
 import { decodeTextFile } from '../../src/host/platform/text-file.ts';
+import { memoized, oncePer } from '../../src/lib/base/index.ts';
 import { extract, type SourceMessage } from './extract.ts';
 import { compile, keyOfPassage, messageProblem } from './icu.ts';
 import { readSources } from './syntax.ts';
@@ -28,10 +29,16 @@ function keyOfEntry(entry: Entry): string {
   }
 }
 
+/** Cached, because a build compiles each language for the page and for every standalone script. */
+const entriesIn = memoized(16, readPo);
+const translatedByKey = oncePer((entries: readonly Entry[]) => {
+  const translated = entries.filter(({ translation }) => translation !== '');
+  return new Map(translated.map((entry) => [keyOfEntry(entry), entry]));
+});
+
 /** The messages with their entries. A translated message keeps the placeholder names that its translator saw. */
 export function withEntries(messages: readonly SourceMessage[], entries: readonly Entry[]) {
-  const translated = entries.filter(({ translation }) => translation !== '');
-  const byKey = new Map(translated.map((entry) => [keyOfEntry(entry), entry]));
+  const byKey = translatedByKey(entries);
   return messages.map((message) => {
     const entry = byKey.get(message.key);
     return { ...message, source: entry?.source ?? message.source, entry };
@@ -55,7 +62,7 @@ export function compileCatalog(
   po = readIfThere(interfaceFile(language)),
 ): Catalog {
   const messages: Catalog['messages'] = {};
-  for (const { key, source, entry } of withEntries(sources, readPo(po))) {
+  for (const { key, source, entry } of withEntries(sources, entriesIn(po))) {
     if (language === PSEUDO) messages[key] = compile(source, source, pseudoText());
     else if (entry && !entry.isStale && !messageProblem(source, entry.translation))
       messages[key] = compile(source, entry.translation);

@@ -31,7 +31,9 @@ export function walk(
     ancestors.unshift(node);
     for (const key of visitorKeys[node.type] ?? []) {
       const value = Reflect.get(node, key) as Node | (Node | null)[] | null;
-      for (const child of Array.isArray(value) ? value : [value]) if (child) enter(child);
+      if (Array.isArray(value)) {
+        for (const child of value) if (child) enter(child);
+      } else if (value) enter(value);
     }
     ancestors.shift();
   };
