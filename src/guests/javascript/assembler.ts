@@ -10,6 +10,12 @@ import {
 } from './code.ts';
 import { Names, Variables, type Declared, type Variable } from './scopes.ts';
 
+/**
+ * V8 reads frozen arrays slowly, so the list of arguments and the arguments of these frequent instructions aren't
+ * frozen. Clones share them anyway, because only the frozen `Code` refers to them.
+ */
+const UNFROZEN = new Set(['OUTER', 'SET_OUTER', 'CALL'].map((name) => OP_NUMBERS.get(name)));
+
 export class Label {
   at = -1;
 }
@@ -137,7 +143,7 @@ export class Unit {
   private access(near: OpName, far: OpName, { home, at }: Variable): void {
     const hops = this.names.hops(home);
     if (hops === 0) this.emit(near, at);
-    else this.emit(far, Object.freeze([hops, at]));
+    else this.emit(far, [hops, at]);
   }
 
   storeIn(variable: Variable): void {
@@ -226,7 +232,8 @@ export class Unit {
         ? [(arg[0] as Label).at, ...(arg.slice(1) as unknown[])]
         : (arg as Label).at;
     }
-    for (const arg of this.args) if (Array.isArray(arg)) Object.freeze(arg);
+    for (const [at, arg] of this.args.entries())
+      if (Array.isArray(arg) && !UNFROZEN.has(this.ops[at]!)) Object.freeze(arg);
     const { values, names } = this.variables;
     const isClass = this.kind === 'constructor' || this.kind === 'derived';
     return Object.freeze({
@@ -246,7 +253,7 @@ export class Unit {
         !this.generates &&
         !this.ops.includes(OP_NUMBERS.get('ARGUMENTS')!),
       ops: Uint8Array.from(this.ops),
-      args: Object.freeze(this.args),
+      args: this.args,
       places: Object.freeze(this.places),
       start: node.start,
       end: node.end,

@@ -197,7 +197,7 @@ function call(u: Unit, node: CallExpression): void {
   const spread = given(u, node.arguments);
   callAt(u, node.callee);
   if (spread) u.emit('CALL_SPREAD', text);
-  else u.emit('CALL', Object.freeze([node.arguments.length, text]));
+  else u.emit('CALL', [node.arguments.length, text]);
 }
 
 function create(u: Unit, node: NewExpression): void {
@@ -471,7 +471,7 @@ const TABLE: Table = {
     u.emit('TAGGED', Object.freeze([Object.freeze(strings), Object.freeze(raw)]));
     for (const each of expressions) visit(u, each);
     callAt(u, node.tag);
-    u.emit('CALL', Object.freeze([expressions.length + 1, quoted(node.tag)]));
+    u.emit('CALL', [expressions.length + 1, quoted(node.tag)]);
   },
   YieldExpression: (u, node) => {
     if (node.argument) visit(u, node.argument);

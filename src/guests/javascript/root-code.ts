@@ -15,7 +15,7 @@ function made(file: string, ops: readonly OpName[]): Code {
     params: 0,
     isSimple: false,
     ops: Uint8Array.from(ops, (name) => OP_NUMBERS.get(name)!),
-    args: Object.freeze([]),
+    args: [],
     places: Object.freeze([]),
     start: 0,
     end: 0,

@@ -1,5 +1,5 @@
 /** Users and groups of a container's own /etc/passwd and /etc/group (opencontainers `libcontainer/user`). */
-import { decodeUtf8 } from '../../../lib/base/index.ts';
+import { decodeUtf8, memoized } from '../../../lib/base/index.ts';
 import { rejection, type ApiError } from '../../../api/index.ts';
 import type { UnionFs } from '../files/union-fs.ts';
 import type { Inode } from '../../../linux/kernel/index.ts';
@@ -26,12 +26,13 @@ export function readContainerFile(fs: UnionFs, path: string): string {
   return decodeUtf8(fs.read(at, 0, fs.stat(at).size));
 }
 
+/** Cached, because every health probe resolves its user. */
+const rowsOf = memoized(16, (text: string) => text.split('\n').map((line) => line.split(':')));
+
 /** Resolves the API's `Config.User`: a name or number, with or without a group. */
 export function resolveUser(fs: UnionFs, spec: string): ContainerUser | ApiError {
   const [user = '', group] = spec.split(':') as [string?, string?];
-  const users = readContainerFile(fs, '/etc/passwd')
-    .split('\n')
-    .map((line) => line.split(':'));
+  const users = rowsOf(readContainerFile(fs, '/etc/passwd'));
   const wanted = user === '' ? '0' : user;
   const entry = users.find((fields) => fields[0] === wanted || fields[2] === wanted);
   if (!entry && !/^-?\d+$/.test(wanted)) {
@@ -53,17 +54,13 @@ export function resolveUser(fs: UnionFs, spec: string): ContainerUser | ApiError
 }
 
 function groupsOf(fs: UnionFs, name: string | undefined, gid: number): number[] {
-  const groups = readContainerFile(fs, '/etc/group')
-    .split('\n')
-    .map((line) => line.split(':'));
+  const groups = rowsOf(readContainerFile(fs, '/etc/group'));
   const listed = groups.filter((g) => name !== undefined && g[3]?.split(',').includes(name));
   return [gid, ...listed.map((g) => Number(g[2]))];
 }
 
 export function resolveGroup(fs: UnionFs, group: string): number | undefined {
-  const groups = readContainerFile(fs, '/etc/group')
-    .split('\n')
-    .map((line) => line.split(':'));
+  const groups = rowsOf(readContainerFile(fs, '/etc/group'));
   const entry = groups.find((fields) => fields[0] === group || fields[2] === group);
   if (entry) return Number(entry[2]);
   return /^\d+$/.test(group) ? Number(group) : undefined;
