@@ -17,7 +17,7 @@ function* looper(start: ProcessStart): Sys<number> {
     const status = yield* sys.waitpid(pid);
     state.seen.push(`${state.turn}:${status.exitCode}`);
     yield* sys.sleep(500);
-    yield* state.turn % 2 === 1 ? sys.skipCheckpoint() : sys.checkpoint(state);
+    yield* state.turn === 2 ? sys.skipCheckpoint() : sys.checkpoint(state);
   }
   yield* sys.write(1, `${state.seen.join(' ')}\n`);
   return 0;
