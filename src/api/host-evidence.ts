@@ -268,6 +268,8 @@ export type HostEvidence =
   /** php-fpm has no file at `path`. `script` is the part of it that came from the URL. */
   | { readonly kind: 'script-unknown'; readonly path: string; readonly script: string }
   | { readonly kind: 'table-missing'; readonly table: string }
+  /** A database answered a query or a command with this error. */
+  | { readonly kind: 'query-refused'; readonly message: string }
   | {
       readonly kind: 'build-failed';
       readonly tags: Words;

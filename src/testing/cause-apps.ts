@@ -1,13 +1,16 @@
 /** Two apps under traffic, and what the App view and the waterfall say about them. Each app is started only once. */
+import { sumOfCounts, type RequestSecond } from '../api/index.ts';
 import { InlineCluster } from '../host/inline/index.ts';
 import { SECOND_US, oncePer } from '../lib/base/index.ts';
 import { appMapOf } from '../model/app-map/index.ts';
 import { inject, must } from '../model/cluster/testdata/swarm.ts';
 import { modelOf } from '../model/index.ts';
 import { inOrder, isNoticed, waterfallOf, type Waterfall } from '../model/waterfall/index.ts';
+import { explain, linkText, tryFixes, withExperiment, type Fix } from '../model/why/index.ts';
 import { troubleText } from '../ui/views/app/words.ts';
 import { sentenceOf } from '../ui/views/request/call-words.ts';
 import { callsOf } from './call-records.ts';
+import { sourceOf } from './why-cases.ts';
 
 export interface App {
   readonly name: string;
@@ -108,6 +111,29 @@ export function saidAbout(cluster: InlineCluster, read = callsOf): Said {
     borders: map.troubles.flatMap(({ box }) => map.boxes.find(({ id }) => id === box)?.name ?? []),
     requests,
     isNoticed: latest.some((call) => isNoticed(call, records.now)),
+  };
+}
+
+/** Why?'s whole answer about a request. */
+export async function askWhy(cluster: InlineCluster, id: string) {
+  const source = sourceOf(cluster);
+  const found = await explain(source, { type: 'request', name: id });
+  const { links, fixes } = await withExperiment(cluster, source.model, found);
+  return { lines: links.map(linkText), fix: await tryFixes(cluster, fixes) };
+}
+
+/** Runs a fix, and counts the requests of five seconds, once the app has had time to recover. */
+export function countsAfter(cluster: InlineCluster, { commands }: Fix) {
+  for (const { node, command } of commands) must(cluster, node, command);
+  const failedOf = ({ failed }: RequestSecond) => sumOfCounts(failed);
+  // Requests of the last seconds may still be open.
+  const latest = () => cluster.requests()!.seconds.slice(-8, -3);
+  cluster.runFor(8 * SECOND_US);
+  for (let i = 0; i < 8 && latest().some(failedOf); i++) cluster.runFor(5 * SECOND_US);
+  const seconds = latest();
+  return {
+    answered: seconds.reduce((sum, { answered }) => sum + sumOfCounts(answered), 0),
+    failed: seconds.reduce((sum, each) => sum + failedOf(each), 0),
   };
 }
 

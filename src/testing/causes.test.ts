@@ -1,11 +1,12 @@
 /** Each fault in each service of two apps: the page names that service, or nothing if users notice nothing. */
 import { expect, test } from 'vitest';
-import { CAUSE_CASES, appAfter, saidAbout } from './cause-apps.ts';
+import { CAUSE_CASES, appAfter, askWhy, countsAfter, saidAbout } from './cause-apps.ts';
 import { sample } from './sample.ts';
 
-test.each(sample(CAUSE_CASES, 33))('$name', { timeout: 120_000 }, (each) => {
+test.each(sample(CAUSE_CASES, 33))('$name', { timeout: 120_000 }, async (each) => {
   const { app, service, fault, isSevere, steps } = each;
-  const { headline, borders, requests, isNoticed } = saidAbout(appAfter(app, steps));
+  const cluster = appAfter(app, steps);
+  const { headline, borders, requests, isNoticed } = saidAbout(cluster);
   const namesIn = (text: string) => Object.keys(app.services).filter((name) => text.includes(name));
 
   // A CPU limit of a hundredth is still enough for the servers that compute nothing.
@@ -24,4 +25,17 @@ test.each(sample(CAUSE_CASES, 33))('$name', { timeout: 120_000 }, (each) => {
     else expect(namesIn(sentence.split('. ')[0]!.replace(/from \S+ to/, ''))).toEqual([service]);
     if (fault !== 'cpu') expect(sentence).not.toContain('queue');
   }
+
+  const shown = requests.findLast(({ waterfall }) => waterfall.account.isNoticed)?.waterfall;
+  const { id, outcome } = (shown ?? requests.at(-1)!.waterfall).rows[0];
+  const { lines, fix } = await askWhy(cluster, id);
+  const text = lines.join('\n');
+  const blamed = lines.map(namesIn).findLast((names) => names.length > 0) ?? [];
+  if (shown) expect(blamed, text).toContain(service);
+  else expect(blamed.filter((name) => name !== service)).toEqual([]);
+  if (fault !== 'cpu') expect(text).not.toMatch(/overloaded|queue/);
+  if (isSevere && !isIdle && fault === 'cpu') expect(text).toMatch(/CPU limit/);
+  // A killed task is replaced without help.
+  if (isSevere && outcome !== 'answered' && fault !== 'kill') expect(fix, text).toBeDefined();
+  if (fix) expect(countsAfter(cluster, fix), text).toEqual({ answered: 25, failed: 0 });
 });

@@ -8,6 +8,7 @@ import {
   focusOf,
   linkText,
   parseSubject,
+  withExperiment,
   type Chain,
   type Source,
 } from '../model/why/index.ts';
@@ -27,6 +28,8 @@ export interface WhyCase {
   readonly run: readonly string[];
   /** A subject such as `container:web@node2`, or `last` for the last command. By default, the latest failure. */
   readonly ask?: string;
+  /** The active faults are ended on a copy, as the page and `swarm.why` do. */
+  readonly experiment?: true;
   /** The rule that must make the chain's last link. Only a case without `kinds` has none. */
   readonly rule?: string | undefined;
   /** Rules that must make earlier links. */
@@ -37,6 +40,8 @@ export interface WhyCase {
   readonly verdict?: Chain['verdict'];
   /** Text that the explanation contains. */
   readonly says?: string;
+  /** Text that the explanation lacks. */
+  readonly neverSays?: RegExp;
   /** A fix must work on a copy. A string is text that the fix contains. */
   readonly cures?: boolean | string;
   /** Text in the announced side effects of that fix. */
@@ -82,7 +87,8 @@ async function check({ name, nodes = 1, options, files = {}, run, ask, ...wanted
   const hash = cluster.traceHash();
   const source = sourceOf(cluster);
   const subject = ask === 'last' ? `command:${source.commands!.at(-1)!.id}` : ask;
-  const chain = await explain(source, subject === undefined ? undefined : parseSubject(subject));
+  const found = await explain(source, subject === undefined ? undefined : parseSubject(subject));
+  const chain = wanted.experiment ? await withExperiment(cluster, source.model, found) : found;
   expect(cluster.traceHash()).toBe(hash);
   const text = chain.links.map((link) => `${linkText(link)}  $ ${link.shownBy.command}`).join('\n');
   if (process.env['WHY_SHOW']) process.stdout.write(`## ${name} (${chain.verdict})\n${text}\n`);
@@ -99,6 +105,7 @@ async function check({ name, nodes = 1, options, files = {}, run, ask, ...wanted
   expect(chain.verdict, report).toBe(wanted.verdict ?? 'cause');
   expect(text).not.toMatch(/undefined|NaN|``/);
   if (wanted.says) expect(text, report).toContain(wanted.says);
+  if (wanted.neverSays) expect(text, report).not.toMatch(wanted.neverSays);
   if (wanted.focus) expect(focusOf(chain, source.model)).toEqual(wanted.focus);
   if (wanted.never) expect(JSON.stringify(chain.fixes)).not.toMatch(wanted.never);
   if (!wanted.cures) return;

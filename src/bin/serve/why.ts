@@ -9,6 +9,7 @@ import {
   linkText,
   sourceOn,
   tryFixes,
+  withExperiment,
   type Fix,
   type Subject,
 } from '../../model/why/index.ts';
@@ -21,9 +22,12 @@ export async function explainOn(
 ): Promise<Explanation | undefined> {
   const source = await sourceOn(host);
   const { model } = source;
-  const { subject, verdict, links, fixes } = await explain(source, asked);
-  if (verdict === 'no-failure' && isAbsent(subject, model)) return undefined;
   const canCopy = canTryFixes(host, model);
+  const found = await explain(source, asked);
+  const { subject, verdict, links, fixes } = canCopy
+    ? await withExperiment(host, model, found)
+    : found;
+  if (verdict === 'no-failure' && isAbsent(subject, model)) return undefined;
   const fix = canCopy ? await tryFixes(host, fixes) : undefined;
   return {
     subject,
@@ -38,7 +42,7 @@ export async function explainOn(
   };
 }
 
-const published = ({ ends: _, prices: __, ...fix }: Fix) => fix;
+const published = ({ ends: _, prices: __, traffic: ___, ...fix }: Fix) => fix;
 
 function isAbsent({ type, name, node }: Subject, { nodes, services }: ClusterModel): boolean {
   const places = nodes.filter((each) => node === undefined || each.name === node);

@@ -33,7 +33,9 @@ export class FleetSandbox implements Sandbox {
     if (step.keep !== undefined) kept.set(step.keep, copy.keep(kept.get(step.keep)?.id));
     const { requests, ...report } = reportOf(loop, await this.read(step));
     const first = (loop.now - (step.trafficUs ?? 0)) / SECOND_US;
-    const traffic = (requests?.targets ?? []).map(
+    const traffic = (
+      requests?.targets ?? (requests ? [{ ...requests, target: { name: '' } }] : [])
+    ).map(
       ({ target, seconds }) =>
         [target.name, seconds.filter(({ second }) => second >= first)] as const,
     );

@@ -38,7 +38,7 @@ export interface SandboxState {
   readonly now: number;
   readonly epochUs: number;
   readonly report: ClusterReport;
-  /** The latest seconds of each traffic target, by its name. */
+  /** The latest seconds of each traffic target, by its name. Traffic to a single port has the name ''. */
   readonly traffic: Readonly<Record<string, TargetReport['seconds']>>;
   /** The ID of the newest input, which its effects carry as their cause. Older simulator builds give none. */
   readonly lastInput?: number;

@@ -155,6 +155,13 @@ export function editStack(text: string, edits: readonly StackEdit[]): string {
   return mark + (isEnded ? edited : edited.slice(0, -1)).replaceAll('\n', newline);
 }
 
+/** The value at a path of keys, with aliases and merged keys resolved. */
+export const valueAt = (text: string, path: readonly string[]): unknown =>
+  path.reduce<unknown>(
+    (value, key) => (isDict(value) ? value[key] : undefined),
+    parse(text).toJS({ maxAliasCount: -1 }),
+  );
+
 export interface ChangedLine {
   readonly kind: 'context' | 'removed' | 'added';
   /** The line's number in the old file. An added line has that of the line before it. */

@@ -1,6 +1,7 @@
 /** The nodes' records of calls, joined into rows that have both ends. */
 import { CALLS_MAX, CLIENT_FLOWS, flowOfCall } from '../../api/index.ts';
-import type { CallLogScreen, CallOutcome, CallRecord, ClientCall } from '../../api/index.ts';
+import type { CallEdge, CallLogScreen, CallOutcome, CallRecord } from '../../api/index.ts';
+import type { ClientCall } from '../../api/index.ts';
 import type { FailureReason, Hold, SentRequest, ServedRecord, Span } from '../../api/index.ts';
 import type { ClusterReport, XrayEvent } from '../../host/index.ts';
 import { oncePer } from '../../lib/base/index.ts';
@@ -91,6 +92,7 @@ export class CallRecords {
   private readonly drawn: ReadonlyMap<string, SentRequest>;
   private readonly port: number | undefined;
   private readonly linkHolds: ClusterReport['linkHolds'];
+  private readonly screens: ClusterReport['screens'];
   /** An account asks for the same lists again and again. */
   private readonly lists = new Map<string, readonly unknown[]>();
 
@@ -102,6 +104,7 @@ export class CallRecords {
     );
     this.port = requests?.targets ? undefined : requests?.port;
     this.linkHolds = linkHolds;
+    this.screens = screens;
     this.cluster = cluster;
     this.now = now;
     this.hops = hops;
@@ -185,6 +188,12 @@ export class CallRecords {
         .filter(({ isByCommand }) => !isByCommand)
         .map((call) => this.madeRow(node, call)),
     );
+  }
+
+  /** A container's totals for each name that it has called. They outlast the records of the calls. */
+  edgesOf({ node, container }: Party): CallEdge[] {
+    const edges = Object.values(this.screens[node]?.calls ?? {});
+    return edges.filter((edge) => edge.container === container);
   }
 
   servedBy({ node, container = '' }: Party): readonly Served[] {

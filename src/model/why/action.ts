@@ -1,34 +1,57 @@
 /** The user's own action that gave an error, in a form that a trial can repeat. */
 import { baseOf } from '../../lib/go-compat/index.ts';
 import type { CommandFacts, DockerCall } from '../commands/facts.ts';
-import type { Fix, Link, NodeCommand, Subject } from './chain.ts';
+import type { Fix, NodeCommand, Subject } from './chain.ts';
+import { hasFact, type Finding } from './finding.ts';
+import { isTaskOf } from './history/stack-file.ts';
 import { failedPart } from './host/commands.ts';
 import type { Inquiry } from './inquiry.ts';
+import { worksProbe } from './net/fixes.ts';
 import { commandLine, inFolder } from './recreate.ts';
 import { unattended, withArgument } from './retry.ts';
+import { convergedProbe } from './swarm/fixes.ts';
+import { trafficSymptom } from './symptom.ts';
 
 /** The time after which a repeated action is stopped. */
 const LIMIT_SECONDS = 20;
 /** The statuses of a command that still runs, or that the user interrupted or suspended. */
 const ENDLESS = new Set([undefined, 130, 148]);
 
-/** Notes on each fix the error that it has to end. */
-export async function withErrors(
-  q: Inquiry,
-  subject: Subject,
-  links: readonly Link[],
-  fixes: readonly Fix[],
-): Promise<Fix[]> {
-  if (fixes.length === 0) return [];
+/** Notes on each fix the error that it has to end, and finds the test of the symptom itself. */
+export async function withErrors(q: Inquiry, subject: Subject, finding: Finding) {
+  const { links, fixes, probe = fixes.find(({ isRetry }) => !isRetry)?.probe } = finding;
+  if (fixes.length + q.model.faults.length === 0) return { fixes, symptom: undefined };
   const times = links.flatMap(({ at }) => at ?? []);
   const { call, request } = await originOf(q, subject, times);
-  return Promise.all(
-    fixes.map(async (fix) => {
-      const action = fix.isRetry ? undefined : call ? await repeated(q, call, fix) : request;
-      return { ...fix, ends: { times, action } };
-    }),
-  );
+  const actionOf = async (fix: Tried) => (call ? repeated(q, call, fix) : request);
+  const isLate = hasFact(finding, 'overloaded', 'time-spent');
+  const isTraffic = finding.traffic ?? (isLate && !call && !request);
+  const traffic = isTraffic ? trafficSymptom(q, finding) : undefined;
+  const state = probe ?? (await stateProbe(q, subject));
+  const test = both(state, await actionOf({ commands: [], probe: { node: '', command: '' } }));
+  const symptom = traffic ?? (test && { probe: test });
+  // A rule's own test has neither the user's timeout nor the other requests.
+  const tested = fixes.map(async (fix): Promise<Fix> => ({
+    ...fix,
+    ...(!fix.isRetry && (traffic ?? (isLate && symptom))),
+    ends: { times, action: fix.isRetry ? undefined : await actionOf(fix) },
+  }));
+  return { fixes: await Promise.all(tested), symptom };
 }
+
+const both = (first: NodeCommand | undefined, second: NodeCommand | undefined) =>
+  first && first.node === second?.node
+    ? { node: first.node, command: `(${first.command}) && (${second.command})` }
+    : (first ?? second);
+
+async function stateProbe(q: Inquiry, { type, name, node = '' }: Subject) {
+  const service = q.model.services.find((each) => each.name === name || isTaskOf(each, name));
+  if (service) return convergedProbe(q, service);
+  const container = type === 'container' ? await q.container(node, name) : undefined;
+  return container && worksProbe(container);
+}
+
+type Tried = Pick<Fix, 'commands' | 'probe'>;
 
 /** The `docker` call or the client that was running when a chain's error was recorded. */
 async function originOf(
@@ -90,7 +113,7 @@ async function inSuccessor(q: Inquiry, node: string, id: string, command: string
 }
 
 /** Undefined for a call that can't run twice: it has changed something, or the fix takes its place. */
-async function repeated(q: Inquiry, call: DockerCall, { commands, probe }: Fix) {
+async function repeated(q: Inquiry, call: DockerCall, { commands, probe }: Tried) {
   const {
     node,
     args: [name = ''],

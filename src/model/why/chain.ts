@@ -1,4 +1,5 @@
 /** An explanation: the chain of facts from a symptom to its cause. */
+import type { ActiveFault } from '../../api/index.ts';
 import type { Message } from '../../lib/base/index.ts';
 
 export const SUBJECT_TYPES = [
@@ -88,25 +89,35 @@ export interface Price {
     | 'readable'
     | 'owner'
     | 'manager-socket'
-    | 'unprotected';
+    | 'unprotected'
+    | 'undone'
+    | 'undoes';
   readonly name: string;
 }
 
+/** The user's own symptom, in a form that a copy of the cluster can show. */
+export interface Symptom {
+  /** A command that fails as long as the symptom lasts. */
+  readonly probe: NodeCommand;
+  /** The cure waits for a server that takes long to start. */
+  readonly isSlow?: boolean;
+  /** The requests of `chaos traffic` in periods of `seconds` decide, instead of `probe`. */
+  readonly traffic?: {
+    readonly target: string | undefined;
+    readonly seconds: number;
+    readonly rate: number;
+  };
+}
+
 /** A change that follows from the cause. It is a candidate until `tryFixes` has tried it. */
-export interface Fix {
+export interface Fix extends Symptom {
   readonly edits: readonly Edit[];
   /** The commands that the user would type after making the edits. */
   readonly commands: readonly NodeCommand[];
-  /** A command that fails as long as the symptom lasts. */
-  readonly probe: NodeCommand;
   /** The last command replaces the one that failed. `probe` is that command in a form that needs no terminal. */
   readonly isRetry?: boolean;
   /** The user asked for something that can't be had without stopping what runs, such as removing its image. */
   readonly isDisruptive?: boolean;
-  /** The cure waits for a server that takes long to start. */
-  readonly isSlow?: boolean;
-  /** The overloaded service or container. The trial goes by its load, and `probe` only shows that load. */
-  readonly relieves?: string;
   /** The service or container that gets a higher memory limit. The trial watches whether it keeps growing. */
   readonly addsMemoryTo?: string;
   /** `explain` derives this from the commands, so that no rule can forget it. */
@@ -125,4 +136,6 @@ export interface Chain<Fact extends Message = Message> {
   readonly links: readonly Link<Fact>[];
   /** Untried candidates, best first. Those that erase something come last. */
   readonly fixes: readonly Fix[];
+  /** The active faults, which `withExperiment` ends on a copy to see whether the symptom goes. */
+  readonly suspects?: Symptom & { readonly faults: readonly ActiveFault[] };
 }

@@ -1,4 +1,5 @@
 /** Parts of an explanation, and how they are joined. */
+import type { RequestFailure } from '../../api/index.ts';
 import type { Fix, Link, NodeCommand, Subject } from './chain.ts';
 import type { Fact } from './words.ts';
 
@@ -10,6 +11,8 @@ export interface Finding {
   readonly isCause: boolean;
   /** The test of the symptom, for fixes that are added later. */
   readonly probe?: NodeCommand;
+  /** Set if the symptom is a failed request of `chaos traffic`. */
+  readonly traffic?: Pick<RequestFailure, 'target'>;
 }
 
 /** Continues `links` with another finding, whose symptom gets the given relation. */
@@ -60,7 +63,7 @@ export function fixBy(probe: NodeCommand | undefined, node: string, ...commands:
 export const probedBy = (probe: NodeCommand, finding: Finding): Finding => ({
   ...finding,
   probe,
-  fixes: finding.fixes.map((fix) => (fix.relieves ? fix : { ...fix, probe })),
+  fixes: finding.fixes.map((fix) => ({ ...fix, probe })),
 });
 
 /** Adds a fact that may matter to a finding whose cause is unknown. A trial decides about its fixes. */

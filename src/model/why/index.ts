@@ -5,6 +5,7 @@ export { costTexts, harmBetween, harmTexts, isLoss, warningOf } from './harm.ts'
 export { ErrorWatch } from './error-watch.ts';
 export { readVitals } from './vitals.ts';
 export { explain } from './explain.ts';
+export { withExperiment, withoutFaults } from './experiment.ts';
 export type { Source } from './inquiry.ts';
 export { factText, linkText, relationText } from './words.ts';
 export { parseSubject, VERDICT_TEXT } from './subject.ts';

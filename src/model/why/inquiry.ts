@@ -82,6 +82,9 @@ export class Inquiry {
   private readonly answers = new Map<string, Promise<LookAnswer | undefined>>();
   private readonly values = new Map<LookAnswer, unknown>();
   private readonly open = new Set<unknown>();
+  private callRecords: Promise<CallRecords> | undefined;
+  /** The request that is being explained. Evidence alone merges it with others of its kind. */
+  followed: Waterfall | undefined;
 
   constructor(source: Source, areas: readonly Area[]) {
     this.source = source;
@@ -227,7 +230,12 @@ export class Inquiry {
   /** The calls and the account of the request that a call, such as that of a `RequestFailure`, belongs to. */
   async request(id: string): Promise<Waterfall | undefined> {
     const { shown, calls } = this.source;
-    return shown?.rows[0].id === id ? shown : calls && waterfallOf(await calls(id), id);
+    this.followed = shown?.rows[0].id === id ? shown : calls && waterfallOf(await calls(id), id);
+    return this.followed;
+  }
+
+  async records(): Promise<CallRecords | undefined> {
+    return (this.callRecords ??= this.source.calls?.(''));
   }
 
   /** The latest `docker` calls, oldest first. */

@@ -1,5 +1,6 @@
-/** The sentences about overload. */
+/** The sentences about overload, and about a request's time. */
 import { form, formatNumber, plural, t } from '../../i18n/index.ts';
+import type { Part } from '../waterfall/index.ts';
 import type { FactsOf, Values } from './net/values.ts';
 
 type Overload = Values<'name', 'tasks' | 'arriving' | 'answered' | 'wasted'>;
@@ -22,12 +23,26 @@ function overloadText({ name, tasks, arriving, answered, wasted }: Overload): st
   return `${figures} ${late}`;
 }
 
+type Wait = Values<'name' | 'other', 'milliseconds'> & { readonly how: Part['kind'] };
+
+function timeText({ name, other, milliseconds, how }: Wait): string {
+  const ms = formatNumber(milliseconds);
+  if (how === 'delay') return t`The request waited ${ms} ms for delayed packets from \`${name}\`.`;
+  if (how === 'queue') return t`The request waited ${ms} ms in the queue of \`${name}\`.`;
+  if (how === 'stopped')
+    return t`The request waited ${ms} ms for \`${name}\`, which was hung or paused.`;
+  if (how === 'work')
+    return t`The request waited ${ms} ms for \`${name}\` itself, and not for a further call.`;
+  return how === 'link' || how === 'network'
+    ? t`The request waited ${ms} ms for the network between \`${other}\` and \`${name}\`.`
+    : t`The request waited ${ms} ms for \`${name}\`.`;
+}
+
 export const LOAD_WORDS = {
   overloaded: overloadText,
   'probe-queued': (f: Values<'name', 'waiting'>) =>
     t`\`${f.name}\` was busy, not broken. The check had to wait, along with ${f.waiting} requests.`,
-  'waits-for-backend': (f: Values<'name' | 'backend'>) =>
-    t`Requests pile up in \`${f.name}\` while it waits for \`${f.backend}\`.`,
+  'time-spent': timeText,
   'clients-retry': (f: Values<never, 'rate' | 'attempts'>) =>
     t`The clients retry. That raises the requests per second from ${f.rate} to ${f.attempts}.`,
   'cpu-quota-reached': (f: Values<'name', 'cpus'>) =>

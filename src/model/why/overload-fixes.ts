@@ -37,7 +37,8 @@ export function overloadFixes(
     group.reduce((total, { requests }) => total + of(requests), 0);
   const capacity = sum(({ answered, wasted }) => answered + wasted);
   const demand = sum(({ arriving }) => arriving) / retryFactor;
-  const growth = Math.min(MAX_GROWTH / 2, HEADROOM * Math.max(1, demand / capacity));
+  const needed = HEADROOM * Math.max(1, demand / capacity || 1);
+  const growth = Math.min(MAX_GROWTH / 2, needed);
   const growths = [growth, 2 * growth];
   const cpus = nodeNamed(q.model, node)?.engine?.info.NCPU ?? 1;
 
@@ -72,20 +73,24 @@ export function overloadFixes(
       `chaos traffic rate ${report.rate}`,
     );
   }
-  if (service?.mode === 'replicated' && hasSpareCpu(q))
+  // Under a limit that is far too low, more replicas can't even start in time.
+  const isStarved = load.limit === 'quota' && needed > growth;
+  if (service?.mode === 'replicated' && hasSpareCpu(q) && !isStarved)
     for (const factor of growths)
       add(
         managerOf(q),
         `docker service scale -d ${service.name}=${Math.ceil(factor * service.desired)}`,
       );
   const { quotaCpus = 0 } = load;
-  const quotas = growths.map((factor) => Math.min(cpus, Math.ceil(20 * factor * quotaCpus) / 20));
+  const quotas = (isStarved ? [2 * needed, Infinity] : growths).map((factor) =>
+    Math.min(cpus, Math.ceil(20 * factor * quotaCpus) / 20),
+  );
   if (load.limit === 'quota')
     for (const value of new Set(quotas)) if (value > quotaCpus) limit(container, value);
 
+  // This never fails, so a fix is offered only with the test of the user's own symptom.
   const probe = { node, command: 'docker stats --no-stream' };
-  const relieves = service?.name ?? container.name;
-  return changes.map((commands) => ({ edits: [], commands, probe, relieves }));
+  return changes.map((commands) => ({ edits: [], commands, probe }));
 }
 
 function hasSpareCpu({ model: { nodes, load } }: Inquiry): boolean {

@@ -144,8 +144,8 @@ const FURTHER: WhyCase[] = [
       traffic('4'),
     ],
     rule: 'CPU limit reached',
-    via: ['queue behind a backend'],
-    kinds: ['waits-for-backend', 'overloaded', 'cpu-quota-reached'],
+    kinds: ['traffic-failed', 'overloaded', 'cpu-quota-reached'],
+    says: '`shop` is running, but overloaded',
   },
   {
     name: "a user's own request",

@@ -9,7 +9,7 @@ import type { Inquiry, Inspected } from './inquiry.ts';
 import type { LoadFact } from './load-words.ts';
 import { mappingsOf, serviceOf } from './net/peers.ts';
 import { overloadFixes, type Server } from './overload-fixes.ts';
-import { firstOf, rule, type Answer } from './rule.ts';
+import { rule, type Answer } from './rule.ts';
 import { managerOf } from './swarm/nodes.ts';
 
 /** The engine records a lasting overload every few seconds. */
@@ -20,34 +20,35 @@ const RETRY_FACTOR = 1.2;
 const NEIGHBOR_CPUS = 0.5;
 const STATS = 'docker stats --no-stream';
 
-/** Explains the overload of the first server that matches, together with the other tasks of its service. */
+/**
+ * Explains the overload of the first server that matches, together with the other tasks of its service. Requests
+ * also pile up in a server that waits for another, so it takes a CPU limit, or a request that waited in its queue.
+ */
 export async function overloadOf(
   q: Inquiry,
   at: number | undefined,
   matches: (container: Inspected, service: ServiceFacts | undefined) => unknown,
+  hasQueued = false,
 ): Answer {
-  const all = await overloadedServers(q, at);
+  const all = (await overloadedServers(q, at)).filter(({ load }) => hasQueued || load.limit);
   const server = all.find(({ container, service }) => matches(container, service));
-  return server && explainServer(q, at, all, server);
+  const others = all.filter(
+    (each) => each !== server && each.service && each.service === server?.service,
+  );
+  return server && overloadedServer({ q, at, server, others });
 }
 
-function explainServer(
-  q: Inquiry,
-  at: number | undefined,
-  all: readonly Server[],
-  server: Server,
-): Answer {
-  const { service } = server;
-  const others = all.filter((each) => each !== server && service && each.service === service);
-  // A server that waits for another has a long queue too, but more of it wouldn't help.
-  return firstOf([waitsForBackend, overloadedServer], { q, at, all, server, others });
+/** The limit that holds a container back now, whether or not it has a queue. */
+export async function shortOfCpu(q: Inquiry, { node, Id }: Inspected): Answer {
+  const server = await serverOf(q, node, Id, loadsOn(q, node));
+  const found = server && cpuLimit(server);
+  return found && { ...found, fixes: overloadFixes(q, [server], 1) };
 }
 
 interface Overload {
   readonly q: Inquiry;
   /** Undefined for the present. */
   readonly at: number | undefined;
-  readonly all: readonly Server[];
   readonly server: Server;
   /** The other overloaded tasks of its service. */
   readonly others: readonly Server[];
@@ -57,23 +58,6 @@ const subjectOf = ({ server: { container, service }, others }: Overload) =>
   service && others.length > 0
     ? ({ type: 'service', name: service.name } as const)
     : ({ type: 'container', name: shortName(container) } as const);
-
-/** The server is at no limit of its own, and calls another one that is overloaded. */
-const waitsForBackend = rule('queue behind a backend', async (overload: Overload): Answer => {
-  const { q, at, all, server, others } = overload;
-  // Servers may call each other, so each is followed only once.
-  const rest = all.filter((each) => each !== server && !others.includes(each));
-  const backend = server.load.limit ? undefined : await calledBy(q, rest, server);
-  if (!backend) return undefined;
-  const { container } = server;
-  const fact = {
-    kind: 'waits-for-backend',
-    name: shortName(container),
-    backend: shortName(backend.container),
-  } as const;
-  const symptom = { ...link(fact, container.node, STATS, subjectOf(overload)), at };
-  return because(symptom, await explainServer(q, at, rest, backend));
-});
 
 /** Requests arrive faster than the server answers them, and its queue lasts. */
 const overloadedServer = rule('more requests than answers', (overload: Overload): Finding => {
@@ -139,7 +123,7 @@ const busyNeighbor = rule(
   },
 );
 
-/** The server's queue grows, although it reaches no CPU limit and calls no overloaded server. */
+/** The server's queue grows, although it reaches no CPU limit and waits for no other server. */
 const busyWorkers = rule('queue without a limit', ({ container }: Server) => {
   const { node } = container;
   const name = shortName(container);
@@ -190,7 +174,7 @@ async function overloadedServers(q: Inquiry, at: number | undefined): Promise<Se
   const servers: Server[] = [];
   for (const node of q.nodes)
     for (const [id, loads] of at === undefined
-      ? presentLoads(q, node)
+      ? presentLoads(loadsOn(q, node))
       : await pastLoads(q, node, at)) {
       const server = await serverOf(q, node, id, loads);
       if (server) servers.push(server);
@@ -198,14 +182,18 @@ async function overloadedServers(q: Inquiry, at: number | undefined): Promise<Se
   return servers.sort((a, b) => b.requests.waiting - a.requests.waiting);
 }
 
-/** Each overloaded container's ID, with the loads of all containers on its node. */
-function presentLoads({ model }: Inquiry, node: string): (readonly [string, Loads])[] {
+function loadsOn({ model }: Inquiry, node: string): Loads {
   const ids = (nodeNamed(model, node)?.engine?.containers ?? []).map(({ id }) => id);
-  const own = Object.entries(model.load.containers).filter(([id]) => ids.includes(id));
-  return own
-    .filter(([, load]) => load.requests?.isBehind && isOverloaded(load))
-    .map(([id]) => [id, Object.fromEntries(own)]);
+  return Object.fromEntries(
+    Object.entries(model.load.containers).filter(([id]) => ids.includes(id)),
+  );
 }
+
+/** Each overloaded container's ID, with the loads of all containers on its node. */
+const presentLoads = (loads: Loads) =>
+  Object.entries(loads)
+    .filter(([, load]) => load.requests?.isBehind && isOverloaded(load))
+    .map(([id]) => [id, loads] as const);
 
 async function pastLoads(q: Inquiry, node: string, at: number): Promise<Map<string, Loads>> {
   const near = (await q.evidenceOf(node, 'overloaded'))
@@ -237,18 +225,6 @@ async function serverOf(
   return { ...server, neighbor: { container: rival, cpus } };
 }
 
-/** A server that gets its requests from `caller`, or from another task of its service. */
-async function calledBy(q: Inquiry, all: readonly Server[], { container, service }: Server) {
-  const ids = [container.Id, ...(service?.tasks.map((task) => task.container?.id) ?? [])];
-  for (const other of all) {
-    const { node, Id } = other.container;
-    const entries = await q.evidenceOf(node, 'overloaded');
-    const caller = entries.findLast((each) => each.container === Id)?.fact.caller;
-    if (caller && ids.includes(caller)) return other;
-  }
-  return undefined;
-}
-
 const publishes = (container: Inspected, service: ServiceFacts | undefined, port: number) =>
   service?.ports.includes(port) || mappingsOf(container).some(({ outer }) => outer === port);
 
@@ -270,9 +246,6 @@ function retriesTo(q: Inquiry, { container, service }: Server, at = Infinity) {
     ? ({ kind: 'clients-retry', rate, attempts } as const)
     : undefined;
 }
-
-export const overloadBehind = (q: Inquiry, dial: Dial, at: number): Answer =>
-  overloadOf(q, at, (container) => isDialed(q, dial, container));
 
 /** Whether a client's address leads to the container: its own, its service's, or a published port. */
 export function isDialed(q: Inquiry, dial: Dial, container: Inspected): boolean {

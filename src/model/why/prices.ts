@@ -57,4 +57,7 @@ export const PRICE_WORDS: Readonly<Record<Price['type'], (name: string) => strin
   owner: (path) => t`This changes the owner of every file in \`${path}\` on the host.`,
   'manager-socket': () => t`With a manager's Docker socket, the task controls the whole swarm.`,
   unprotected: () => t`Anyone who can reach Redis can then use it without a password.`,
+  undone: (stack) =>
+    t`The next \`docker stack deploy\` of \`${stack}\` undoes this, unless you also change its stack file.`,
+  undoes: (command) => t`Deploying the file also undoes \`${command}\`.`,
 };

@@ -35,6 +35,7 @@ const QUOTES = new Set<Fact['kind']>([
   'no-volume',
   'not-listed',
   'not-on-host',
+  'query-refused',
   'registry-no-tag',
   'script-syntax',
   'uncaught',

@@ -157,7 +157,7 @@ export async function buildOfImage(q: Inquiry, { node, Image }: Inspected) {
   return build && { ...build, files: built.fact.files };
 }
 
-async function dockerfileOf(q: Inquiry, container: Inspected): Promise<Place[]> {
+export async function dockerfileOf(q: Inquiry, container: Inspected): Promise<Place[]> {
   const build = await buildOfImage(q, container);
   if (build) return build.dockerfile;
   const value = async (key: string) => (await serviceKey(q, container, key))?.value.value;

@@ -8,7 +8,7 @@ export const callsOn =
   (host: SimulatedHost): Source['calls'] =>
   async (id) => {
     const { now } = await host.clock();
-    const stop = host.subscribe(() => undefined, ['call-log', `request:${id}`]);
+    const stop = host.subscribe(() => undefined, ['calls', 'call-log', `request:${id}`]);
     const state = await stateAt(host, now).finally(stop);
     return new CallRecords({ ...state, now: state.clock.now }, modelOf(state));
   };

@@ -3,24 +3,18 @@ import { MAX_COPIED_NODES } from '../../api/index.ts';
 import type { Sandbox, SimulatedHost } from '../../host/index.ts';
 import { SECOND_US, singleQuote } from '../../lib/base/index.ts';
 import type { ClusterModel } from '../cluster/facts.ts';
-import { totalLoad } from '../cluster/load.ts';
-import { modelOf } from '../cluster/model.ts';
 import type { Edit, Fix, NodeCommand } from './chain.ts';
 import { isCertain } from './erasures.ts';
 import { ErrorWatch } from './error-watch.ts';
 import { growthOf } from './growth.ts';
 import { harmBetween, isLoss, worksIn, type Harm } from './harm.ts';
+import { endOf, isGone, stays } from './symptom.ts';
 import { readVitals, type Vitals } from './vitals.ts';
 
-/** The pause before each run of the probe, in seconds. The first lets a container that crashes at once do so. */
-const PAUSES = [3, 7, 20];
-const SLOW_PAUSES = [...PAUSES, 60, 90];
-/** An overload has ended once this many readings in a row show no queue. */
-const CALM_READINGS = 3;
-const LOAD_READINGS = 14;
-const READING_US = 5 * SECOND_US;
 /** The pause before each search for harm. The second lets a rolling update finish. */
 const SETTLING = [10, 40];
+/** The time for which requests must go on succeeding. */
+const CURED_SECONDS = 10;
 /** The sandbox's snapshots. */
 const START = 0;
 const CURED = 1;
@@ -45,7 +39,9 @@ export async function tryFixes(
   fixes: readonly Fix[],
   goals: readonly NodeCommand[] = [],
 ): Promise<TriedFix | undefined> {
-  if (fixes.length === 0) return undefined;
+  // The experiment has already tried the end of a fault.
+  const proven = goals.length === 0 ? fixes.find((fix) => 'costs' in fix) : undefined;
+  if (proven || fixes.length === 0) return proven as TriedFix | undefined;
   const sandbox = await host.sandbox();
   try {
     const watch = await ErrorWatch.on(sandbox);
@@ -66,7 +62,7 @@ export async function tryFixes(
 
 /** Undefined if the fix fails. It gets neither credit nor blame for what also happens without it. */
 async function costsOf(sandbox: Sandbox, watch: ErrorWatch, start: Vitals, fix: Fix) {
-  const { edits, probe, isRetry, isDisruptive } = fix;
+  const { edits, probe, isRetry, isDisruptive, traffic } = fix;
   const commands = [
     ...editCommands(edits),
     ...(isRetry ? fix.commands.with(-1, probe) : fix.commands),
@@ -74,11 +70,14 @@ async function costsOf(sandbox: Sandbox, watch: ErrorWatch, start: Vitals, fix: 
   await sandbox.step({ restore: START });
   const run = async () => (await sandbox.step({ commands })).error === undefined;
   if (!(await watch.apply(run))) return undefined;
-  if (!isRetry && !(await passes(sandbox, fix))) return undefined;
+  const end = isRetry ? 0 : await endOf(sandbox, fix);
+  if (end === undefined) return undefined;
   await sandbox.step({ keep: CURED });
-  if (!(await watch.isCured(fix.ends, probe))) return undefined;
+  // A restart empties a queue too, but not for long.
+  if (!(await (traffic ? isGone(sandbox, fix, CURED_SECONDS) : watch.isCured(fix.ends, probe))))
+    return undefined;
   await sandbox.step({ restore: START });
-  if (!isRetry && (await passes(sandbox, fix)) !== false) return undefined;
+  if (!isRetry && !(await stays(sandbox, fix, traffic ? end : Infinity))) return undefined;
   const control = await readVitals(sandbox);
   const before = { ...start, working: start.working.filter((each) => worksIn(control, each)) };
   await sandbox.step({ restore: CURED });
@@ -93,8 +92,7 @@ async function costsOf(sandbox: Sandbox, watch: ErrorWatch, start: Vitals, fix: 
 async function meets(sandbox: Sandbox, { isSlow }: Fix, goals: readonly NodeCommand[]) {
   for (const probe of goals) {
     await sandbox.step({ restore: CURED });
-    if (!(await passes(sandbox, { edits: [], commands: [], probe, ...(isSlow && { isSlow }) })))
-      return false;
+    if (!(await endOf(sandbox, { probe, ...(isSlow && { isSlow }) }))) return false;
   }
   return true;
 }
@@ -107,37 +105,6 @@ async function harmAfter(sandbox: Sandbox, before: Vitals): Promise<Harm[]> {
     if (harms.every(({ kind }) => kind !== 'breaks')) break;
   }
   return harms;
-}
-
-/** Undefined if the probe doesn't finish, which proves nothing. */
-async function passes(sandbox: Sandbox, { probe: { node, command }, isSlow, relieves }: Fix) {
-  if (relieves !== undefined) return keepsUp(sandbox, relieves);
-  for (const seconds of isSlow ? SLOW_PAUSES : PAUSES) {
-    const { stdout, error, missingPack } = await sandbox.step({
-      commands: [{ node, command: `sleep ${seconds}; (\n${command}\n) >/dev/null; echo $?` }],
-    });
-    if (error !== undefined || missingPack) return undefined;
-    if (stdout === '0\n') return true;
-  }
-  return false;
-}
-
-/** Whether a service or container catches up. A restart empties a queue too, but not for long. */
-async function keepsUp(sandbox: Sandbox, name: string): Promise<boolean> {
-  let calm = 0;
-  for (let i = 0; i < LOAD_READINGS && calm < CALM_READINGS; i++) {
-    const model = modelOf((await sandbox.step({ forUs: READING_US })).report);
-    const service = model.services.find((each) => each.name === name);
-    const containers = service
-      ? service.tasks.flatMap(({ container }) => container ?? [])
-      : model.nodes.flatMap((node) => node.otherContainers.filter((each) => each.name === name));
-    const ids = containers.map(({ id }) => id);
-    const { answered, wasted, abandoned, isBehind } = totalLoad(model, ids);
-    const isWhole = !service || service.current >= service.desired;
-    calm = isWhole && answered > 0 && wasted + abandoned === 0 && !isBehind ? calm + 1 : 0;
-    if (calm === 0 && i + CALM_READINGS >= LOAD_READINGS) break;
-  }
-  return calm === CALM_READINGS;
 }
 
 /** Edits from the bottom up, so that line numbers hold, and in place, so that mounts and modes do. */

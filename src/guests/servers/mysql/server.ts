@@ -399,6 +399,7 @@ function* query(world: World, session: Session, text: string): Sys<Done> {
       yield* sys.evidence({ kind: 'table-missing', table: error.subject });
     const scene = { statement: text, database: session.database, isMaria: flavour.isMaria };
     const found = failureOf(error, scene);
+    yield* sys.evidence({ kind: 'query-refused', message: found.text });
     if (error.kind === 'not-simulated') yield* sys.recordNotSimulated(found.text);
     return { world, session, reply: failure(found) };
   }

@@ -171,6 +171,7 @@ function* failed(
 ): Sys<Done> {
   const { session, reply, kept } = progress;
   const fields = errorFields(error, at);
+  yield* sys.evidence({ kind: 'query-refused', message: fields['M']! });
   if (error.kind === 'no-table')
     yield* sys.evidence({ kind: 'table-missing', table: error.subject });
   if (error.kind === 'not-simulated') yield* sys.recordNotSimulated(fields['M']!);

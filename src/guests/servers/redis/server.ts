@@ -238,6 +238,7 @@ function* answer(begun: World, client: Client): Sys<Turn<World>> {
     else if (parsed.words.length > 0) talk.hear(parsed.words);
   }
   if (talk.refusal) yield* record(talk.refusal);
+  else if (talk.error) yield* sys.evidence({ kind: 'query-refused', message: talk.error });
   if (talk.notSimulated) yield* sys.recordNotSimulated(talk.notSimulated);
   if (talk.waiting) held = requestOf(talk.waiting) + held;
   const appends = (own: World) => settingOf(own, 'appendonly') === 'yes';

@@ -71,6 +71,7 @@ export class Talk {
   isOver = false;
   refusal: LoginFailure['why'] | undefined;
   notSimulated: string | undefined;
+  error: string | undefined;
   /** The command that waits for a key. */
   waiting: Words | undefined;
 
@@ -100,6 +101,9 @@ export class Talk {
 
   private say(reply: Reply): void {
     this.notSimulated ??= notSimulatedIn(reply);
+    // Drivers introduce themselves with these commands, and expect an old server to refuse them.
+    if (isFailure(reply) && !/^(client|hello)/.test(this.session.visitor.last))
+      this.error ??= reply.error;
     this.reply += written(reply);
   }
 

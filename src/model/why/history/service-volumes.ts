@@ -10,6 +10,7 @@ import type { Suspect } from './change.ts';
 import { OF_MOUNTS, type Kinds } from './kinds.ts';
 
 const OF_VOLUME: Kinds = [...OF_MOUNTS, 'task-error', 'engine-error'];
+const OF_DATA: Kinds = ['not-in-mount', 'table-missing', 'login-user', 'login-database'];
 
 const mountsOf = ({ record }: ServiceFacts) => record.Spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
 
@@ -47,8 +48,9 @@ export async function leftData(q: Inquiry, service: ServiceFacts): Promise<Suspe
   const stranded = await strandedData(q, service);
   const found = stranded ?? (await lostVolume(q, service));
   const bearsOn = (failure: Finding) =>
-    (stranded !== undefined || !failure.isCause) &&
-    hasFact(failure, 'not-in-mount', 'table-missing', 'login-user', 'login-database');
+    stranded
+      ? hasFact(failure, ...OF_DATA, 'task-stopped-with-node')
+      : !failure.isCause && hasFact(failure, ...OF_DATA);
   return found ? [{ ...found, bearsOn }] : [];
 }
 

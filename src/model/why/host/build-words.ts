@@ -56,6 +56,8 @@ export const BUILD_WORDS = {
   'copied-later': ({ line }: Values<'line'>) => t`The file is copied only later, on line ${line}.`,
   'folder-flattened': ({ line, folder }: Values<'line' | 'folder'>) =>
     t`Line ${line} copied the contents of \`${folder}\` without the folder itself. COPY does that with every folder that a source names or matches.`,
+  'secret-not-passed': ({ id }: Values<'id'>) =>
+    t`The step mounts the secret \`${id}\`, but the build didn't get it. Pass it with \`--secret id=${id},src=FILE\`, or with \`build.secrets\` in Compose.`,
   'other-stage': ({ line }: Values<'line'>) =>
     t`Line ${line} installs it in another stage. A stage has only its base image, and what it copies with \`--from\`.`,
   'arg-out-of-scope': ({ name, line }: Values<'name' | 'line'>) =>

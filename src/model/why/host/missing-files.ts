@@ -3,6 +3,7 @@ import type { PathFacts } from '../../../api/index.ts';
 import { baseOf, dirOf } from '../../../lib/go-compat/index.ts';
 import { because, type Finding } from '../finding.ts';
 import { explainDiscarded } from '../history/builds.ts';
+import { secretMountsIn } from '../learner-files.ts';
 import { commandLine, projectOf } from '../recreate.ts';
 import { firstOf, rule, type Answer } from '../rule.ts';
 import { explainLostData } from './data.ts';
@@ -48,7 +49,11 @@ const missingFile = rule('file not found', (site: Site, path: string) =>
 async function whereItIs(site: Site, file: File): Answer {
   const { path } = file;
   if (!hasContainer(site))
-    return (await explainDiscarded(site, path)) ?? explainNotInImage(site, file);
+    return (
+      secretNotPassed(site, path) ??
+      (await explainDiscarded(site, path)) ??
+      explainNotInImage(site, file)
+    );
   const isInImage = (await imagePaths(site, baseOf(path))).includes(path);
   // A mount over a stock image's sample content is meant to hide it.
   const isSample = site.role === 'other' && !(await stageAt(site)).from;
@@ -66,6 +71,16 @@ async function whereItIs(site: Site, file: File): Answer {
     firstOf([explainNotInImage, elsewhereInContainer, onlyInProject, onlyOnHost], site, file)
   );
 }
+
+/** The failed step mounts a secret at the path. BuildKit leaves out one that the client didn't pass. */
+const secretNotPassed = rule('build secret not passed', (site: Site, path: string) => {
+  const id = secretMountsIn(site.step ?? []).find(({ target }) => target === path)?.id;
+  if (!id || !site.build) return undefined;
+  const flag = `--secret id=${id},src=${site.build.context}/${id}`;
+  const probe = { node: site.node, command: `${site.build.command} ${flag}` };
+  const fix = { edits: [], commands: [probe], probe, isRetry: true };
+  return causeAt(site, { kind: 'secret-not-passed', id }, undefined, [fix]);
+});
 
 /** A program may create its file, but not the directories above it. */
 function firstMissing({ path, reached }: File): string {

@@ -77,6 +77,10 @@ export const SERVER_WORDS = {
     t`\`${name}\` skipped the scripts in \`/docker-entrypoint-initdb.d\`. They run only on an empty data directory, and \`${source}\` already had a database.`,
   'table-missing': ({ name, table }: Values<'name' | 'table'>) =>
     t`\`${name}\` has no table named \`${table}\` in the database that the client used.`,
+  'query-refused': ({ name, message }: Values<'name' | 'message'>) =>
+    t`\`${name}\` refused a query: \`${message}\``,
+  'init-unfinished': () =>
+    t`An init script failed at the first start, and left that database half initialized. Correct the script, and start with an empty volume.`,
   'no-semicolon': ({ line }: Values<'line'>) =>
     t`Line ${line} doesn't end with a semicolon, so nginx reads on into the next line.`,
   'passwords-differ': ({

@@ -4,7 +4,7 @@ import { SECOND_US } from '../../../lib/base/index.ts';
 import { baseOf } from '../../../lib/go-compat/index.ts';
 import { because, type Finding } from '../finding.ts';
 import { explainLeftOut } from '../history/copies.ts';
-import { sandboxesOf } from '../net/peers.ts';
+import { sandboxesOf, serviceOf } from '../net/peers.ts';
 import { commandLine } from '../recreate.ts';
 import { rule, type Answer } from '../rule.ts';
 import { buildOfImage, linesOf, rewrite, type Place } from '../settings.ts';
@@ -130,7 +130,9 @@ export const explainSkippedScripts = rule(
         paths.push(`${build?.context}/${file}`);
     const texts = await Promise.all(paths.map((path) => q.file(node, path)));
     if (!texts.some((text) => text?.toLowerCase().includes(name.toLowerCase()))) return undefined;
-    return causeAt(site, { kind: 'init-skipped', name: shortName(container), source });
+    const skipped = causeAt(site, { kind: 'init-skipped', name: shortName(container), source });
+    const hasFailed = (await evidenceAt(site, 'init-failed')).length > 0;
+    return because(skipped, hasFailed ? causeAt(site, { kind: 'init-unfinished' }) : undefined);
   },
 );
 
@@ -142,7 +144,7 @@ const CREDENTIALS: Readonly<Record<string, RegExp>> = {
   database: /(DB|DATABASE|DB_NAME)(_FILE)?$/,
 };
 
-type DatabaseRefusal = EvidenceOf<'login-refused' | 'table-missing'>;
+type DatabaseRefusal = EvidenceOf<'login-refused' | 'table-missing' | 'query-refused'>;
 
 /** A server's refusal of the client that failed just afterward. */
 export async function explainRefusalBefore(
@@ -163,7 +165,7 @@ export async function explainRefusalBefore(
     !everywhere.some((each) => each.container && each.addresses.includes(peer));
   const isOwn = ({ fact, at, container, cause: input }: DatabaseRefusal) => {
     if (at > failure.at || at < failure.at - SECOND_US) return false;
-    if (fact.kind === 'table-missing') return input === failure.cause;
+    if (fact.kind !== 'login-refused') return input === failure.cause;
     if (!/^(?!127\.)\d+\./.test(fact.peer))
       return container === failure.container && input === failure.cause;
     return (
@@ -182,7 +184,7 @@ export async function explainRefusalBefore(
 
 type Login = EvidenceOf<'login-refused'>['fact'];
 
-/** The server recorded that it refused a login, or a query for a table that it lacks. */
+/** The server recorded that it refused a login or a query. */
 export const explainRefusal = rule(
   'refused by a database',
   async (client: Site, node: string, entry: DatabaseRefusal): Answer => {
@@ -195,11 +197,7 @@ export const explainRefusal = rule(
     const probe = client.probe && client.node === node ? again + client.probe : undefined;
     const server = { ...siteOf(client.q, container, 'other'), at, probe };
     const name = shortName(container);
-    if (fact.kind === 'table-missing')
-      return because(
-        causeAt(server, { ...fact, name }),
-        (await explainSkippedScripts(server, fact.table)) ?? (await explainLostData(server)),
-      );
+    if (fact.kind !== 'login-refused') return refusedQuery(server, name, at);
     const { why, user, database = '' } = fact;
     const refused = causeAt(server, { kind: `login-${why}`, name, user, database });
     if (why === 'protected-mode') return { ...refused, fixes: await unprotectFix(server) };
@@ -214,6 +212,24 @@ export const explainRefusal = rule(
     );
   },
 );
+
+/** Earlier simulator builds record only a missing table. */
+async function refusedQuery(server: ContainerSite, name: string, at: number): Answer {
+  const isNow = (each: Evidence) => each.at === at;
+  const message = (await evidenceAt(server, 'query-refused')).findLast(isNow)?.fact.message;
+  const missing = (await evidenceAt(server, 'table-missing')).findLast(isNow)?.fact;
+  const table =
+    missing &&
+    because(
+      causeAt(server, { ...missing, name }),
+      (await explainSkippedScripts(server, missing.table)) ?? (await explainLostData(server)),
+    );
+  if (!message) return table;
+  return because(
+    causeAt(server, { kind: 'query-refused', name, message: messageOf(message) }),
+    table,
+  );
+}
 
 interface Setting {
   readonly variable: string;
@@ -241,12 +257,28 @@ async function explainPassword(client: Site, server: ContainerSite, login: Login
   if (login.hasNewline) return trailingNewline(client, stored ?? '');
   const isOwner = user === (ownerOf(server)?.value ?? 'postgres');
   if (!isOwner && user !== 'root') return undefined;
-  const set = settingOf(server, isOwner ? /^([A-Z]+|MONGO.*)_PASSWORD$/ : /ROOT_PASSWORD$/);
-  if (!set) return undefined;
+  const name = isOwner ? '^([A-Z]+|MONGO.*)_PASSWORD' : 'ROOT_PASSWORD';
+  const set = settingOf(server, new RegExp(`${name}$`));
+  if (!set) {
+    const file = settingOf(server, new RegExp(`${name}_FILE$`));
+    const isShared = secretsOf(server).some((secret) => secretsOf(client).includes(secret));
+    return file && why === 'password' && isShared ? olderData(server, file) : undefined;
+  }
   return (
     (why === 'password' && set.value !== stored ? await olderData(server, set) : undefined) ??
     (await explainVariable(server, set.variable)) ??
     (hasContainer(client) ? otherPassword(client, server, set, stored) : undefined)
+  );
+}
+
+/** A client that has the server's own secret sends the password that the server was given. */
+function secretsOf({ q, container }: Site): string[] {
+  const spec = container && serviceOf(q, container)?.record.Spec.TaskTemplate.ContainerSpec;
+  const mounts = container?.Mounts.filter(({ Destination }) =>
+    isWithin(Destination, '/run/secrets'),
+  );
+  return (
+    spec?.Secrets?.map(({ SecretID }) => SecretID) ?? mounts?.map(({ Source }) => Source) ?? []
   );
 }
 

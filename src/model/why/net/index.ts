@@ -3,12 +3,12 @@ import { flowOfCall, isFailedCall } from '../../../api/index.ts';
 import type { Dial, Evidence, FailedRequest, Stop } from '../../../api/index.ts';
 import { SECOND_US } from '../../../lib/base/index.ts';
 import type { CommandFacts } from '../../commands/facts.ts';
+import type { CallRow } from '../../waterfall/index.ts';
 import type { Subject } from '../chain.ts';
 import { serviceSurprise } from '../history/services.ts';
 import { deathInService } from '../host/deaths.ts';
 import { shortName } from '../host/site.ts';
 import type { Area, Failure, Inquiry, Inspected } from '../inquiry.ts';
-import { overloadOf } from '../overload.ts';
 import { projectOf } from '../recreate.ts';
 import type { Answer } from '../rule.ts';
 import { swarmCommand } from '../swarm/commands.ts';
@@ -22,6 +22,7 @@ import { strandedData } from '../swarm/surprises.ts';
 import { explainTask, findTask, hasEnded, strayTask } from '../swarm/tasks.ts';
 import { failedTraffic, trafficFailures } from '../swarm/traffic.ts';
 import { endlessWaits, explainWait, UNFINISHED } from '../swarm/waiting.ts';
+import { slowedBy, timeSpent } from './account.ts';
 import { targetOf } from './peers.ts';
 import { refusedNetwork, refusedPort, refusedSubnet, usedNetwork } from './refusals.ts';
 import { failedRequest, isOvercome, isReset, stopsOf } from './requests.ts';
@@ -85,9 +86,12 @@ async function explainRequest(q: Inquiry, { name, node }: Subject): Answer {
   return name === String(q.model.requests?.report.port) ? failedTraffic(q, Infinity) : undefined;
 }
 
+const isFailed = ({ outcome }: CallRow) => outcome !== 'lost' && isFailedCall(outcome);
+
 async function explainCall(q: Inquiry, id: string): Answer {
   const { rows = [] } = (await q.request(id)) ?? {};
   const [root] = rows;
+  if (root && !isFailed(root)) return timeSpent(q, id, root.endedAt, () => false);
   if (root && !root.from && !root.client?.isSingle) {
     const { failure } = root.client ?? {};
     return failedTraffic(
@@ -95,10 +99,8 @@ async function explainCall(q: Inquiry, id: string): Answer {
       failure && 'at' in failure ? failure : Math.floor(root.startedAt / SECOND_US),
     );
   }
-  const failed = rows.find(
-    ({ from, outcome }) => from && outcome !== 'lost' && isFailedCall(outcome),
-  );
-  if (!failed) return undefined;
+  const failed = rows.find((row) => row.from && isFailed(row));
+  if (!failed) return root && timeSpent(q, id, root.endedAt, () => false);
   // A lookup has no connection.
   const name = failed.target === failed.host ? failed.host : flowOfCall(failed.id);
   return explainRequest(q, { type: 'request', name, node: failed.from!.node });
@@ -109,7 +111,7 @@ async function busyContainer(q: Inquiry, { name = '', node }: Subject) {
   const isNamed = (each: Inspected) =>
     [each.Id, each.name, shortName(each), projectOf(each)?.service].includes(name);
   if (!q.isAsked) return undefined;
-  return overloadOf(q, undefined, (each) => isNamed(each) && (node ?? each.node) === each.node);
+  return slowedBy(q, (each) => isNamed(each) && (node ?? each.node) === each.node);
 }
 
 async function explain(q: Inquiry, subject: Subject): Answer {
@@ -132,10 +134,9 @@ async function explain(q: Inquiry, subject: Subject): Answer {
   if (!service)
     return type === 'container' || type === 'service' ? busyContainer(q, subject) : undefined;
   const found = await explainService(q, service);
-  // A present overload matters more than a task that was lost, unless it is what kills the tasks.
+  // A present delay or overload matters more than a task that was lost, unless it is what kills the tasks.
   const isKept = found?.links.some(({ fact }) => fact.kind === 'overloaded');
-  const overload =
-    q.isAsked && !isKept && (await overloadOf(q, undefined, (_, of) => of === service));
+  const overload = q.isAsked && !isKept && (await slowedBy(q, (_, of) => of === service));
   if (overload || found) return overload || found;
   const sent = (await requestsOf(q)).findLast(
     ({ container }) => container && service.tasks.some((each) => each.container?.id === container),

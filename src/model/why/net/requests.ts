@@ -4,11 +4,11 @@ import { SECOND_US } from '../../../lib/base/index.ts';
 import type { NodeCommand } from '../chain.ts';
 import { because, cause, fixBy, follow, link, open, probedBy, type Finding } from '../finding.ts';
 import type { Inquiry } from '../inquiry.ts';
-import { overloadOf } from '../overload.ts';
 import { commandLine, inFolder } from '../recreate.ts';
 import { unattended } from '../retry.ts';
 import { firstOf, rule, type Answer } from '../rule.ts';
 import { silentPeer, withoutTasks } from '../swarm/mesh.ts';
+import { timeSpent } from './account.ts';
 import { closedInSandbox } from './container-ports.ts';
 import { droppedPacket, noForwarding } from './drops.ts';
 import { worksProbe } from './fixes.ts';
@@ -66,11 +66,17 @@ async function stopOf(
   q: Inquiry,
   { fact, flow, at, cause: input }: Failed,
 ): Promise<Stopped | undefined> {
+  const isServer = (id: string | undefined) =>
+    q.followed?.rows.some(({ to, status }) => to?.container === id && status === fact.status);
   const stops = (await stopsOf(q)).filter(
     (each) =>
       isSame(each.fact.dial, fact.dial) &&
       (each.fact.stop.why === 'http') === (fact.outcome === 'http'),
   );
+  const own = stops.findLast(
+    ({ fact: { stop } }) => stop.why === 'http' && isServer(stop.container),
+  );
+  if (own) return own;
   if (!flow) return stops.findLast((each) => Math.abs(each.at - at) <= LOOKUP_US);
   // A repetition replaces an entry's flow with its own.
   const serial = (id = '') => Number(id.split('/').at(-1));
@@ -203,7 +209,12 @@ export async function stoppedAt(request: Request, stopped: Stopped, depth = 0): 
       return stop.container ? closedInSandbox(then, node, stop) : closedOnHost(then, node, stop);
     case 'no-neighbor':
       // An address counts as unused only if no container has it, or had it.
-      return firstOf([outdatedRoute, unreachedAddress, unusedAddress], then, node, stop.address);
+      return firstOf(
+        [emptyService, outdatedRoute, unreachedAddress, unusedAddress],
+        then,
+        node,
+        stop.address,
+      );
     case 'isolated':
     case 'no-route':
       return (await unreachedAddress(then, node, stop.address)) ?? sealed(request, client);
@@ -240,6 +251,14 @@ export async function stoppedAt(request: Request, stopped: Stopped, depth = 0): 
     case 'internet':
       return undefined;
   }
+}
+
+/** A service's virtual IP answers only while it has tasks. */
+async function emptyService(request: Request, _: string, address: string): Answer {
+  const service = request.q.model.services.find(({ record }) =>
+    record.Endpoint?.VirtualIPs?.some(({ Addr }) => Addr?.startsWith(`${address}/`)),
+  );
+  return service && withoutTasks(request, service);
 }
 
 /** Nothing on the network answered for the address. */
@@ -317,7 +336,8 @@ const fullBacklog = rule(
     });
     return because(
       full,
-      pausedServer(request, server) ?? (await overloadOf(q, at, ({ Id }) => Id === server.Id)),
+      pausedServer(request, server) ??
+        (await timeSpent(q, request.entry?.flow, at, ({ Id }) => Id === server.Id)),
     );
   },
 );

@@ -9,6 +9,7 @@ import { firstFor, firstOf, rule, type Answer } from '../rule.ts';
 import { cutBetween, nodeOutage } from '../swarm/nodes.ts';
 import type { Fact } from '../words.ts';
 import { unreadLabels } from './labels.ts';
+import { lastCall } from './last-call.ts';
 import {
   isSame,
   targetOf,
@@ -59,7 +60,16 @@ export const errorResponse = rule(
       (status === 404 ? await firstOf([droppedRoute, unreadLabels], request, server) : undefined);
     if (own) return because(answered, own);
     const found = await explainAnswer(q, server, { status, at, probe: probe.command });
-    return follow([answered], status < 500 ? 'because' : 'after', found);
+    if (status < 500) return follow([answered], 'because', found);
+    // An exception often only passes on what a call has met.
+    const isOpen = !found?.isCause || found.links.at(-1)?.fact.kind === 'uncaught';
+    const call = isOpen ? await lastCall(request, server, status) : undefined;
+    const raised = found?.links.filter(({ fact }) => fact.kind === 'uncaught') ?? [];
+    return follow(
+      [answered],
+      'after',
+      call && raised[0] ? follow(raised, 'after', call) : (call ?? found),
+    );
   },
 );
 

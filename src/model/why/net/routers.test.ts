@@ -50,7 +50,7 @@ whyCases([
     run: [DEPLOY, ROUTED],
     rule: 'Traefik too old for the API',
     kinds: ['no-router', 'traefik-api-too-old'],
-    cures: '--image traefik:v2.11',
+    cures: 'image: traefik:v2.11',
   },
   dropped(
     'a misspelled label',

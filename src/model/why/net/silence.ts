@@ -5,10 +5,12 @@ import { nodeNamed } from '../../cluster/find.ts';
 import { cause, fixBy, link } from '../finding.ts';
 import { explainAnswer } from '../host/answers.ts';
 import { diedServing } from '../host/deaths.ts';
-import { overloadBehind } from '../overload.ts';
+import { isDialed } from '../overload.ts';
 import { firstOf, rule, type Answer } from '../rule.ts';
 import { silentPeer } from '../swarm/mesh.ts';
+import { timeSpent } from './account.ts';
 import { deletedMeshRule } from './drops.ts';
+import { failedCall } from './last-call.ts';
 import {
   targetOf,
   NOT_HTTP,
@@ -22,8 +24,11 @@ import {
 } from './peers.ts';
 
 export async function withoutStop(request: Request, failed: FailedRequest): Answer {
-  // The client's own error decides the first two. An overload outranks the state of one server.
-  return firstOf([meshOverIpv6, plainHttp, busyServer, atServer], request, failed);
+  // The client's own error decides the first two.
+  const found = await firstOf([meshOverIpv6, plainHttp, busyServer], request, failed);
+  return found?.isCause
+    ? found
+    : ((await atServer(request, failed)) ?? found ?? (await failedBelow(request)));
 }
 
 /** The client dialed an IPv6 address of its own node, at a port of the routing mesh. */
@@ -47,8 +52,15 @@ const plainHttp = rule('HTTPS to a plain port', ({ dial }: Request, { outcome }:
     : undefined,
 );
 
-async function busyServer({ q, dial, at }: Request, { outcome }: FailedRequest): Answer {
-  return outcome === 'silent' || outcome === 'timeout' ? overloadBehind(q, dial, at) : undefined;
+async function busyServer({ q, dial, at, entry }: Request, { outcome }: FailedRequest): Answer {
+  if (outcome !== 'silent' && outcome !== 'timeout') return undefined;
+  return timeSpent(q, entry?.flow, at, (container) => isDialed(q, dial, container));
+}
+
+/** A server may close the connection after a call of its own has failed. */
+async function failedBelow({ q, dial, entry }: Request): Answer {
+  const call = (q.followed ?? (await q.request(entry?.flow ?? '')))?.account.cause?.call;
+  return call?.from && call.from.container !== dial.container ? failedCall(q, call) : undefined;
 }
 
 async function atServer(request: Request, { outcome, path }: FailedRequest): Answer {

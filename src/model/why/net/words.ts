@@ -1,6 +1,6 @@
 /** The text of facts about requests and networks. Each entry's parameter defines its fact's values. */
 import { REFUSAL_WORDS } from '../refusals/words.ts';
-import { t } from '../../../i18n/index.ts';
+import { t, translated } from '../../../i18n/index.ts';
 import type { RequestOutcome } from '../../../api/index.ts';
 import { SERVICE_WORDS } from '../swarm/service-words.ts';
 import { SWARM_WORDS } from '../swarm/words.ts';
@@ -42,6 +42,17 @@ const REQUEST_WORDS = {
     t`\`${f.server}\` stopped, which ends all connections to it.`,
   'target-hung': (f: Values<'server'>) =>
     t`\`${f.server}\` hung because of \`chaos hang\`. Its container kept running and accepting connections, but its processes didn't respond.`,
+  'connection-dead': (f: Values<'client' | 'server'>) =>
+    t`\`${f.server}\` restarted, which closed all connections to it, and \`${f.client}\` hasn't connected again. A client must replace a dead connection, as a pool does.`,
+  'fault-injected': (f: Values<'fault' | 'command'>) =>
+    t`A fault was injected (${translated(f.fault)}). On a copy of the cluster, the failure lasted until \`${f.command}\` ended that fault.`,
+  'fault-withheld': () => t`This lab hides the rest of the cause until you have solved it.`,
+  'single-replica': (f: Values<'service'>) =>
+    t`\`${f.service}\` has only one replica, so no other task could take the request.`,
+  'hang-unchecked': (f: Values<'service'>) =>
+    t`\`${f.service}\` has no health check, so Swarm doesn't replace a task that hangs.`,
+  'advice-followed': (f: Values<'text' | 'path', 'line'>) =>
+    t`The usual remedy is \`${f.text}\`, but line ${f.line} of \`${f.path}\` already has that.`,
   'broken-version': (f: Values<'server' | 'image'>) =>
     t`\`${f.server}\` runs \`${f.image}\`, a version that is broken on purpose.`,
   'route-dropped': (f: Values<'proxy' | 'service'>) =>

@@ -16,6 +16,6 @@ whyCases([
     ask: 'service:shop_cache',
     rule: 'restart condition bars it',
     kinds: ['task-ended', 'task-stopped-with-node', 'restart-on-failure'],
-    cures: '--restart-condition any',
+    cures: 'restart_policy: {condition: any}',
   },
 ]);

@@ -9,13 +9,15 @@ import {
 import { SECOND_US } from '../../../lib/base/index.ts';
 import type { ServiceFacts } from '../../cluster/facts.ts';
 import { nodeNamed } from '../../cluster/find.ts';
+import type { Link } from '../chain.ts';
 import { because, cause, follow, link, probedBy } from '../finding.ts';
 import type { Failure, Inquiry, Inspected } from '../inquiry.ts';
+import { timeSpent } from '../net/account.ts';
 import { sandboxesOf, type Request } from '../net/peers.ts';
 import { failedRequest, stoppedAt, stopsOf, type Stopped } from '../net/requests.ts';
-import { overloadOf } from '../overload.ts';
 import { commandLine } from '../recreate.ts';
 import { rule, type Answer } from '../rule.ts';
+import type { Fact } from '../words.ts';
 import { withoutTasks } from './mesh.ts';
 import { managerOf, nodeOutage } from './nodes.ts';
 
@@ -34,14 +36,15 @@ export function trafficFailures(q: Inquiry): Failure[] {
 
 /** A command that repeats a request or, for a service that a node can't reach, lists its tasks. */
 function commandFor(
-  { service, protocol, host, port, path = '' }: TrafficTarget,
+  { service, protocol, host, port, path = '', timeoutUs = 0 }: TrafficTarget,
   node: string,
 ): string {
   if (service) return commandLine(['docker', 'service', 'ps', service]);
   if (protocol === 'tcp') return `nc -zv -w 2 ${node} ${port}`;
   const headers = [host && `Host:${host}`, protocol === 'https' && `${APP_HEADERS.tls}:on`];
   const flags = headers.flatMap((header) => (header ? ['-H', header] : []));
-  return commandLine(['curl', '-fsS', '-m', '2', ...flags, `${node}:${port}${path}`]);
+  const url = `${node}:${port}${path === '/' ? '' : path}`;
+  return commandLine(['curl', '-fsS', '-m', String(timeoutUs / SECOND_US), ...flags, url]);
 }
 
 /** A failed request, with the containers that had the name of the place where it failed. */
@@ -72,10 +75,14 @@ export const failedTraffic = rule(
     )?.target ?? { name: '', port: report.port };
     const { port, timeoutUs = (!failure.target && report.timeoutUs) || TIMEOUT_US } = target;
     const node = managerOf(q);
-    const command = commandFor(target, node);
+    const followed = await q.request(failure.id ?? '');
+    const path = target.path ?? followed?.rows[0].label?.split(' ')[1];
+    const command = commandFor({ ...target, path, timeoutUs }, node);
     const probe = {
       node,
-      command: target.service ? 'false' : `for i in $(seq 10); do ${command} || exit 1; done`,
+      command: target.service
+        ? 'chaos traffic'
+        : `for i in $(seq 10); do ${command} || exit 1; done`,
     };
     const dial = { node, container: undefined, host: node, address: '', port };
     const request: Request = { q, dial, at, entry: undefined, client: undefined, probe };
@@ -83,28 +90,31 @@ export const failedTraffic = rule(
       ? ({ kind: 'traffic-status', where, port, status } as const)
       : ({ kind: 'traffic-failed', where, port, reason } as const);
     const symptom = { ...link(said, node, command), at };
-    const service = serviceAt(q, target);
     const runs = (await Promise.all(q.nodes.map((each) => sandboxesOf(q, each))))
       .flat()
       .filter(({ name, container }) => container && name === where);
-    const isRun = ({ Id }: Inspected) => runs.some(({ container }) => container === Id);
-    const overload = reason === 'timeout' ? await overloadOf(q, at, isRun) : undefined;
-    const failed = { q, failure, target, service, runs, timeoutUs };
-    // An overload stops requests in many ways, but only one that reaches a limit outranks them.
-    if (overload?.isCause) return because(symptom, overload);
-    const stop = await stopOf(failed);
-    if (stop) {
-      const found = await stoppedAt(request, stop);
-      // "X answered with status 503" says all that the symptom does.
-      return probedBy(probe, status && found ? found : because(symptom, found));
-    }
-    if (failure.target && service && reason === 'refused')
-      return because(symptom, await withoutTasks(request, service));
-    const upstream = reason === 'timeout' && (await abandonedCall(failed));
-    if (upstream) return follow([symptom], 'and', await failedRequest(q, upstream));
-    return because(symptom, overload ?? (await stoppedServer(failed)) ?? nodeOutage(q, where));
+    const failed = { q, failure, target, service: serviceAt(q, target), runs, timeoutUs };
+    const found = await explainFailure(request, failed, symptom);
+    return { ...probedBy(probe, found), traffic: failure };
   },
 );
+
+async function explainFailure(request: Request, failed: Failed, symptom: Link<Fact>) {
+  const { q, failure, service, runs } = failed;
+  const { at, reason, where, status, id } = failure;
+  const isRun = ({ Id }: Inspected) => runs.some(({ container }) => container === Id);
+  const timed = reason === 'timeout' ? await timeSpent(q, id, at, isRun) : undefined;
+  if (timed?.isCause) return because(symptom, timed);
+  const stop = await stopOf(failed);
+  const found = stop && (await stoppedAt(request, stop));
+  // "X answered with status 503" says all that the symptom does.
+  if (found) return status ? found : because(symptom, found);
+  if (failure.target && service && reason === 'refused')
+    return because(symptom, await withoutTasks(request, service));
+  const upstream = reason === 'timeout' && !timed && (await abandonedCall(failed));
+  if (upstream) return follow([symptom], 'and', await failedRequest(q, upstream));
+  return because(symptom, (await stoppedServer(failed)) ?? nodeOutage(q, where) ?? timed);
+}
 
 const serviceAt = ({ model }: Inquiry, { service, port }: TrafficTarget) =>
   model.services.find(({ name, ports, record }) =>
@@ -162,7 +172,7 @@ function hasSameTarget(stop: Stop, { service, failure, target }: Failed): boolea
   return true;
 }
 
-/** A proxy's own request, which it gave up when its client did. */
+/** A proxy's own request, which it gave up when its client did. Evidence outlasts the records of calls. */
 async function abandonedCall({ q, runs, failure: { at } }: Failed) {
   const failed = await Promise.all(q.nodes.map((node) => q.evidenceOf(node, 'request-failed')));
   return failed

@@ -54,7 +54,11 @@ export function OfferedFix({ fix }: { readonly fix: Fix | TriedFix }) {
   );
 }
 
-function Trial({ fix: { probe, costs, isRetry, isForStep } }: { readonly fix: AdvisedFix }) {
+function Trial({
+  fix: { probe, traffic, costs, isRetry, isForStep },
+}: {
+  readonly fix: AdvisedFix;
+}) {
   const effects = harmTexts(costs.filter((each) => !isLoss(each))).join(' ');
   return (
     <>
@@ -63,7 +67,9 @@ function Trial({ fix: { probe, costs, isRetry, isForStep } }: { readonly fix: Ad
           <CircleCheck size={18} aria-hidden /> {trialText({ isForStep })}
         </summary>
         <p>
-          {isRetry || isForStep ? (
+          {traffic ? (
+            t`Under the same traffic and timeouts, requests go unanswered without the change, and all succeed with it.`
+          ) : isRetry || isForStep ? (
             <code>{probe.command}</code>
           ) : (
             rich`This test fails without the change, and passes with it: ${<code>{probe.command}</code>}`

@@ -86,6 +86,7 @@ function Body({
   useFocus(focusOf(chain, currentModel()));
   // "The cause is unknown" would contradict a fix that worked.
   const isCured = typeof fix === 'object' && 'costs' in fix;
+  const isOpen = fix === 'trying' && chain.suspects !== undefined;
   const isLimited = currentMode() === 'real' || host().isOlder;
   return (
     <>
@@ -95,12 +96,16 @@ function Body({
           <ChainLink key={i} link={link} canRun={canRun && !isPast} />
         ))}
       </ol>
-      {chain.verdict !== 'cause' && !isCured && <p>{VERDICT_TEXT[chain.verdict]}</p>}
+      {chain.verdict !== 'cause' && !isCured && !isOpen && <p>{VERDICT_TEXT[chain.verdict]}</p>}
       {chain.verdict !== 'cause' && isLimited && (
         <p>{t`In this cluster, Drydock sees only what the Engine API shows.`}</p>
       )}
       {fix === 'trying' ? (
-        <p className="why-note">{t`Trying a fix on a copy of the cluster…`}</p>
+        <p className="why-note">
+          {isOpen
+            ? t`Ending the faults on a copy of the cluster…`
+            : t`Trying a fix on a copy of the cluster…`}
+        </p>
       ) : (
         fix && <OfferedFix fix={fix} />
       )}

@@ -1,4 +1,4 @@
-/** The answer to a question: first the chain, and then the result of trying its fixes. */
+/** The answer to a question: first the chain, and then the results of ending faults and of trying fixes. */
 import { useEffect, useState } from 'react';
 import { incidentGoals } from '../../../labs/index.ts';
 import { fixFor } from '../../../labs/advice/index.ts';
@@ -6,10 +6,13 @@ import {
   canTryFixes,
   explain,
   tryFixes,
+  withExperiment,
+  withoutFaults,
   type Chain,
   type Fix,
   type TriedFix,
 } from '../../../model/why/index.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
 import { useLab } from '../../lab-state/lab-store.ts';
 import type { Question } from '../../lab-state/why-store.ts';
 import { currentMode, simulated } from '../../state/cluster.ts';
@@ -52,13 +55,16 @@ export function useAnswer(question: Question): Answer | undefined {
     const ask = async () => {
       const source = { ...pageSource(), shown: question.waterfall };
       const at = useCluster.getState().clock.now;
-      const chain = question.chain ?? (await explain(source, question.subject));
+      const found = question.chain ? undefined : await explain(source, question.subject);
       if (!isOpen) return;
+      const shown = question.chain ?? (allowsHelp('reasons') ? found! : withoutFaults(found!));
       const canCopy = currentMode() === 'simulated' && canTryFixes(simulated(), source.model);
-      const tries = canCopy && (chain.fixes.length > 0 || adviceLike(chain));
-      setAnswer({ question, chain, at, fix: tries ? 'trying' : chain.fixes[0] });
-      if (!tries) return;
-      const fix = await fixOf(chain);
+      const tries = canCopy && (shown.suspects || shown.fixes.length > 0 || adviceLike(shown));
+      setAnswer({ question, chain: shown, at, fix: tries ? 'trying' : shown.fixes[0] });
+      if (!canCopy) return;
+      const chain =
+        found === shown ? await withExperiment(simulated(), source.model, found) : shown;
+      const fix = tries && isOpen ? await fixOf(chain) : undefined;
       if (isOpen) setAnswer({ question, chain, at, fix });
     };
     ask().catch((error: Error) => isOpen && setAnswer(error));
