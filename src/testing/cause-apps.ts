@@ -1,9 +1,8 @@
-/** Two apps under traffic, and what the App view and the waterfall say about them. Each app is started only once. */
+/** Two apps under traffic, and what the App view and the waterfall say about them. Each starts only once. */
 import { sumOfCounts, type RequestSecond } from '../api/index.ts';
 import { InlineCluster } from '../host/inline/index.ts';
 import { SECOND_US, oncePer } from '../lib/base/index.ts';
 import { appMapOf } from '../model/app-map/index.ts';
-import { inject, must } from '../model/cluster/testdata/swarm.ts';
 import { modelOf } from '../model/index.ts';
 import { inOrder, isNoticed, waterfallOf, type Waterfall } from '../model/waterfall/index.ts';
 import { explain, linkText, tryFixes, withExperiment, type Fix } from '../model/why/index.ts';
@@ -59,14 +58,20 @@ export const FAN_OUT: App = {
   },
 };
 
+/** Runs a shell command on a node, or else a `chaos` command. */
+function run(cluster: InlineCluster, line: string, node?: string): void {
+  const result = node ? cluster.exec(node, line) : cluster.chaos(line);
+  if (result.exitCode !== 0) throw new Error(`${line}: ${JSON.stringify(result)}`);
+}
+
 const started = oncePer(({ services }: App) => {
   const cluster = new InlineCluster({ seed: 1, nodes: 2, managers: 1 });
-  must(cluster, 'node1', 'docker network create -d overlay net');
+  run(cluster, 'docker network create -d overlay net', 'node1');
   for (const [i, [name, rest]] of [...Object.entries(services).entries()].reverse()) {
     const port = i === 0 ? '-p 80:80' : '';
-    must(cluster, 'node1', `docker service create -q --name ${name} --network net ${port} ${rest}`);
+    run(cluster, `docker service create -q --name ${name} --network net ${port} ${rest}`, 'node1');
   }
-  inject(cluster, 'traffic 80 5');
+  run(cluster, 'traffic 80 5');
   cluster.runFor(3 * SECOND_US);
   return cluster;
 });
@@ -76,8 +81,7 @@ export function appAfter(app: App, steps: readonly (string | number)[]): InlineC
   const cluster = started(app).clone();
   for (const step of steps) {
     if (typeof step === 'number') cluster.runFor(step * SECOND_US);
-    else if (step.startsWith('docker ')) must(cluster, 'node1', step);
-    else inject(cluster, step);
+    else run(cluster, step, step.startsWith('docker ') ? 'node1' : undefined);
   }
   return cluster;
 }
@@ -124,7 +128,7 @@ export async function askWhy(cluster: InlineCluster, id: string) {
 
 /** Runs a fix, and counts the requests of five seconds, once the app has had time to recover. */
 export function countsAfter(cluster: InlineCluster, { commands }: Fix) {
-  for (const { node, command } of commands) must(cluster, node, command);
+  for (const { node, command } of commands) run(cluster, command, node);
   const failedOf = ({ failed }: RequestSecond) => sumOfCounts(failed);
   // Requests of the last seconds may still be open.
   const latest = () => cluster.requests()!.seconds.slice(-8, -3);

@@ -1,12 +1,13 @@
 /**
  * The division of a call's time. Each instant gets one kind and one owner, from the records of both ends:
  *
- *     call starts ── network ── arrives ── queue ── is read ── work, calls ── is answered ── network ── call ends
+ *     starts ── network ── arrives ── queue ── is read ── work, calls ── is answered ── network ── ends
  *
  * - Network time belongs to the container or link that held the call's packets, at whichever end that is.
  * - Time in a further call is divided in the same way. Of calls that overlap, the last to end counts.
- * - Time in a queue is passed on if all the requests ahead were waiting for calls of their own, because more workers
- *   wouldn't help then. So is time in which an idle server had only other requests' calls open, as with a full pool.
+ * - Time in a queue is passed on if all the requests ahead were waiting for calls of their own, because the
+ *   cause is behind that server. So is time in which an idle server had only other requests' calls open, as with a
+ *   full pool.
  */
 import { isFailedCall, type Hold, type Span } from '../../api/index.ts';
 import { MILLISECOND_US } from '../../lib/base/index.ts';
