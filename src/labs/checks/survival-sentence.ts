@@ -4,7 +4,7 @@
  */
 import type { Survival } from '../../model/try/survival.ts';
 import { NOT_YET, type Reason, type SENTENCES } from '../../sim/conditions/index.ts';
-import { leaderOf, type LabView } from '../../sim/conditions/view.ts';
+import { leaderOf, type CheckResult, type LabView } from '../../sim/conditions/view.ts';
 
 const FAILURES: Readonly<Record<string, Survival['failures']>> = {
   'a killed container': ['killed'],
@@ -31,12 +31,24 @@ const LIST = `${FAILURE}(?:(?:${AND.source})${FAILURE})*`;
 
 export const failuresIn = (list: string): string[] => list.split(AND);
 
-export const survivalOf = ([scope, name, list, ending]: readonly string[]): Survival => ({
-  scope: scope as Survival['scope'],
-  name: name!,
-  failures: failuresIn(list!).flatMap((words) => FAILURES[words]!),
-  tolerated: TOLERATED[ending!]!,
-});
+/** Format 2 judges only by a sample of requests, and its stored grades rest on that. */
+export function survivalCheck([scope, name, list, ending]: readonly string[], format: number) {
+  const tolerated = TOLERATED[ending!]!;
+  const survival: Survival = {
+    scope: scope as Survival['scope'],
+    name: name!,
+    failures: failuresIn(list!).flatMap((words) => FAILURES[words]!),
+    tolerated,
+    ...(format > 2 && tolerated === 'unaffected' && { timesStarts: true }),
+  };
+  const evaluate = ({ screens, scripts }: LabView): CheckResult => {
+    const key = survivalKey(survival, screens);
+    const result = typeof key === 'string' ? scripts?.[key] : key;
+    if (typeof result === 'number') return { done: true, begun: true };
+    return { ...NOT_YET, ...(result && { reason: result }) };
+  };
+  return { survival, evaluate };
+}
 
 /**
  * The key of the goal's result in `LabView.scripts`, or the reason that it can't be tested yet. The key changes
@@ -74,10 +86,5 @@ export function survivalKey(goal: Survival, screens: LabView['screens']): string
 export const SURVIVAL_SENTENCE: (typeof SENTENCES)[number] = [
   'stack shop survives a lost node and an update',
   new RegExp(`^(stack|service) (\\S+) survives (${LIST})(${Object.keys(TOLERATED).join('|')})$`),
-  (values, { screens, scripts }) => {
-    const key = survivalKey(survivalOf(values), screens);
-    const result = typeof key === 'string' ? scripts?.[key] : key;
-    if (typeof result === 'number') return { done: true, begun: true };
-    return { ...NOT_YET, ...(result && { reason: result }) };
-  },
+  (values, view) => survivalCheck(values, 2).evaluate(view),
 ];

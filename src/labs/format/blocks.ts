@@ -201,7 +201,7 @@ export function readChecks(block: Block, reading: Reading): Check[] {
     const sentence = plainSentence(rest);
     if (sentence === '' && goal === undefined) return [];
     const line = block.line + 1 + i;
-    const check = parseCheck(sentence);
+    const check = parseCheck(sentence, Math.max(2, reading.format));
     if (check && !parseCheck(sentence, reading.format))
       problems.error(line, 'this check needs "format: 2" in the front matter');
     const kinds = [check, check?.proviso].flatMap((each) => each?.statement?.kind ?? []);

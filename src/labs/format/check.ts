@@ -12,7 +12,7 @@ import { COMMAND_SENTENCES } from '../checks/command-sentences.ts';
 import { REQUEST_SENTENCES } from '../checks/request-sentences.ts';
 import { STATE_SENTENCES } from '../checks/state-sentences.ts';
 import { STORE_SENTENCES, storeCheck, storeGoalOf } from '../checks/store-sentence.ts';
-import { SURVIVAL_SENTENCE, survivalOf } from '../checks/survival-sentence.ts';
+import { SURVIVAL_SENTENCE, survivalCheck } from '../checks/survival-sentence.ts';
 import { SWARM_SENTENCES } from '../checks/swarm-sentences.ts';
 import { WORK_SENTENCES } from '../checks/work-sentences.ts';
 import { LATEST_FORMAT } from './vocabulary.ts';
@@ -33,21 +33,21 @@ export const FORMAT_2_SENTENCES = [
 
 /** Parses a check sentence or a wait condition; undefined if the text is neither. */
 export function parseCheck(text: string, format = LATEST_FORMAT): Check | undefined {
-  const pair = format > 1 ? parsePair(text) : undefined;
+  const pair = format > 1 ? parsePair(text, format) : undefined;
   if (pair) return pair;
   const command = commandCondition(text);
   const state = parseWith(ALL_CONDITIONS, text);
   if (state) return format > 1 ? withNodeOn(state) : state;
   return (
-    (format > 1 ? parseWith(FORMAT_2_SENTENCES, text) : undefined) ??
+    (format > 1 ? parseWith(FORMAT_2_SENTENCES, text, format) : undefined) ??
     (command && { ...commandCheck(command.script, text, command.statement), ...command })
   );
 }
 
 /** "A while B". As two checks, they could pass at different times, since a passed check stays passed. */
-function parsePair(sentence: string): Check | undefined {
+function parsePair(sentence: string, format: number): Check | undefined {
   const halves = sentence.split(' while ');
-  const [main, proviso] = halves.length === 2 ? halves.map((half) => parseCheck(half)) : [];
+  const [main, proviso] = halves.length === 2 ? halves.map((half) => parseCheck(half, format)) : [];
   if (!main || !proviso || main.script || proviso.script) return undefined;
   if (main.store || proviso.store) return undefined;
   return {
@@ -83,10 +83,14 @@ export const isAboutTerminal = (check: Check): boolean =>
   WORK_SENTENCES.some(([kind]) => kind === check.statement?.kind) ||
   isAboutRequests(check);
 
-function parseWith(table: typeof SENTENCES, sentence: string): Check | undefined {
+function parseWith(
+  table: typeof SENTENCES,
+  sentence: string,
+  format = LATEST_FORMAT,
+): Check | undefined {
   const parsed = parseStatement(sentence, table);
   if (parsed?.statement.kind === SURVIVAL_SENTENCE[0])
-    return { sentence, ...parsed, survival: survivalOf(parsed.statement.values) };
+    return { sentence, ...parsed, ...survivalCheck(parsed.statement.values, format) };
   const store = parsed && storeGoalOf(parsed.statement);
   return parsed && { sentence, ...parsed, ...(store && storeCheck(store)) };
 }

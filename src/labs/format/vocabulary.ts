@@ -1,13 +1,14 @@
 /**
  * The format versions of labs, demos and talks, and the version that introduced each name (docs/lab-syntax.md).
  *
- * A file without a `format` setting has format 1, whose vocabulary is closed: a new name would change the meaning
- * of files that use it as plain text. Give every new name 2. In format 1 it then stays unknown, with a warning.
+ * A file without a `format` setting has format 1. The vocabularies of formats 1 and 2 are closed: a new name would
+ * change the meaning of files that use it as plain text. Give every new name 3. In an older format it then stays
+ * unknown, with a warning.
  * Untranslated: its messages are for lab authors.
  */
 import type { Problems } from './problems.ts';
 
-export const LATEST_FORMAT = 2;
+export const LATEST_FORMAT = 3;
 
 /**
  * 0 marks the part of format 1 that labs have always had. The names with 1 came later, but without a version, so a

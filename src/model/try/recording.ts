@@ -7,7 +7,7 @@ import { modelOf } from '../cluster/model.ts';
 import type { PlannedService, StackTarget } from '../stack/plan.ts';
 import type { Variant } from './report.ts';
 import { isBrokenRelease, stateOf, type Damage, type ServiceState } from './service-state.ts';
-import { delaysOf, startUsOf } from './timing.ts';
+import { delaysOf, runningAt, startUsOf } from './timing.ts';
 import { RECOVERED_US, type RequestResult } from './verdict.ts';
 
 const POLL_US = 2 * SECOND_US;
@@ -133,9 +133,8 @@ export class Recording {
     return Math.min(this.expected[index] ?? Infinity, this.states[index]!.facts.desired);
   }
 
-  /** The virtual time at which a running task was reported to run. */
-  runningAt({ record }: TaskFacts): number {
-    return Date.parse(record.Status.Timestamp) * 1000 - this.epochUs;
+  runningAt(task: TaskFacts): number {
+    return runningAt(task, this.epochUs);
   }
 
   readyAt(task: TaskFacts, service: PlannedService): number {

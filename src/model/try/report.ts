@@ -63,6 +63,7 @@ export type Cause = {
         | 'update-stuck'
         | 'stopped-first'
         | 'not-ready'
+        | 'healthy-too-early'
         | 'only-replica'
         | 'same-node'
         | 'waits-for-node'

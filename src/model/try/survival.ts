@@ -4,6 +4,7 @@ import type { Sandbox } from '../../host/index.ts';
 import { modelOf } from '../cluster/model.ts';
 import { planRunning } from '../stack/index.ts';
 import { takeBaseline } from './baseline.ts';
+import { earlyStart } from './early-start.ts';
 import { failuresOf } from './failures.ts';
 import { deployFindings, findingOf } from './findings.ts';
 import type { Failure, Finding } from './report.ts';
@@ -19,12 +20,14 @@ export interface Survival {
   readonly failures: readonly Failure['kind'][];
   /** The worst verdict that passes. */
   readonly tolerated: Verdict;
+  /** Whether a new task that gets requests before it listens counts as errors, even if no request hit the gap. */
+  readonly timesStarts?: true;
 }
 
 /** Returns the first failure that isn't survived, or `unplayable` if one of the goal's can't be played here. */
 export async function firstFatal(
   sandbox: Sandbox,
-  { scope, name, failures: kinds, tolerated }: Survival,
+  { scope, name, failures: kinds, tolerated, timesStarts }: Survival,
 ): Promise<Finding | 'unplayable' | undefined> {
   // These fail, harmlessly, if the learner has started no demo or traffic.
   // untranslated: chaos commands
@@ -57,6 +60,8 @@ export async function firstFatal(
     for await (const run of runsOf({ sandbox, baseline }, failure)) {
       const finding = findingOf(failure, [run], named?.name);
       if (isWorse(finding.verdict, tolerated)) return finding;
+      const cause = timesStarts && (await earlyStart({ sandbox, baseline }, isJudged));
+      if (cause) return { ...finding, verdict: 'some-errors', service: cause.service, cause };
     }
   }
   return undefined;

@@ -1,6 +1,7 @@
 /** The assumed start times, and the delays that a service's settings allow. */
 import type { ServiceSpec } from '../../api/index.ts';
 import { SECOND_US } from '../../lib/base/index.ts';
+import type { TaskFacts } from '../cluster/facts.ts';
 import type { PlannedService } from '../stack/plan.ts';
 import type { Variant } from './report.ts';
 
@@ -52,3 +53,7 @@ export function delaysOf(spec: ServiceSpec) {
       : 0,
   };
 }
+
+/** The virtual time at which a running task was reported to run. */
+export const runningAt = ({ record }: TaskFacts, epochUs: number): number =>
+  Date.parse(record.Status.Timestamp) * 1000 - epochUs;

@@ -102,6 +102,8 @@ const CAUSES: Wording<Cause> = {
     english`The update stops every task of ${service} before a new one is ready.`,
   'not-ready': ({ service }) =>
     english`${service} has no health check, so its new tasks get requests before they listen.`,
+  'healthy-too-early': ({ service }) =>
+    english`The health check of ${service} passes before its new tasks listen, so they get requests too early.`,
   'only-replica': ({ service }) =>
     english`${service} has only one replica, so it's down until the replacement is ready.`,
   'same-node': ({ service }) => english`All replicas of ${service} run on that node.`,

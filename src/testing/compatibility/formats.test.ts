@@ -25,7 +25,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('the vocabulary of format 1 is closed: give a new name format 2', () => {
+test('the vocabulary of format 1 is closed', () => {
   const kinds = Object.keys(VOCABULARY) as (keyof typeof VOCABULARY)[];
   const namesUpTo = (format: number) =>
     kinds.flatMap((kind) => namesOf(kind, format).join(' ') || []);
@@ -42,7 +42,7 @@ test('the vocabulary of format 1 is closed: give a new name format 2', () => {
   ]);
 });
 
-test('built-in labs and demos have format 2, so they are checked strictly', () => {
+test('built-in labs and demos have format 2 or later, so they are checked strictly', () => {
   const files = [
     ...ownLabIds().map((id) => join(ownLabFolder(id), 'lab.md')),
     ...readdirSync(join(ROOT, 'src/sim/loop/demos/content'))
@@ -50,7 +50,7 @@ test('built-in labs and demos have format 2, so they are checked strictly', () =
       .map((name) => `src/sim/loop/demos/content/${name}`),
     'src/ui/guide/lab-editor/starter.md',
   ];
-  expect(files.filter((file) => !/^format: 2$/m.test(read(file)))).toEqual([]);
+  expect(files.filter((file) => !/^format: [23]$/m.test(read(file)))).toEqual([]);
 });
 
 test('the golden lab', () => {
@@ -106,7 +106,7 @@ test.each(['format: 1', 'Format: "2" # strict', '# no format'])('%j reads the sa
 });
 
 test.each([
-  ['3', 'format 3 needs a newer release of Drydock'],
+  ['4', 'format 4 needs a newer release of Drydock'],
   ...['0', '-1', '2.5', 'two', 'v2'].map((value) => [value, 'format must be a whole number']),
 ])('format %s is refused, with only that error', (value, text) => {
   const problems = [{ line: 2, isError: true, text: expect.stringContaining(text) }];
