@@ -119,13 +119,14 @@ function subjectOf(
   return found && { on: { type, id: found.id, name: found.name } };
 }
 
-/** In a partition, each side suspects the other. The smaller side's view is named as its own. */
+/** A suspicion is named as one node's own, unless the suspect isn't running or is on a smaller side. */
 function suspect(address: string, { cluster: { nodes, network }, node }: Reporter) {
   const target = nodes.find((each) => each.address === address);
   if (!target) return undefined;
   const sizeOf = ({ name }: NodeFacts) =>
     network.partitions.find((names) => names.includes(name))?.length ?? 0;
-  return { on: onNode(target), ...(sizeOf(node) < sizeOf(target) && { by: node.name }) };
+  const isShared = !isRunningNode(target) || sizeOf(target) < sizeOf(node);
+  return { on: onNode(target), ...(!isShared && { by: node.name }) };
 }
 
 function hearsNoLeader({ startedAt }: NodeDeadline, { cluster, node, now }: Reporter): boolean {

@@ -45,6 +45,8 @@ test('a dead node holds requests, and three detectors count', () => {
   const model = watcher.after(2.5);
   expect(watcher.timers()).toEqual(['balancer node2 1/2', 'suspicion node2', 'heartbeat node2']);
   expect(places(model)).toEqual(['node2']);
+  const { running, actual } = sceneOf(model).service!;
+  expect(running - actual!).toBe(model.nodes[1]!.tasks.length);
   const { count, oldest } = model.inFlight.waiting[0]!;
   expect(count).toBeGreaterThan(HANDFUL);
   expect(oldest.map(({ sentAt, deadline }) => deadline! - sentAt)).toEqual(
@@ -218,5 +220,13 @@ describe('timers', SLOW, () => {
     expect(watcher.timers().filter((text) => text.endsWith('by node3'))).not.toEqual([]);
     inject(watcher.cluster, 'freeze node1');
     expect(watcher.look() && watcher.timers()).not.toContain('heartbeat node3');
+  });
+
+  test('name the node that suspects a running one on a side of the same size', () => {
+    const watcher = watch('partition node1 / node2 / node3');
+    watcher.after(3.5);
+    const suspicions = watcher.timers().filter((text) => text.startsWith('suspicion'));
+    expect(suspicions).not.toEqual([]);
+    expect(suspicions.filter((text) => !text.includes(' by '))).toEqual([]);
   });
 });

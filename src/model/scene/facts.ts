@@ -54,6 +54,8 @@ export interface SceneService {
   /** Replica counts, as the managers see them. */
   readonly running: number;
   readonly desired: number;
+  /** The number that really run, if the managers count more. */
+  readonly actual?: number;
   /** The state of its last update, or its memory settings. */
   readonly note?: SceneNote | undefined;
   readonly pending: readonly SceneTask[];

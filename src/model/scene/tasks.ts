@@ -26,6 +26,9 @@ const REASONS = [
   [/unhealthy/, 'unhealthy'],
 ] as const;
 
+const isMissed = ({ isWanted, believed, phase }: TaskFacts) =>
+  isWanted && believed === 'running' && (phase === 'lost' || phase === 'unknown');
+
 export function serviceOf(model: ClusterModel, name: string | undefined): SceneService | undefined {
   const service = model.services.find((each) => each.name === name) ?? model.services.at(-1);
   return (
@@ -33,6 +36,7 @@ export function serviceOf(model: ClusterModel, name: string | undefined): SceneS
       name: service.name,
       running: service.believedRunning,
       desired: service.desired,
+      ...(service.tasks.some(isMissed) && { actual: service.running }),
       note: noteOf(service),
       pending: tasksOn(model, undefined).filter(({ state }) => state === 'pending'),
     }

@@ -126,8 +126,8 @@ export type Outcome =
   | With<'more-problems', { count: number; tone: Tone }>
   /** The line as a whole succeeded, as `docker run nope; sleep 1` does. */
   | With<'call-failed', { command: string }>
-  /** `running` is the number that `docker service ls` prints. */
-  | With<'surplus' | 'surplus-frozen' | 'tasks-frozen', Replicas & { count: number }>
+  /** `running` is the number that `docker service ls` prints. It includes the `lost` tasks. */
+  | With<'surplus' | 'surplus-frozen' | 'tasks-frozen', Replicas & { count: number; lost?: number }>
   | With<'rolled-back', { failed: number }>
   /** `lost` counts the replaced tasks that the leader still lists as running. */
   | With<'converged', Replicas & { lost?: number }>

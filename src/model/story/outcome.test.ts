@@ -204,6 +204,16 @@ test('a repair that leaves its node Down says so', { tags: ['slow'] }, () => {
   expect(outcomeOf(start('chaos heal', 10)())).toEqual(['broken: node4 is still Down']);
 });
 
+test('a partition isn’t blamed for an earlier crash, and its count adds up', () => {
+  const { start } = swarm();
+  start('chaos crash node5', 40);
+  const outcome = outcomeOf(start('chaos partition node4', 40)()).join();
+  expect(outcome).not.toContain('node5');
+  const counts = /counts (\d+)\/6 replicas of web: (\w+) old .*, and (\d) (?:is|are) lost/;
+  const [, listed, old, lost] = counts.exec(outcome)!;
+  expect(Number(listed)).toBe(6 + (Number(old) || 1) + Number(lost));
+});
+
 test('an outcome counts the problems that it has no room for', () => {
   const { start } = swarm();
   start('docker service create -d --name gpu --constraint node.labels.gpu==1 alpine', 1);

@@ -126,6 +126,9 @@ function* strayStates(
   { model }: StorySource,
   isSettled: boolean,
 ): Generator<Ending> {
+  const lost = tasks.filter(
+    ({ phase, believed }) => believed === 'running' && (phase === 'lost' || phase === 'unknown'),
+  ).length;
   for (const { node = '', phase, actual } of tasks) {
     // While a service changes, there is always a task that is about to stop.
     const isOld = phase === 'stale' || (isSettled && phase === 'stopping' && actual === 'running');
@@ -133,7 +136,7 @@ function* strayStates(
     if (!isOld && !(isFrozen && phase === 'running')) continue;
     const kind = !isFrozen ? 'surplus' : isOld ? 'surplus-frozen' : 'tasks-frozen';
     yield {
-      fact: { kind, running, desired, count: 1 },
+      fact: { kind, running, desired, count: 1, ...(lost > 0 && { lost }) },
       names: [name],
       nodes: [node],
       why: kind === 'tasks-frozen' ? { type: 'node', name: node } : undefined,

@@ -1,6 +1,6 @@
 /** The present state of a swarm's managers, and of the nodes that a story names. */
 import type { ClusterModel, ManagerFacts, NodeFacts } from '../cluster/facts.ts';
-import { managerNamed } from '../cluster/find.ts';
+import { isRunningNode, managerNamed } from '../cluster/find.ts';
 import { REPAIRS } from './causes.ts';
 import type { ClusterEvent, Ending, StoryFact } from './facts.ts';
 
@@ -68,7 +68,14 @@ function* nodeStates(
     );
   const repaired = touchedBy(...REPAIRS);
   const toldDown = touchedBy('down');
-  for (const node of nodes) {
+  // A fault of links names both of their ends, but does nothing to a node that was gone before.
+  const isInvolved = (node: NodeFacts) =>
+    events.some(({ fact, names, affects }) =>
+      affects && !REPAIRS.includes(fact.kind)
+        ? affects.includes(node.name) && isRunningNode(node) && !node.isDown
+        : names.includes(node.name),
+    );
+  for (const node of nodes.filter(isInvolved)) {
     const { name, record, isDown, standing, membership } = node;
     if (!record || name === leader || membership === 'locked') continue;
     const names = [name];

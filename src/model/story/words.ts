@@ -375,23 +375,32 @@ const WORDING: Wording<Values> = {
       form`${who} have ${running}/${desired} replicas running`,
     );
   },
-  surplus: ({ who, running, desired, count }) =>
-    plural(
-      count,
-      form`The leader counts ${running}/${desired} replicas of ${who}: an old one still runs`,
-      form`The leader counts ${running}/${desired} replicas of ${who}: ${count} old ones still run`,
+  surplus: ({ who, running, desired, count, lost }) =>
+    withLost(
+      lost,
+      plural(
+        count,
+        form`The leader counts ${running}/${desired} replicas of ${who}: an old one still runs`,
+        form`The leader counts ${running}/${desired} replicas of ${who}: ${count} old ones still run`,
+      ),
     ),
-  'surplus-frozen': ({ who, where, running, desired, count }) =>
-    plural(
-      count,
-      form`The leader counts ${running}/${desired} replicas of ${who}: an old one is frozen on ${where}`,
-      form`The leader counts ${running}/${desired} replicas of ${who}: ${count} old ones are frozen on ${where}`,
+  'surplus-frozen': ({ who, where, running, desired, count, lost }) =>
+    withLost(
+      lost,
+      plural(
+        count,
+        form`The leader counts ${running}/${desired} replicas of ${who}: an old one is frozen on ${where}`,
+        form`The leader counts ${running}/${desired} replicas of ${who}: ${count} old ones are frozen on ${where}`,
+      ),
     ),
-  'tasks-frozen': ({ who, where, running, desired, count }) =>
-    plural(
-      count,
-      form`The leader counts ${running}/${desired} replicas of ${who}, but 1 is frozen on ${where}`,
-      form`The leader counts ${running}/${desired} replicas of ${who}, but ${count} are frozen on ${where}`,
+  'tasks-frozen': ({ who, where, running, desired, count, lost }) =>
+    withLost(
+      lost,
+      plural(
+        count,
+        form`The leader counts ${running}/${desired} replicas of ${who}, but 1 is frozen on ${where}`,
+        form`The leader counts ${running}/${desired} replicas of ${who}, but ${count} are frozen on ${where}`,
+      ),
     ),
   'tasks-rerun': ({ who }) =>
     t`Swarm restarts finished tasks of ${who} on purpose: the restart condition is “any”`,
@@ -467,4 +476,14 @@ export function timeText({ at, until, isRough, tone }: Beat, start: number): str
   if (isRough && from === to) return t`Within ${to} s`;
   if (isRough) return t`About ${from} to ${to} s`;
   return from === to ? t`${from} s` : t`${from} to ${to} s`;
+}
+
+/** Completes a sentence about the leader's count, so that its numbers add up. */
+function withLost(lost: number | undefined, counted: string): string {
+  if (!lost) return counted;
+  return plural(
+    lost,
+    form`${counted}, and ${lost} is lost`,
+    form`${counted}, and ${lost} are lost`,
+  );
 }

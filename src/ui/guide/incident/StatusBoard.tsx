@@ -52,7 +52,7 @@ function Services({ services }: Pick<ClusterModel, 'services'>) {
   }));
   return (
     <div className="status-board-card">
-      <h3>{t`Services`}</h3>
+      <h3>{t`Services, as Swarm counts`}</h3>
       <Rows rows={rows} />
     </div>
   );

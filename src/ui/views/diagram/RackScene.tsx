@@ -39,10 +39,15 @@ export function RackScene({ racks: { dots, down }, service, width, isLit }: Prop
           <Label
             {...center}
             size={TYPE}
-            tone={service.running === service.desired ? 'good' : 'pending'}
+            tone={(service.actual ?? service.running) === service.desired ? 'good' : 'pending'}
           >
             {text}
           </Label>
+          {service.actual !== undefined && (
+            <Label x={MARGIN + 16} y={HEADER + TYPE} size={30} anchor="start" tone="pending">
+              {t`as Swarm counts`}
+            </Label>
+          )}
         </g>
       )}
       <Label

@@ -114,7 +114,10 @@ function describe(scene: Scene): string {
     ...sides.map((side, i) => (i === 0 ? side : t`Cut off from them: ${side}`)),
     ...doubtsIn(gossip),
     racks && t`${nodes} nodes, ${off} powered off, ${racks.down} Down`,
-    service && t`${service.name} runs ${service.running} of ${service.desired} replicas`,
+    service &&
+      (service.actual === undefined
+        ? t`${service.name} runs ${service.running} of ${service.desired} replicas`
+        : t`${service.name} runs ${service.actual} of ${service.desired} replicas, but Swarm counts ${service.running}`),
     requests && t`${requests.answered} requests answered, ${requests.failed} failed`,
     ...Object.values(load?.tasks ?? {}).map((task) => `${task.name}: ${loadText(task.load)}`),
     load?.clients &&

@@ -77,14 +77,18 @@ function Registry({ layout, isLit }: PartProps) {
   );
 }
 
+/** The size of the words that say whose count it is. */
+const WHOSE = 30;
+
 function Service({ service, scene, layout, plan, isLit }: PartProps & { service: SceneService }) {
-  const { name, running, desired, note, pending } = service;
+  const { name, running, desired, actual, note, pending } = service;
+  const whose = actual === undefined ? '' : t`as Swarm counts`;
   const text = `${name.slice(0, 16)} ${running}/${desired}`;
   const isWide = layout.width === WIDE;
   const size = isWide ? 44 : 34;
   const left = layout.sides[0]!.left + 14;
   const most = scene.requests ? plan.clients.x - left - GAP : Infinity;
-  const width = Math.min(textWidth(text, size) + 40, most);
+  const width = Math.min(Math.max(textWidth(text, size), textWidth(whose, WHOSE)) + 40, most);
   const box = { x: left + width / 2, y: HEADER, width, height: TILE };
   const isSettled = note?.kind !== 'update' || note.state.endsWith('completed');
   const [waiting] = pending;
@@ -103,12 +107,20 @@ function Service({ service, scene, layout, plan, isLit }: PartProps & { service:
   const noteWidth = note ? Math.min(room, textWidth(noteText(note), size) + 30) : 0;
   return (
     <>
-      <g data-object={`service:${name}`} data-tone={running === desired ? 'good' : 'pending'}>
+      <g
+        data-object={`service:${name}`}
+        data-tone={(actual ?? running) === desired ? 'good' : 'pending'}
+      >
         {isLit('service', name) && <Ring {...box} />}
         <Box {...box} />
-        <Label x={box.x} y={HEADER} size={size} room={width - 24} isName>
+        <Label x={box.x} y={HEADER - (whose ? 15 : 0)} size={size} room={width - 24} isName>
           {text}
         </Label>
+        {whose && (
+          <Label x={box.x} y={HEADER + 24} size={WHOSE} room={width - 16}>
+            {whose}
+          </Label>
+        )}
       </g>
       {note && room > 160 && (
         <Label

@@ -10,10 +10,11 @@ export function Arc({ r, part, width }: Readonly<Record<'r' | 'part' | 'width', 
   return <path className="mark-arc" d={arcPath(r, part)} strokeWidth={width} />;
 }
 
-/** The words for a timer that has no room for its action: "12 s" or "1/2". */
+/** The words for a timer that has no room for its action: "12 s", "node4: 12 s" or "1/2". */
 export function leastText(timer: TimerFacts, now: number): string | undefined {
-  const { countdown, misses } = timer;
+  const { countdown, misses, by } = timer;
   const seconds = secondsLeft(timer, now);
+  if (countdown && by) return t`${by}: ${seconds} s`;
   return countdown ? t`${seconds} s` : misses && `${misses.count}/${misses.of}`;
 }
 

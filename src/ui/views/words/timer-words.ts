@@ -37,7 +37,7 @@ const TIMERS: Wording<Said, TimerWords> = {
   suspicion: ({ name, seconds, by }) => ({
     label: by ?? t`Routing mesh`,
     action: t`suspects it, and drops it in ${seconds} s`,
-    short: t`dropped in ${seconds} s`,
+    short: by ? t`${by} drops it in ${seconds} s` : t`dropped in ${seconds} s`,
     sentence: by
       ? t`${by} suspects ${name}, and drops it from its routing mesh in at most ${seconds} s.`
       : t`The other nodes suspect ${name}, and drop it from the routing mesh in at most ${seconds} s.`,
