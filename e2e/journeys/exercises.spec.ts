@@ -29,6 +29,13 @@ test('the picture hides the cause until the incident is resolved', async ({ page
   );
   await expect(page.locator('.incident-line')).toContainText('Resolved');
   await expect(page.locator('.bar-views')).toBeVisible();
+  await test.step('it is open again while its goal is false, and the pass stays', async () => {
+    await enter(page, 'docker service scale -d tickets=0');
+    await expect(page.locator('.incident-line')).toContainText('Open again');
+    await expect(page.locator(READY)).toBeVisible();
+    await enter(page, 'docker service scale -d tickets=1');
+    await expect(page.locator('.incident-line')).toContainText('Resolved');
+  });
   await page.locator(READY).click();
   await expect(page.getByRole('region', { name: 'Debrief' })).toContainText('rotated a config');
   await page.getByRole('button', { name: 'Replay the cause' }).click();

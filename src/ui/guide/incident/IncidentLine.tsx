@@ -7,7 +7,12 @@ import { copyText } from '../../kit/clipboard.ts';
 import './incident.css';
 
 export function IncidentLine() {
-  const isDone = useLab(isResolved);
+  const results = useLab((s) => s.progress.results);
+  const hasPassed = useLab(isResolved) && results.every(({ done }) => done);
+  const isDone = hasPassed && !results.some(({ hasLapsed }) => hasLapsed);
+  const open = hasPassed
+    ? t`Open again. Your pass still counts.`
+    : inContext('status')`Open incident`;
   const id = useLab((s) => s.lab.id);
   const resolved = useLab((s) => (s.lab.recap ? t`Resolved. The debrief is next.` : t`Resolved`));
   const [isCopied, setCopied] = useState(false);
@@ -21,7 +26,7 @@ export function IncidentLine() {
   return (
     <div className="incident-line" data-resolved={isDone}>
       <Icon size={16} aria-hidden />
-      <b>{isDone ? resolved : inContext('status')`Open incident`}</b>
+      <b>{isDone ? resolved : open}</b>
       {isOnCall && (
         <button type="button" title={t`Copy a link to this incident`} onClick={() => void copy()}>
           {isCopied ? t`Copied` : t`Copy link`}
