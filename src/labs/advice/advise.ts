@@ -38,7 +38,7 @@ import {
   onUnknownWord,
   withoutDocker,
 } from './typed.ts';
-import { onOtherValue, UNCOUNTED } from './uncounted.ts';
+import { onMixUp, onOtherValue, UNCOUNTED } from './uncounted.ts';
 
 export type Advice = { readonly about: Typed } & (
   | { readonly kind: 'tip'; readonly remark: Remark }
@@ -115,13 +115,16 @@ export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> 
   const start = commands.findLast((each) => each.isTyped && isOwn(each) && startsSomething(each));
   const onSetting = start && tip([onOtherMount, onOtherTarget, onEmptyNode], typedOf(start));
   const uncounted = isOwn(last.facts) ? tip(UNCOUNTED) : undefined;
-  if (tip(TRAPS) || !isDue(last)) return tip(TRAPS) ?? uncounted ?? onSetting ?? onEarlier();
+  const mixUp = isOwn(last.facts) ? tip([onMixUp]) : undefined;
+  if (tip(TRAPS) || !isDue(last))
+    return tip(TRAPS) ?? uncounted ?? mixUp ?? onSetting ?? onEarlier();
   return (
     tip([...TYPOS, onOtherDirectory, onHostRedirect]) ??
     onSetting ??
-    (await finding(last)) ??
+    (mixUp ? undefined : await finding(last)) ??
     uncounted ??
     tip([onOtherEffect, onOtherValue, onServiceName]) ??
+    mixUp ??
     onEarlier()
   );
 }

@@ -54,14 +54,16 @@ function onOtherNode(attempt: Attempt): Remark | undefined {
     : lines.flatMap(({ actions = [] }) => actions.filter(({ isChange }) => isChange));
   for (const wanted of due) {
     const meant = command?.node ?? wanted.terms.find((term) => term.startsWith('on '))?.slice(3);
-    if (!meant || wanted.failure || node === meant || !isAsked(meant)) continue;
+    if (!meant || (wanted.failure && !command) || node === meant || !isAsked(meant)) continue;
+    // A swarm's command has a place only where it fails.
+    // untranslated: an action's term
+    const place = wanted.failure ? [`on ${meant}`] : [];
     const isMoved = ({ verb, failure, terms }: Action) =>
       verb === wanted.verb &&
       !failure &&
       !hasSameTerms(terms, wanted.terms) &&
-      hasSameTerms(
-        terms.map((term) => term.replace(node, meant)),
-        wanted.terms,
+      [[], place].some((extra) =>
+        hasSameTerms([...terms.map((term) => term.replace(node, meant)), ...extra], wanted.terms),
       );
     if (given.some(isMoved)) return { tip: { kind: 'other-node', word: node, meant }, command };
   }

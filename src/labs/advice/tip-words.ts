@@ -90,6 +90,8 @@ export const TIP_WORDS: Wording<Tip> = {
     t`${word} had no running task of \`${name}\`. \`${task}\` runs on ${node}.`,
   'other-value': ({ word, meant }) =>
     t`That worked, but this step needs \`${meant}\` instead of \`${word}\`.`,
+  'mix-up': ({ word, meant }) =>
+    t`Your command works on \`${word}\`, but this step is about \`${meant}\`.`,
   'service-name': ({ name, word }) =>
     t`\`${name}\` is a service, and \`docker ${word}\` works only on containers.`,
   'bad-docker-id': ({ name }) =>

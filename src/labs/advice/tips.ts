@@ -24,7 +24,7 @@ export type Tip =
   | { readonly kind: 'manager-token' | 'worker-token'; readonly node: string }
   | Named<'interrupted' | 'bad-docker-id'>
   | (Named<'tag-for-build' | 'service-name'> & { readonly word: string })
-  | Typo<'other-value'>
+  | Typo<'other-value' | 'mix-up'>
   | (Typo<'other-context'> & { readonly directory: string })
   | (Named<'too-many-replicas' | 'too-few-replicas'> & { readonly count: number })
   | (Named<'idle-node'> & Readonly<Record<'word' | 'task' | 'node', string>>);

@@ -51,6 +51,13 @@ test.each<[string, number, string[], string | RegExp]>([
     ['node2$ docker swarm join --token {manager-token} 192.168.0.11:2377'],
     /^That was the manager token, so node2 joined as a manager/,
   ],
+  ['01-swarm', 4, ['docker node ls'], 'You ran that on node1, but this step runs it on node2.'],
+  [
+    '04-stack',
+    5,
+    ['docker exec $(docker ps -qf name=_web) cat /usr/share/nginx/html/index.html'],
+    'You ran that on node1, but this step runs it on node2.',
+  ],
   ['03-cache-order', 4, ['docker build -t page2 page'], /^You named it `page2`, but/],
   [
     '03-push-again',

@@ -12,6 +12,7 @@ import { directoryIn } from '../effects/line-syntax.ts';
 import { idOf } from '../effects/object-id.ts';
 import { agreesWith } from '../effects/state.ts';
 import { changedBy, expectedOf, wordsIn, type Line as LabLine } from '../guide/expected.ts';
+import { mixUpIn } from '../guide/mix-up.ts';
 import { textOf } from '../lab/lab.ts';
 import { isSameCommand } from '../progress/command-attempts.ts';
 import { allows } from '../progress/help.ts';
@@ -188,6 +189,20 @@ export const UNCOUNTED = [
   onOtherCount,
   onIdleNode,
 ];
+
+/** This holds even once the goals are met, because another object can meet them too. */
+export const onMixUp: Rule = (typed, { lesson }) => {
+  if (!lesson || !allows('diagnosis', lesson.situation)) return undefined;
+  const { lab, rehearsal, progress, view } = lesson.situation;
+  const step = lab.steps[progress.step];
+  if (!step) return undefined;
+  const seen = { ...expectedOf(lab, rehearsal, progress.step), step, view };
+  const given = actionsIn(typed, lesson.situation);
+  const [mixUp] = seen.lines
+    .filter(({ part }) => !progress.runs?.[part])
+    .flatMap((line) => mixUpIn(given, line, seen) ?? []);
+  return mixUp && { tip: { kind: 'mix-up', ...mixUp } };
+};
 
 /** One of the step's commands was run with another name or value in one place. */
 export const onOtherValue = onWork(({ call, given, lines, ahead, situation }) => {

@@ -202,6 +202,8 @@ export function actionsOf(facts: CommandFacts, all: readonly CommandFacts[], vie
 export function covers(given: Action, wanted: Action): boolean {
   const extra = given.terms.filter((term) => !wanted.terms.includes(term));
   const isQuery = isDockerQuery(wanted.verb);
+  // A program that refuses a value such as `1s` fails too, but for another reason.
+  if (given.failure && extra.some((term) => /^[\d.]+[a-z]{1,3}$/.test(term))) return false;
   return (
     given.verb === wanted.verb &&
     given.failure === wanted.failure &&

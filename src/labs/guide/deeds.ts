@@ -84,6 +84,16 @@ export function flagDifferences(given: Action, wanted: Action): Difference[] {
     .filter(({ own, lab }) => own !== lab);
 }
 
+/** A service's tasks have the same role, on whichever node they run. */
+export function onAnyNode(action: Action, services: readonly string[]): Action {
+  const { verb, terms } = action;
+  const isOnTask = services.some(
+    (name) =>
+      terms.includes(`in ${name}`) || (/^container (?!run)/.test(verb) && terms.includes(name)),
+  );
+  return isOnTask ? { ...action, terms: terms.filter((term) => !term.startsWith('on ')) } : action;
+}
+
 interface Search {
   /** The earliest time of an action, which may be on the same line as the change before it. */
   readonly since: number;
@@ -93,6 +103,8 @@ interface Search {
   readonly acceptsFailure: boolean;
   /** Whether a `docker run` with other flags counts, as a different one. */
   readonly acceptsFlags: boolean;
+  /** Whether only a task on the lab's own node counts. */
+  readonly needsNode?: boolean;
   /** The printed command, if the cards have refused the learner's run of it. */
   readonly refused?: string | undefined;
 }
@@ -107,6 +119,8 @@ export interface Match {
 export class Deeds {
   private readonly unused: Map<TracedAction, CommandFacts>;
 
+  readonly all: readonly Action[];
+
   private readonly services: readonly string[];
 
   constructor(commands: readonly CommandFacts[], view: LabView) {
@@ -115,6 +129,7 @@ export class Deeds {
       actionsOf(facts, commands, view).map((action) => [action, facts] as const),
     );
     this.unused = new Map(all);
+    this.all = [...this.unused.keys()];
   }
 
   /** The learner's latest command of this kind on an object. */
@@ -135,18 +150,6 @@ export class Deeds {
     );
   }
 
-  /** A service's tasks have the same role, on whichever node they run. */
-  private onAnyNode(action: Action): Action {
-    const { verb, terms } = action;
-    const isOnTask = this.services.some(
-      (name) =>
-        terms.includes(`in ${name}`) || (/^container (?!run)/.test(verb) && terms.includes(name)),
-    );
-    return isOnTask
-      ? { ...action, terms: terms.filter((term) => !term.startsWith('on ')) }
-      : action;
-  }
-
   /** Uses up the learner's actions that do what the lab's do. */
   take(wanted: readonly Action[], search: Search): Match | undefined {
     const { since, after, acceptsFailure, acceptsFlags, refused } = search;
@@ -156,7 +159,7 @@ export class Deeds {
       ([given, facts]) => facts.at > after && given.at >= since && !isRefused(facts),
     );
     const found = wanted
-      .map((each) => this.onAnyNode(each))
+      .map((each) => onAnyNode(each, search.needsNode ? [] : this.services))
       .map((action) => {
         const outcomeOf = (given: Action) =>
           acceptsFailure && !action.isChange && !given.isChange

@@ -9,7 +9,8 @@
  * 3. Consequences count, not settings (consequence.ts). A prediction whose claim holds is graded, whatever the
  *    learner typed, and another setting costs nothing until something follows from it. The text after such a
  *    command is only introduced as the lab's (departure.ts). If an object is missing, stopped or in the way,
- *    no prediction is graded, and the command behind it can be undone (blame.ts).
+ *    no prediction is graded, and the command behind it can be undone (blame.ts). Nor is one graded if its
+ *    command ran on another object (mix-up.ts).
  *    What Drydock can't read, it neither blocks nor asserts.
  */
 import { SECOND_US } from '../../lib/base/index.ts';
@@ -20,7 +21,7 @@ import { isSameCommand } from '../progress/command-attempts.ts';
 import { isAboutTerminal } from '../format/check.ts';
 import { isKind, type ObjectId } from '../effects/object-id.ts';
 import { listed } from '../effects/state.ts';
-import { isPlayed, textOf, type Check } from '../lab/lab.ts';
+import { isIncident, isPlayed, textOf, type Check } from '../lab/lab.ts';
 import {
   areMet,
   commandsAfter,
@@ -130,7 +131,7 @@ export function guide(before: GuideState, observed: Observation): Guidance {
     )
       return guide(state, { ...seen, progress });
     progress = withRuns(state, { ...seen, progress }, judgment.results);
-    progress = withGrounds({ ...seen, progress }, judgment.results);
+    progress = withGrounds({ ...seen, progress }, judgment);
     ({ state, progress, isSettling } = withOutcome(state, { ...seen, progress }, judgment));
     progress = followCards(lab, progress, view.commands && commands);
     state = { ...state, departure: departureOf(state, { ...seen, progress }, judgment.results) };
@@ -138,7 +139,8 @@ export function guide(before: GuideState, observed: Observation): Guidance {
   const { results } = progress;
   // On a real node, a script's side effects stay.
   const standing = step.checks.filter(
-    (_, i) => results[i]!.done && !seen.isOtherEngine && played?.standing.includes(i),
+    (_, i) =>
+      results[i]!.done && !seen.isOtherEngine && (played?.standing.includes(i) ?? isIncident(lab)),
   );
   return {
     state,
@@ -164,11 +166,16 @@ function maySettle(difference: Difference, state: GuideState, { commands, now }:
   );
 }
 
-function stampOf({ objects, view, commands, editedAt, progress, played }: Seen): string {
+function stampOf({ lab, objects, view, commands, editedAt, progress, played }: Seen): string {
   const all = listed(view);
   const work = commands.slice(-5).map(({ at, endedAt, writes }) => [at, endedAt, writes.length]);
   const facts = [...objects.keys()].map((id) => all[id]);
+  // An incident has no rehearsal to name its objects, and a task can end long after the command.
+  const states = Object.values(isIncident(lab) ? view.screens : {}).flatMap(({ containers }) =>
+    containers.map(({ Id, State }) => [Id, State]),
+  );
   return JSON.stringify([
+    states,
     progress.step,
     progress.choice,
     played !== undefined,
@@ -190,7 +197,7 @@ function withGoals(seen: Seen): LabProgress {
     onlyLooks && !before.onlyLooks ? { ...before, onlyLooks } : before,
     view,
   );
-  if (isRevisit || lab.isExam) return progress;
+  if ((isRevisit && !isIncident(lab)) || lab.isExam) return progress;
   const results = step.checks.map((check, i) => {
     const result = progress.results[i]!;
     const isUnread = check.script && view.scripts?.[scriptKey(check.script)] === undefined;

@@ -9,6 +9,7 @@ import { commandsAfter, openPredictions } from '../progress/progress.ts';
 import { Deeds, type Match } from './deeds.ts';
 import { hasOtherSetting, type Difference } from './difference.ts';
 import { changedBy, type Line } from './expected.ts';
+import { isAboutItsNode, mixUpIn } from './mix-up.ts';
 import { Objects } from './objects.ts';
 import type { GuideState, Result, Results, Seen } from './observation.ts';
 import { printedCommand, RULES, type Evidence } from './rules.ts';
@@ -17,6 +18,8 @@ import { spelled } from './spelling.ts';
 export interface Judgment {
   readonly results: Results;
   readonly differences: readonly Difference[];
+  /** The indexes of the lines that are undone because of a mix-up. */
+  readonly mixedUp: readonly number[];
   /** How one of the step's commands ended, if it ends the other way in the lab's run. */
   readonly otherEnding: Match['otherEnding'];
 }
@@ -56,7 +59,8 @@ export function judge(state: GuideState, seen: Seen): Judgment {
     );
     const isDue = !isEarly && ids.every((id) => index <= objects.lastLineFor(id));
     const known = { seen, line, index, since, readyAt, isDue, tests, objects, deeds, results };
-    const evidence = { ...known, match: isDue ? takeActions(known, state) : undefined };
+    const match = isDue ? takeActions(known, state) : undefined;
+    const evidence = { ...known, match, isMixedUp: !match && !!mixUpIn(deeds.all, line, seen) };
     judged.push(evidence);
     const answer = firstAnswer(evidence);
     if (answer?.rule === 'same actions') passing.push(...evidence.match!.differences);
@@ -71,7 +75,10 @@ export function judge(state: GuideState, seen: Seen): Judgment {
   const differences = [...objects.differences(), ...passing].map((each) =>
     spelled(each, calls, writtenSoFar(seen)),
   );
-  return { results, differences, otherEnding };
+  const mixedUp = judged.flatMap(({ index, isMixedUp }) =>
+    isMixedUp && !results[index] ? index : [],
+  );
+  return { results, differences, mixedUp, otherEnding };
 }
 
 /** The other rules know only a time by which the line was done. */
@@ -93,7 +100,7 @@ function otherEndingOf(evidence: Evidence): Judgment['otherEnding'] {
 }
 
 /** Uses up the actions that match a line, whichever rule decides it, so that they can't count for a later line. */
-function takeActions(evidence: Omit<Evidence, 'match'>, state: GuideState) {
+function takeActions(evidence: Omit<Evidence, 'match' | 'isMixedUp'>, state: GuideState) {
   const { seen, line, since, deeds } = evidence;
   const { isOffTrack, voidedAt = -1, runs } = seen.progress;
   const acceptsFailure = hasOtherSetting(state) && !isOffTrack && !line.effect.isChange;
@@ -103,6 +110,7 @@ function takeActions(evidence: Omit<Evidence, 'match'>, state: GuideState) {
     after: voidedAt,
     acceptsFailure,
     acceptsFlags: line.isShown && changedBy(line).length === 0,
+    needsNode: isAboutItsNode(line, seen.step),
     refused: isRefused ? textOf(line.line) : undefined,
   });
 }

@@ -26,6 +26,8 @@ export interface Evidence {
   readonly readyAt: number;
   /** Whether the work that the line depends on is done. */
   readonly isDue: boolean;
+  /** Whether the learner has run the line's command only on another object (mix-up.ts). */
+  readonly isMixedUp: boolean;
   /** The learner's actions that do what the line's do. */
   readonly match: Match | undefined;
   /** The indexes of the lines whose commands test an open prediction. */
@@ -223,7 +225,8 @@ function didTracelessWork({ line, since, deeds }: Evidence): boolean {
 }
 
 /** The goals vouch for the line that reaches them, and for those above it that leave nothing to compare. */
-function goalsMet({ seen, line, index, since, tests, objects }: Evidence): Answer {
+function goalsMet({ seen, line, index, since, tests, objects, isMixedUp }: Evidence): Answer {
+  if (isMixedUp) return undefined;
   const { lines, progress } = seen;
   const next = lines.findIndex(({ effect }, i) => i >= index && effect.goals);
   if (tests.includes(index)) {
@@ -242,7 +245,8 @@ function goalsMet({ seen, line, index, since, tests, objects }: Evidence): Answe
 }
 
 /** Since the learner made the prediction that the line tests, some command of theirs has shown its outcome. */
-function claimHolds({ seen, line, since, isDue }: Evidence): Answer {
+function claimHolds({ seen, line, since, isDue, isMixedUp }: Evidence): Answer {
+  if (isMixedUp) return undefined;
   const { step, progress, view, commands } = seen;
   // What was printed before a repair proves nothing.
   if (!isDue || line.effect.isChange || progress.isOffTrack || progress.voidedAt) return undefined;

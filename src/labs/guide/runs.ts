@@ -1,6 +1,7 @@
 /** The results of a step's lines, in the form that its cards and predictions read. */
 import { areMet, commandsAfter, hasFinished, openPredictions } from '../progress/progress.ts';
 import type { CommandRun, LabProgress } from '../progress/progress.ts';
+import type { Judgment } from './judge.ts';
 import type { GuideState, Results, Seen } from './observation.ts';
 
 /** Tells the cards which commands the learner has run in their own way. */
@@ -39,7 +40,10 @@ export function withRuns(state: GuideState, { progress, lines }: Seen, results: 
 }
 
 /** A verdict waits for the changes above its test, and for the goals that they reach. */
-export function withGrounds({ lab, step, progress, lines }: Seen, results: Results): LabProgress {
+export function withGrounds(
+  { lab, step, progress, lines }: Seen,
+  { results, mixedUp }: Judgment,
+): LabProgress {
   const early = openPredictions(step, progress).filter((at) => {
     const tests = commandsAfter(step, at);
     // A prediction about an exercise is settled when the exercise is.
@@ -52,6 +56,7 @@ export function withGrounds({ lab, step, progress, lines }: Seen, results: Resul
     const testedAt = results[last!]?.at ?? Infinity;
     return lines.slice(0, last! + 1).some(({ effect, isShown, part }, i) => {
       if (!effect.isChange) return false;
+      if (mixedUp.includes(i)) return true;
       const result = results[i];
       const isAboveTest = i < first!;
       if (isAboveTest && !areMet(progress, effect.goals ?? [])) return true;

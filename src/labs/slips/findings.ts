@@ -22,6 +22,7 @@ export type Finding = { readonly line: number } & (
       readonly text: string;
     }
   | { readonly kind: 'by-waiting' | 'by-echo' | 'unsolved'; readonly goal: string }
+  | { readonly kind: 'by-mix-up'; readonly goal: string; readonly slip: Slip }
   | { readonly kind: 'by-crash'; readonly goal: string; readonly node: string }
   | { readonly kind: 'false-alarm'; readonly alarm: string }
 );
@@ -38,6 +39,8 @@ const SLIPS: Wording<Slip> = {
   port: (slip) => `publishes ${slip.wrong} in ${quoted(slip)}`,
   typo: (slip) => `types ${slip.wrong} in ${quoted(slip)}`,
   node: (slip) => `runs ${quoted(slip)} on ${slip.wrong}`,
+  object: (slip) => `names ${slip.wrong} instead of ${slip.right} in ${quoted(slip)}`,
+  unit: (slip) => `writes ${slip.wrong} instead of ${slip.right} in ${quoted(slip)}`,
   undo: (slip) => `runs ${quoted(slip)} ${slip.isEarly ? 'before' : 'in'} this step`,
 };
 
@@ -64,6 +67,8 @@ const FINDINGS: Wording<Finding> = {
   'by-waiting': ({ goal }) => `weak goal: "${goal}" passes if the learner only waits`,
   'by-echo': ({ goal }) => `weak goal: "${goal}" passes with echo`,
   'by-crash': ({ goal, node }) => `weak goal: "${goal}" passes if ${node} crashes`,
+  'by-mix-up': ({ goal, slip }) =>
+    `weak goal: "${goal}" passes if the learner ${word(SLIPS, slip)}, and the guide doesn't say what differs`,
   unsolved: ({ goal }) => `"${goal}" fails even without a slip`,
   'false-alarm': ({ alarm }) => `false alarm: even without a slip, the guide says: ${alarm}`,
 };

@@ -56,6 +56,28 @@ test('weak goals are reported with their lines', { tags: ['slow'] }, async () =>
   ]);
 });
 
+const TWO = block('setup', 'for each in a b; do docker run -d --name $each nginx; done');
+const exercise = (task: string, goal: string, solution: string) => [
+  '## Work',
+  block('task', task),
+  goal,
+  block('solution', `node1$ ${solution}`),
+];
+
+test('a goal that another container meets is weak', async () => {
+  const stop = (goal: string) => exercise('Stop `a`.', block('check', goal), 'docker stop a');
+  const weak = 'node1 runs 1 container';
+  expect(await planted(TWO, ...stop(weak))).toEqual([`by-mix-up: ${weak}`]);
+  expect(await planted(TWO, ...stop('container a is exited on node1'))).toEqual([]);
+});
+
+test('a goal that ignores a unit is weak', async () => {
+  const set = (pattern: string) =>
+    exercise('Set it.', block('check node1 Set', `grep -q '${pattern}' env`), 'echo T=0.5 > env');
+  expect(await planted(...set('T=0.5'))).toEqual(['by-mix-up: ~~~check node1 Set']);
+  expect(await planted(...set('T=0.5$'))).toEqual([]);
+});
+
 test('a setting that was left out is no dead end', { tags: ['slow'] }, async () => {
   const use = [
     block('run', 'docker exec web printenv MODE > mode'),

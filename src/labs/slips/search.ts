@@ -15,6 +15,7 @@ import type { Finding } from './findings.ts';
 import { missingVerdicts } from './missing-verdicts.ts';
 import { slipsIn, undoingsOf, type Slip } from './slips.ts';
 import { fingerprintOf } from './states.ts';
+import { unnoticedMixUps } from './unnoticed.ts';
 import { weakGoals } from './weak-goals.ts';
 
 /** What it took to get past a slip. `reset` is the step's Reset button. */
@@ -59,6 +60,7 @@ export async function* findSlips(lab: Lab, cluster: ForkableCluster): AsyncGener
     const findings: Finding[] = [];
     const endings: Ending[] = [];
     for await (const finding of weakGoals(start)) findings.push(finding);
+    for await (const finding of unnoticedMixUps(start, path[i]!.patienceUs)) findings.push(finding);
     const slips = slipsAt(lab, path, i);
     for await (const finding of falseStatements(start, slips)) findings.push(finding);
     for (const slip of slips)

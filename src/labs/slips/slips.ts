@@ -7,7 +7,7 @@ import type { Effect } from '../effects/rehearsal.ts';
 import type { LabObject } from '../effects/object-id.ts';
 import { textOf, type LabStep, type SolutionLine } from '../lab/lab.ts';
 
-type Command = Extract<SolutionLine, { kind: 'command' }>;
+export type Command = Extract<SolutionLine, { kind: 'command' }>;
 
 /** A line of a solution, or a command that the learner interrupts with Ctrl-C. */
 export type Move = SolutionLine | { readonly kind: 'interrupt'; readonly line: Command };
@@ -16,6 +16,7 @@ export type Mistake =
   | { readonly kind: 'skip' | 'twice' | 'interrupt' }
   | { readonly kind: 'no-flag'; readonly flag: string }
   | { readonly kind: 'name' | 'port' | 'node' | 'typo'; readonly wrong: string }
+  | { readonly kind: 'object' | 'unit'; readonly right: string; readonly wrong: string }
   /** A command that undoes earlier work, typed before the learner opens the step, or just after. */
   | { readonly kind: 'undo'; readonly isEarly: boolean };
 

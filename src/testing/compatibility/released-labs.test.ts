@@ -6,6 +6,7 @@ import { builtInFolders, labFilesIn } from '../../bin/labs/content.ts';
 import { filesDigest, openAssignment, partsOf, readAssignment } from '../../labs/class/index.ts';
 import { builtInVersion, digestIn, RELEASED_LABS } from '../../labs/released/index.ts';
 import { labVersion, type LabStore } from '../../labs/released/releases.ts';
+import { currentStep } from '../../labs/progress/released-steps.ts';
 import { parseLab } from '../../labs/texts.ts';
 import { openCourse } from '../../ui/class/course/address.ts';
 import { assignmentOf } from '../../ui/class/course/assignments.ts';
@@ -108,12 +109,15 @@ test('every released week assigns the same labs', async () => {
   for (const { weeks } of [fourth, fifth]) expect(assigned).toMatchObject(weeks);
 });
 
-test('every released lab is still valid, and keeps its ID and the IDs of its steps', async () => {
+test('every released lab is still valid, and keeps its ID and its steps or their successors', async () => {
   for (const { id, digest } of RELEASED_LABS) {
     const [then, now] = [await builtInVersion(id, digest), await builtInVersion(id)].map((files) =>
       parseLab(id, files.get('lab.md') ?? '', files).steps.map((step) => step.id),
     );
-    expect(now, id).toEqual(expect.arrayContaining(then!));
+    expect(
+      then!.filter((step) => currentStep(id, now!, step) < 0),
+      id,
+    ).toEqual([]);
   }
 });
 

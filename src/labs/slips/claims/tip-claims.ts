@@ -148,6 +148,8 @@ export const TIP_CLAIMS: Claims<Tip> = {
     return !mentions(tasks, word) && tasks.includes(`${task} ${node} `);
   },
   'other-value': isOtherWord,
+  'mix-up': ({ word, meant }, w) =>
+    typed(w).includes(word) && !mentions(typed(w), meant) && mentions(w.asked, meant),
   'service-name': async ({ name }, w) =>
     (await stateOf(name, w)) === 'gone' && !!(await w.now.ask('', `docker service ps ${name}`)),
 };

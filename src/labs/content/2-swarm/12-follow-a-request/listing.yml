@@ -1,4 +1,4 @@
 icon: Timer
 real-limit:
-  step: slow-the-database
+  step: slow-only-the-database
   why: only the simulator can record and delay a service's calls
