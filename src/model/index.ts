@@ -17,7 +17,6 @@ export {
   taskWithId,
 } from './cluster/find.ts';
 export { groupBy, groupsOf } from './cluster/groups.ts';
-export { totalLoad } from './cluster/load.ts';
 export { isRunningManager, memberEntry } from './cluster/managers.ts';
 export { modelOf } from './cluster/model.ts';
 export { containerName, imageName, instructionOf } from './cluster/names.ts';

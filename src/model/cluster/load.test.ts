@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline/index.ts';
 import { SECOND_US } from '../../lib/base/index.ts';
-import { modelOf, totalLoad, type ClusterModel } from '../index.ts';
+import { modelOf, type ClusterModel } from '../index.ts';
 import { follow as listen, textOf } from '../story/testdata/audience.ts';
 import { inject, must } from './testdata/swarm.ts';
 
@@ -43,9 +43,7 @@ test(
     expect(slow.shop).toMatchObject({ busy: 1, limit: 'quota', requests: { isBehind: true } });
     expect(slow.behind).toEqual([{ name: 'shop', arriving: 7, answered: expect.closeTo(5, -0.1) }]);
 
-    const { model, shop } = after(10);
-    const total = totalLoad(model, Object.keys(model.load.containers));
-    expect(total).toEqual(shop.requests);
+    const total = after(10).shop.requests!;
     expect(total).toMatchObject({ arriving: 7, answered: 0, wasted: expect.closeTo(5, -0.1) });
     expect(total.abandoned).toBeGreaterThan(0);
     expect(total.abandoned).toBeLessThan(total.waiting);

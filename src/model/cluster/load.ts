@@ -106,7 +106,3 @@ function sumOf(loads: readonly (ContainerLoad | undefined)[]): RequestLoad {
     isBehind: all.some(({ isBehind }) => isBehind),
   };
 }
-
-/** The requests of several containers together, such as those of a service's tasks. */
-export const totalLoad = ({ load }: ClusterModel, ids: readonly string[]): RequestLoad =>
-  sumOf(ids.map((id) => load.containers[id]));
