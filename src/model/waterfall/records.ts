@@ -168,7 +168,7 @@ export class CallRecords {
     const flow = flowOfCall(id);
     const on = (node: string, holds: CallLogScreen['holds']) =>
       ((holds && holdsByFlow(holds).get(flow)) ?? []).map((hold) => ({ ...hold, node }));
-    return this.list(`holds ${flow}`, () => [
+    return this.list(`holds:${flow}`, () => [
       ...this.logs.flatMap(([node, { holds }]) => on(node, holds)),
       ...on('', this.linkHolds),
     ]).filter((hold) => hold.startedAt >= startedAt);
@@ -183,7 +183,7 @@ export class CallRecords {
   /** The calls of a container's programs, oldest first. */
   callsBy({ node, container }: Party): readonly CallRow[] {
     const log = this.logOf(node);
-    return this.list(`made ${container}`, () =>
+    return this.list(`made:${container}`, () =>
       inOrder((log && indexOf(log).byCaller.get(container)) ?? [])
         .filter(({ isByCommand }) => !isByCommand)
         .map((call) => this.madeRow(node, call)),
@@ -198,7 +198,7 @@ export class CallRecords {
 
   servedBy({ node, container = '' }: Party): readonly Served[] {
     const log = this.logOf(node);
-    return this.list(`served ${container}`, () =>
+    return this.list(`served:${container}`, () =>
       ((log && indexOf(log).byServer.get(container)) ?? []).map((served) => ({ ...served, node })),
     );
   }
@@ -232,7 +232,7 @@ export class CallRecords {
 
   /** Oldest first. */
   childrenOf(id: string): readonly CallRow[] {
-    return this.list(`children ${id}`, () =>
+    return this.list(`children:${id}`, () =>
       this.logs.flatMap(([node, log]) =>
         inOrder(indexOf(log).byParent.get(id) ?? []).map((call) => this.madeRow(node, call)),
       ),
