@@ -47,3 +47,12 @@ export type NoticeName = keyof typeof NOTICES;
 /** The nodes' default for `insecure-registries`, and the subject of the notice when a request needs it. */
 export const NODE_SUBNET = '192.168.0.0/24';
 export const INSECURE_NOTICE = 'insecure-registries';
+
+/** The subject of the notice that a package or a library has another version than the one that was asked for. */
+export const VERSION_NOTICE = 'version';
+/** The subject of the notice that a package's size is unknown. */
+export const SIZE_NOTICE = 'package size';
+
+/** Whether a notice can't change a result, so that only `chaos limits` lists it. */
+export const isMinorNotice = ({ subject, text }: { subject: string; text: string }): boolean =>
+  subject === SIZE_NOTICE || text === NOTICES.clientLog || text === NOTICES.parallel;

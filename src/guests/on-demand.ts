@@ -10,15 +10,28 @@ import {
   type Program,
   type ProgramSize,
   type ProgramTable,
+  type Sys,
 } from '../linux/kernel/index.ts';
+import type { NameLists } from './names/name-list.ts';
 import type { PartName } from './parts.ts';
 
+export interface Part {
+  readonly programs: ProgramTable;
+  readonly names?: NameLists;
+}
+
 /** Code only, which is the same for all machines. */
-const there = new Map<PartName, ProgramTable>();
+const there = new Map<PartName, Part>();
 
 /** The host has loaded a part. */
-export function provide(part: PartName, programs: ProgramTable): void {
-  there.set(part, programs);
+export function provide(part: PartName, code: Part): void {
+  there.set(part, code);
+}
+
+/** Undefined if the host can't load the lists. */
+export function* loadNames(): Sys<NameLists | undefined> {
+  const answer = yield* sys.compute<LoadAnswer>({ load: 'names' } satisfies LoadJob);
+  return answer === true ? there.get('names')!.names : undefined;
 }
 
 const NOT_THERE = 126;
@@ -33,7 +46,7 @@ export function onDemand(part: PartName, name: string, size?: ProgramSize): Prog
       yield* sys.write(2, `${name}: cannot load this program: ${answer.why}\n`);
       return NOT_THERE;
     }
-    return yield* there.get(part)!.get(name)!(start);
+    return yield* there.get(part)!.programs.get(name)!(start);
   };
   return size ? sized(program, size) : program;
 }

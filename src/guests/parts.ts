@@ -3,8 +3,8 @@
  * and a file with its programs to parts/. A name may be followed by the program's memory in kilobytes.
  * Start times are in start-costs.ts.
  */
-import type { Program, ProgramTable } from '../linux/kernel/index.ts';
-import { onDemand, provide } from './on-demand.ts';
+import type { Program } from '../linux/kernel/index.ts';
+import { onDemand, provide, type Part } from './on-demand.ts';
 import { START_MS } from './start-costs.ts';
 
 const PARTS = {
@@ -33,7 +33,7 @@ const PARTS = {
     'swarm-visualizer flow-proxy flow-listener',
 };
 
-export type PartName = keyof typeof PARTS;
+export type PartName = keyof typeof PARTS | 'names';
 
 const LOADERS = {
   javascript: () => import('./parts/javascript.ts'),
@@ -49,12 +49,13 @@ const LOADERS = {
   placeholder: () => import('./parts/placeholder.ts'),
   utilities: () => import('./parts/utilities.ts'),
   lessons: () => import('./parts/lessons.ts'),
+  names: () => import('./parts/names.ts'),
 } satisfies Record<PartName, () => unknown>;
 
 /** For hosts: loads a part, and answers when its programs can run. */
 export const loadPart = (part: PartName) =>
-  LOADERS[part]().then(({ programs }: { readonly programs: ProgramTable }) => {
-    provide(part, programs);
+  LOADERS[part]().then((code: Part) => {
+    provide(part, code);
     return true;
   });
 

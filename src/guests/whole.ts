@@ -3,19 +3,20 @@
  * synchronously.
  */
 import { provide } from './on-demand.ts';
-import { programs as databases } from './parts/databases.ts';
-import { programs as go } from './parts/go.ts';
-import { programs as javascript } from './parts/javascript.ts';
-import { programs as lessons } from './parts/lessons.ts';
-import { programs as mongo } from './parts/mongo.ts';
-import { programs as packages } from './parts/packages.ts';
-import { programs as php } from './parts/php.ts';
-import { programs as placeholder } from './parts/placeholder.ts';
-import { programs as python } from './parts/python.ts';
-import { programs as ruby } from './parts/ruby.ts';
-import { programs as stores } from './parts/stores.ts';
-import { programs as utilities } from './parts/utilities.ts';
-import { programs as web } from './parts/web.ts';
+import * as databases from './parts/databases.ts';
+import * as go from './parts/go.ts';
+import * as javascript from './parts/javascript.ts';
+import * as lessons from './parts/lessons.ts';
+import * as mongo from './parts/mongo.ts';
+import * as names from './parts/names.ts';
+import * as packages from './parts/packages.ts';
+import * as php from './parts/php.ts';
+import * as placeholder from './parts/placeholder.ts';
+import * as python from './parts/python.ts';
+import * as ruby from './parts/ruby.ts';
+import * as stores from './parts/stores.ts';
+import * as utilities from './parts/utilities.ts';
+import * as web from './parts/web.ts';
 import type { PartName } from './parts.ts';
 
 const WHOLE = {
@@ -24,6 +25,7 @@ const WHOLE = {
   javascript,
   lessons,
   mongo,
+  names,
   packages,
   php,
   placeholder,
@@ -35,5 +37,5 @@ const WHOLE = {
 } satisfies Record<PartName, unknown>;
 
 export function provideAll(): void {
-  for (const [part, programs] of Object.entries(WHOLE)) provide(part as PartName, programs);
+  for (const [part, code] of Object.entries(WHOLE)) provide(part as PartName, code);
 }

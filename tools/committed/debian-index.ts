@@ -17,12 +17,11 @@ export interface DebianIndex {
 const run = (program: string, ...args: string[]) =>
   execFileSync(program, args, { encoding: 'utf8', maxBuffer: 2 ** 28 });
 
-export function debianIndex(release: string): DebianIndex {
+/** Fetches a release's index into `folder`, and returns the options with which apt uses it. */
+export function aptOptions(folder: string, release: string): string[] {
   const mirrors = run('apt-get', 'indextargets', '--format', '$(REPO_URI)', 'Label: Debian');
   if (mirrors === '') throw new Error('No Debian mirror is known. Run apt-get update first.');
-  using temporary = mkdtempDisposableSync(join(tmpdir(), 'drydock-index-'));
-  const folder = temporary.path;
-  mkdirSync(`${folder}/lists`);
+  mkdirSync(`${folder}/lists`, { recursive: true });
   writeFileSync(`${folder}/sources.list`, `deb ${mirrors.split('\n')[0]} ${release} main\n`);
   const options = [
     `Dir::Etc::sourcelist=${folder}/sources.list`,
@@ -37,6 +36,13 @@ export function debianIndex(release: string): DebianIndex {
     'Acquire::Languages=none',
   ].flatMap((option) => ['-o', option]);
   run('apt-get', ...options, '--error-on=any', 'update');
+  return options;
+}
+
+export function debianIndex(release: string): DebianIndex {
+  using temporary = mkdtempDisposableSync(join(tmpdir(), 'drydock-index-'));
+  const folder = temporary.path;
+  const options = aptOptions(folder, release);
   const entries = run('apt-cache', ...options, 'dumpavail')
     .trim()
     .split('\n\n')

@@ -31,6 +31,11 @@ const GENERATORS: Readonly<Record<string, Generator>> = {
     description: "Update package sizes and dependencies from Debian's index. Needs Debian's apt.",
     generate: async () => (await import('./package-sizes.ts')).packageSizesFiles(),
   },
+  names: {
+    description: "Update the names that real runtimes have. Needs micromamba and Debian's apt.",
+    operands: '[node|python|php|go|postgres...]',
+    generate: async (names) => (await import('./names/lists.ts')).namesFiles(names),
+  },
   counts: {
     description: "Update the README's counts of built-in labs.",
     generate: async () => (await import('./counts.ts')).countsFiles(),

@@ -63,7 +63,7 @@ const GROUPS: Readonly<Record<string, readonly Section[]>> = {
   ],
   'Databases and other servers': [
     ['postgres and mysql', 'SQL in PostgreSQL, MySQL and SQLite', 'Syntax'],
-    ['postgres', 'PostgreSQL', 'Statements and functions'],
+    ['postgres', 'PostgreSQL', 'Statements'],
     ['psql', 'psql', 'Meta-commands'],
     ['mysql', 'MySQL', 'Statements and functions'],
     ['mongo', 'MongoDB', 'Aggregation stages and commands'],

@@ -4,18 +4,15 @@
  */
 import { isLibraryModule } from '../../src/guests/python/importing.ts';
 import '../../src/guests/python/modules/index.ts';
-import { UNKNOWN_MODULES } from '../../src/guests/python/library-names.ts';
+import { namesOf } from '../../src/guests/names/name-list.ts';
+import PYTHON from '../../src/guests/names/python.json' with { type: 'json' };
 import { KNOWN_DIRECTIVES } from '../../src/guests/servers/nginx/known-directives.ts';
 import { SIMULATED } from '../../src/guests/servers/nginx/directives.ts';
 import { packagedPrograms } from '../../src/guests/servers/package-names.ts';
-import { isAggregate } from '../../src/guests/servers/sql/aggregates.ts';
+import { isSimulatedFunction } from '../../src/guests/servers/sql/compile-call.ts';
 import { SqlError } from '../../src/guests/servers/sql/errors.ts';
-import { functionNamed } from '../../src/guests/servers/sql/functions.ts';
 import { FUNCTIONS, STATEMENTS } from '../../src/guests/servers/sql/keywords.ts';
 import { parseStatement } from '../../src/guests/servers/sql/parser.ts';
-import { isSetFunction } from '../../src/guests/servers/sql/set-functions.ts';
-import { isWindowFunction } from '../../src/guests/servers/sql/windows.ts';
-import type { Work } from '../../src/guests/servers/sql/work.ts';
 import { offersByRule, offersIn, repositories } from '../../src/docker/hub/images/index.ts';
 import { decodeUtf8 } from '../../src/lib/base/index.ts';
 import type { CatalogImage } from '../../src/docker/hub/catalog.ts';
@@ -37,7 +34,9 @@ export function nginxDirectives(): string[] {
 }
 
 export const pythonModules = (): string[] =>
-  [...UNKNOWN_MODULES].filter((name) => !isLibraryModule(name));
+  namesOf(PYTHON, 'modules')
+    .map(({ name }) => name)
+    .filter((name) => name !== 'builtins' && !name.includes('.') && !isLibraryModule(name));
 
 /**
  * Returns the SQL features that aren't simulated: statements that the parser rejects (in uppercase), and
@@ -54,14 +53,7 @@ export function sqlNames(dialect: 'postgres' | 'mysql'): string[] {
       return error.kind === 'not-simulated' && error.subject === statement;
     }
   };
-  const work = { around: { dialect } } as Work;
-  const isMade = (name: string) =>
-    functionNamed(name, dialect) !== undefined ||
-    name === 'grouping' ||
-    isAggregate(name, work) ||
-    isWindowFunction(name) ||
-    isSetFunction(name, work);
-  const functions = [...FUNCTIONS[dialect]].filter((name) => !isMade(name));
+  const functions = [...FUNCTIONS[dialect]].filter((name) => !isSimulatedFunction(name, dialect));
   return [...statements.filter(isRefused), ...functions.map((name) => `${name}()`)];
 }
 

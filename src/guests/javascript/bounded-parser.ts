@@ -9,6 +9,8 @@ import { tooDeep } from './fault.ts';
 
 /** Half of it in parentheses. */
 const DEPTH_MAX = 400;
+/** acorn counts editions. */
+const ES2023 = 14;
 
 /** Those of acorn's rules through which it comes back to itself. */
 interface Rules {
@@ -19,6 +21,8 @@ interface Rules {
   parseNew(...args: unknown[]): unknown;
   parseBindingAtom(...args: unknown[]): unknown;
   parseExprOp(...args: unknown[]): unknown;
+  readRegexp(): unknown;
+  readonly options: { ecmaVersion: number };
   validateRegExpPattern(state: { readonly source: string }): void;
 }
 const NESTED = [
@@ -28,7 +32,10 @@ const NESTED = [
   'parseMaybeUnary',
   'parseNew',
   'parseBindingAtom',
-] as readonly Exclude<keyof Rules, 'parseExprOp' | 'validateRegExpPattern'>[];
+] as readonly Exclude<
+  keyof Rules,
+  'parseExprOp' | 'validateRegExpPattern' | 'readRegexp' | 'options'
+>[];
 
 export const BoundedParser = Parser.extend((base) => {
   const rules = base.prototype as unknown as Rules;
@@ -36,6 +43,15 @@ export const BoundedParser = Parser.extend((base) => {
     readonly nesting = new Nesting(DEPTH_MAX, tooDeep);
     /** The operators in a row that are being read: where they begin, and how strongly they bind. */
     private row = '';
+
+    /** Patterns run on the browser's engine, so they stay at ES2023, which all browsers have. */
+    override readRegexp(): unknown {
+      const { ecmaVersion } = this.options;
+      this.options.ecmaVersion = Math.min(ecmaVersion, ES2023);
+      const token = rules.readRegexp.call(this);
+      this.options.ecmaVersion = ecmaVersion;
+      return token;
+    }
 
     override validateRegExpPattern(state: { readonly source: string }): void {
       if (nestsTooDeeply(state.source)) throw tooDeep();

@@ -92,7 +92,8 @@ function read(source: Source, options: CompileOptions): Text & { program: Progra
   const program = parseText(
     source,
     {
-      ecmaVersion: 2023,
+      // For import attributes.
+      ecmaVersion: (options.node ?? Infinity) >= 1820 ? 2025 : 2023,
       sourceType: isModule ? 'module' : 'script',
       allowReturnOutsideFunction: !isModule && options.isPrompt !== true,
       allowAwaitOutsideFunction: isModule || options.isAsync === true,

@@ -18,9 +18,11 @@ export function* evaluate(
 ): Sys<void> {
   const { global, protos } = vm.realm;
   const given = (yield* vm.call(get(vm, run, 'evaluation'), run, [file])) as JsObject;
-  for (const [name, value] of given.props) defineHidden(global, name, value as JsObject);
   // Modules of Node's own are there without being asked for.
   yield* vm.call(get(vm, run, 'shortcuts'), run, []);
+  if (!prints && (yield* vm.call(get(vm, run, 'hasModuleSyntax'), run, [text])))
+    return yield* vm.start(get(vm, run, 'moduleText'), run, [text], { below: [] });
+  for (const [name, value] of given.props) defineHidden(global, name, value as JsObject);
   let compiled;
   try {
     compiled = compileText(text, { file, isPrompt: true, node: vm.node });

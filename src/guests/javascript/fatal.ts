@@ -1,11 +1,11 @@
 /** What Node prints when a program ends by an exception (`lib/internal/process/execution.js`). */
 import type { FatalReason } from '../../api/index.ts';
 import { sys, type Sys } from '../../linux/kernel/index.ts';
-import { absentFunction } from './absent-functions.ts';
 import { UnhandledRejection } from './event-loop.ts';
 import { newError, stackOf } from './errors.ts';
 import { inspect, newContext } from './inspect/inspect.ts';
 import { DEFAULTS } from './inspect/style.ts';
+import { lackedName } from './not-simulated.ts';
 import { defineHidden, get } from './properties.ts';
 import { EMITTED } from './system/library.ts';
 import { printTo } from './system/texts.ts';
@@ -24,7 +24,7 @@ export function* fatal(vm: Vm, error: unknown): Sys<number | undefined> {
     const origin = isRejection ? 'unhandledRejection' : 'uncaughtException';
     if (yield* vm.call(get(vm, hooks, 'uncaught'), undefined, [value, origin])) return undefined;
   }
-  const absent = value instanceof JsError ? absentFunction(get(vm, value, 'message')) : undefined;
+  const absent = value instanceof JsError ? yield* lackedName(vm, value) : undefined;
   if (absent !== undefined) {
     const message = `node: not simulated: ${absent}\n`;
     yield* sys.recordNotSimulated(message);

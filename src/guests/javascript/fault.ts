@@ -49,3 +49,5 @@ export const tooDeep = (): Fault => new Fault('RangeError', 'Maximum call stack 
 
 /** Ends the program: something of the real Node that we do not have. */
 export class NotSimulated extends Error {}
+/** The same for a module or class that exists only so that programs can look at it. */
+export class AbsentName extends NotSimulated {}

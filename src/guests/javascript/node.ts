@@ -2,7 +2,7 @@
  * The program `node`: its command line, `-e`, `-p`, a script, standard input and the prompt. Models
  * Node 18 to 21 (`lib/internal/main`) on a machine of our own, see vm.ts.
  */
-import { decodeUtf8, EndlessMatch } from '../../lib/base/index.ts';
+import { decodeUtf8, EndlessMatch, english } from '../../lib/base/index.ts';
 import {
   SysError,
   onDeepStack,
@@ -13,16 +13,18 @@ import {
 } from '../../linux/kernel/index.ts';
 import { isRerun, rerun } from '../builders/rerun.ts';
 import { reportIgnored } from '../interpreter/ignored.ts';
+import { reportMissing } from '../names/missing-name.ts';
 import { installLanguage } from './builtins/index.ts';
 import { Exit, runLoop } from './event-loop.ts';
 import { fatal } from './fatal.ts';
-import { NotSimulated } from './fault.ts';
+import { AbsentName, NotSimulated } from './fault.ts';
 import { HeapFull, abortOnFullHeap } from './heap-size.ts';
 import { PRELUDE, SOURCES, UNKNOWN_MODULES } from './library/index.ts';
 import { systemZone } from './local-zone.ts';
+import { newerModules } from './newer-names.ts';
 import { versionNumber } from './newer-syntax.ts';
 import { nodeLines } from './node-lines.ts';
-import { readOptions, type Options } from './options.ts';
+import { readOptions, type Answer, type Options } from './options.ts';
 import { prompt } from './prompt.ts';
 import { get } from './properties.ts';
 import { functionOf } from './realm.ts';
@@ -48,11 +50,7 @@ function* program(start: ProcessStart): Sys<number> {
   if (kept) return yield* finish(kept, undefined);
   const version = start.env['NODE_VERSION'] ?? '20.9.0';
   const options = readOptions(start.argv, version, start.env['NODE_OPTIONS']);
-  if ('answer' in options) {
-    if (options.code === NOT_SIMULATED) yield* sys.recordNotSimulated(options.answer);
-    yield* sys.write(options.code === 0 ? 1 : 2, options.answer);
-    return options.code;
-  }
+  if ('answer' in options) return yield* answer(options, start.env['NODE_VERSION']);
   if (options.task === 'watch') {
     const own = start.argv.length - options.argv.length;
     const argv = start.argv.filter(
@@ -80,9 +78,27 @@ function* program(start: ProcessStart): Sys<number> {
   vm.heapLimitBytes = options.heapLimitBytes;
   vm.lines = nodeLines(version);
   vm.held.set('version', version);
+  vm.imageVersion = start.env['NODE_VERSION'];
   vm.node = versionNumber(version);
   installLanguage(vm);
   return yield* finish(vm, () => begin(vm, options, start.env, version));
+}
+
+function* answer(
+  { answer: text, code, unknown }: Answer,
+  version: string | undefined,
+): Sys<number> {
+  if (unknown !== undefined) {
+    const name = unknown.replaceAll('_', '-').replace(/^--(no-)?/, '');
+    if (yield* reportMissing('node', version, { owners: [['options', `node ${unknown}`]], name }))
+      return yield* answer(
+        { answer: `node: not simulated: ${unknown}\n`, code: NOT_SIMULATED },
+        version,
+      );
+  }
+  if (code === NOT_SIMULATED) yield* sys.recordNotSimulated(text);
+  yield* sys.write(code === 0 ? 1 : 2, text);
+  return code;
 }
 
 function record(vm: Vm, fields: Readonly<Record<string, Value>>): JsObject {
@@ -122,6 +138,7 @@ function bindings(vm: Vm, options: Options, env: ProcessStart['env'], version: s
   made.props.set('sources', record(vm, SOURCES));
   made.props.set('coreNames', texts(core.sort()));
   made.props.set('known', texts(UNKNOWN_MODULES));
+  made.props.set('newerModules', texts(newerModules(version)));
   made.props.set(
     'start',
     record(vm, {
@@ -130,6 +147,8 @@ function bindings(vm: Vm, options: Options, env: ProcessStart['env'], version: s
       execArgv: texts(options.flags),
       env: record(vm, env),
       envFiles: texts(options.envFiles),
+      optionalEnvFiles: texts(options.optionalEnvFiles),
+      node: versionNumber(version),
       required: texts(options.required),
       typescript: options.typescript,
       task: options.task,
@@ -209,6 +228,8 @@ function* finish(vm: Vm, first: (() => Sys<void>) | undefined): Sys<number> {
       next = undefined;
       if (error instanceof Exit) return error.code;
       if (error instanceof HeapFull) return yield* abortOnFullHeap();
+      if (error instanceof AbsentName)
+        yield* sys.notice(error.message, english`Drydock doesn't simulate this.`);
       if (error instanceof NotSimulated || error instanceof EndlessMatch) {
         const what = error instanceof EndlessMatch ? error.what : error.message;
         yield* sys.sayNotSimulated(`node: not simulated: ${what}\n`);

@@ -1,6 +1,7 @@
 /** `npm install`, `ci` and `uninstall`; yarn and pnpm install with the same parts. */
 import { compareText } from '../../lib/go-compat/index.ts';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { reportReplaced } from '../names/other-versions.ts';
 import { PLACEHOLDER_BYTES } from '../sizes/javascript.ts';
 import { noticeUnknownSizes } from '../sizes/table.ts';
 import { cacheOf, checkCache, keepDownload, type Cache } from './npm/cache.ts';
@@ -159,7 +160,15 @@ function* warnOfStandIns(tree: Tree): Sys<void> {
   const lines = standInsOf(tree);
   if (lines[0] !== undefined) yield* sys.recordNotSimulated(`npm: ${lines[0]}`);
   yield* warn(lines);
+  yield* reportOtherVersions(tree);
 }
+
+export const reportOtherVersions = (tree: Tree): Sys<void> =>
+  reportReplaced(
+    [...tree.values()].flatMap(({ name, version, from }) =>
+      from?.kind === 'pack' ? [[name, version, from.title.replace(/.*@/, '')] as const] : [],
+    ),
+  );
 
 /** What packages themselves have to say, as they come. */
 function noticesOf(before: Tree, after: Tree, nodeVersion: string): readonly string[] {

@@ -14,7 +14,9 @@ import {
   textOf,
   toText,
 } from './conversions.ts';
-import { NotSimulated, fail } from './fault.ts';
+import { fail } from './fault.ts';
+import { COMPUTED } from './missing-names.ts';
+import { newerProperty } from './newer-names.ts';
 import type { Frame } from './frame.ts';
 import type { Handlers } from './handler.ts';
 import { isHidden } from './keys.ts';
@@ -34,9 +36,6 @@ import {
   type Value,
 } from './values.ts';
 import type { Vm } from './vm.ts';
-
-/** Globals that Node has and we have not. */
-const NOT_MODELLED: ReadonlySet<string> = new Set(['Atomics', 'SharedArrayBuffer']);
 
 function scopeAt(frame: Frame, hops: number): Scope {
   let { scope } = frame;
@@ -132,10 +131,8 @@ export const VARIABLES = {
   },
   GLOBAL: (vm, _f, name: string) => {
     const { global } = vm.realm;
-    if (findProperty(vm, global, name) === ABSENT) {
-      if (NOT_MODELLED.has(name)) throw new NotSimulated(name);
+    if (findProperty(vm, global, name) === ABSENT && !newerProperty(vm, global, name))
       fail('ReferenceError', `${name} is not defined`);
-    }
     return read(vm, global, name);
   },
   SET_GLOBAL: (vm, f, [name, strict]: readonly [string, boolean]) => {
@@ -157,7 +154,7 @@ export const VARIABLES = {
     const module = f.stack.pop();
     if (!(module instanceof JsObject))
       fail('ReferenceError', `Cannot access '${name}' before initialization`);
-    return from === '*' ? push(f, module) : read(vm, module as JsObject, from);
+    return from === '*' ? push(f, module) : read(vm, module as JsObject, from, name);
   },
   THIS: (_vm, f) => {
     if (f.self === EMPTY)
@@ -203,12 +200,12 @@ export const PROPERTIES = {
   GET: (vm, f, key: string) => {
     const o = f.stack.pop();
     if (key.charCodeAt(0) === 0) missingPrivate(vm, o, key);
-    return read(vm, o, key);
+    return read(vm, o, key, key);
   },
   GET_METHOD: (vm, f, key: string) => {
     const o = f.stack[f.stack.length - 1];
     if (key.charCodeAt(0) === 0) missingPrivate(vm, o, key);
-    return read(vm, o, key);
+    return read(vm, o, key, key);
   },
   GET_ITEM: (vm, f) => {
     const index = f.stack.pop();
@@ -217,12 +214,12 @@ export const PROPERTIES = {
     if (quick !== ABSENT) return push(f, quick);
     if (index instanceof JsObject || o === undefined || o === null)
       return slowItem(vm, o, index, false);
-    return read(vm, o, toKey(index));
+    return read(vm, o, toKey(index), COMPUTED);
   },
   GET_ITEM_METHOD: (vm, f) => {
     const index = f.stack.pop();
     if (index instanceof JsObject) return slowItem(vm, f.stack.pop(), index, true);
-    return read(vm, f.stack[f.stack.length - 1], toKey(index));
+    return read(vm, f.stack[f.stack.length - 1], toKey(index), COMPUTED);
   },
   /** object value -> value */
   SET: (vm, f, key: string) => {

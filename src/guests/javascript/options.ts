@@ -1,5 +1,6 @@
 /** The command line of node (`src/node_options.cc`). */
 import { wordTable } from '../../lib/base/index.ts';
+import { versionNumber } from './newer-syntax.ts';
 
 export interface Options {
   readonly kind: 'file' | 'text' | 'none';
@@ -11,14 +12,16 @@ export interface Options {
   readonly flags: readonly string[];
   /** `-p`: the value of the text is shown. */
   readonly prints: boolean;
-  /** Check the file's syntax, rerun it on each change, or run tests, instead of running it once. */
-  readonly task?: 'check' | 'watch' | 'test' | undefined;
+  /** Check the file's syntax, rerun it on each change, or run tests or a script, instead of running it once. */
+  readonly task?: 'check' | 'watch' | 'test' | 'run' | undefined;
   /** From `--watch-path`, which replaces the files that the program loads. */
   readonly watchedPaths?: readonly string[];
   /** Modules of `-r`, loaded first. */
   readonly required: readonly string[];
   /** Files of `--env-file`. */
   readonly envFiles: readonly string[];
+  /** Those among them that came from `--env-file-if-exists`. */
+  readonly optionalEnvFiles: readonly string[];
   /** Files of TypeScript are read too: by ts-node or tsx, or by Node itself since 22.18. */
   readonly typescript: boolean;
   /** Where `--inspect` lets a debugger attach. */
@@ -39,6 +42,8 @@ function readsTypes(version: string): boolean {
 export interface Answer {
   readonly answer: string;
   readonly code: number;
+  /** An option that isn't simulated, or that doesn't exist. */
+  readonly unknown?: string;
 }
 /** Flags that change nothing here, and those among them that take a word. */
 const IGNORED =
@@ -49,10 +54,28 @@ const LIMIT =
   /^--(max-old-space-size(?:-percentage)?|max-heap-size|max-semi-space-size|max-http-header-size|stack-size|stack-trace-limit|v8-pool-size|secure-heap(?:-min)?|network-family-autoselection-attempt-timeout)(?:=(.*))?$/s;
 const isLimit = (flag: string) => LIMIT.test(flag.replaceAll('_', '-'));
 const NOT_IN_ENVIRONMENT =
-  /^(?:-[cehipv]|-pe|--(?:|check|eval|help|interactive|print|version|test|env-file|stack[-_]size))(?==|$)/;
+  /^(?:-[cehipv]|-pe|--(?:|check|eval|help|interactive|print|version|test|run|env-file(?:-if-exists)?|stack[-_]size))(?==|$)/;
 
 const VALUED =
-  /^(--require|-r|--import|--loader|--experimental-loader|--env-file|--test-reporter|--watch-path)(?:=(.*))?$/s;
+  /^(--require|-r|--import|--loader|--experimental-loader|--env-file(?:-if-exists)?|--run|--test-reporter|--watch-path)(?:=(.*))?$/s;
+
+const badOption = (flag: string): Answer => ({ answer: `node: bad option: ${flag}\n`, code: 9 });
+
+/** The first versions that have an option, as `versionNumber`s. Some were also added to an older line. */
+const ADDED: Readonly<Record<string, readonly number[]>> = wordTable({
+  '--env-file': [2006],
+  '--env-file-if-exists': [2019, 2209],
+  '--run': [2200],
+  '--test': [1617, 1800],
+  '--watch': [1619, 1811],
+});
+
+function isTooNew(option: string, version: string): boolean {
+  const own = versionNumber(version);
+  const firsts = ADDED[option] ?? [0];
+  const sameLine = firsts.find((first) => Math.floor(first / 100) === Math.floor(own / 100));
+  return own < (sameLine ?? firsts.at(-1)!);
+}
 
 const TASKS: Readonly<Record<string, Options['task']>> = wordTable({
   '--check': 'check',
@@ -96,7 +119,9 @@ function readWords(rest: string[], version: string): Options | Answer {
   const flags: string[] = [];
   const required: string[] = [];
   const envFiles: string[] = [];
+  const optionalEnvFiles: string[] = [];
   const watchedPaths: string[] = [];
+  let script: string | undefined;
   let task: Options['task'];
   let typescript = readsTypes(version);
   let inspector: string | undefined;
@@ -108,6 +133,8 @@ function readWords(rest: string[], version: string): Options | Answer {
     if (flag === '-v' || flag === '--version') return { answer: `v${version}\n`, code: 0 };
     if (flag === '-h' || flag === '--help')
       return { answer: 'node: not simulated: --help\n', code: 125 };
+    const option = flag.split('=')[0]!;
+    if (isTooNew(option, version)) return badOption(flag);
     flags.push(flag);
     const [, name, given] = /^(--eval|--print|-e|-p|-pe|-ep)(?:=(.*))?$/s.exec(flag) ?? [];
     if (name !== undefined) {
@@ -125,19 +152,18 @@ function readWords(rest: string[], version: string): Options | Answer {
       const read = value ?? rest.shift();
       if (read === undefined) return { answer: `node: ${flag} requires an argument\n`, code: 9 };
       if (value === undefined) flags.push(read);
-      if (word === '--env-file') envFiles.push(read);
+      if (word === '--env-file-if-exists') optionalEnvFiles.push(read);
+      if (word.startsWith('--env-file')) envFiles.push(read);
+      else if (word === '--run') script = read;
       else if (word === '--watch-path') watchedPaths.push(read);
       else if (TYPESCRIPT.test(read)) typescript = true;
-      else if (/^--(?:import|loader|exp)/.test(word))
-        return { answer: `node: not simulated: ${word}\n`, code: 125 };
+      else if (/^--(?:import|loader|exp)/.test(word)) return { ...badOption(flag), unknown: word };
       else if (word !== '--test-reporter') required.push(read);
     } else if (TASKS[flag]) task = TASKS[flag];
     else if (flag === '-i' || flag === '--interactive') continue;
     else if (flag === '--experimental-strip-types') typescript = true;
     else if (/^--inspect(?:-brk)?(?:=|$)/.test(flag)) inspector = flag.split('=')[1] ?? '';
-    else if (/^--(?:inspect|watch-(?!preserve)|test-|prof|input-type)/.test(flag))
-      return { answer: `node: not simulated: ${flag}\n`, code: 125 };
-    else if (!IGNORED.test(flag)) return { answer: `node: bad option: ${flag}\n`, code: 9 };
+    else if (!IGNORED.test(flag)) return { ...badOption(flag), unknown: option };
   }
   const common = {
     watchedPaths,
@@ -147,15 +173,21 @@ function readWords(rest: string[], version: string): Options | Answer {
     task: watchedPaths.length > 0 ? 'watch' : task,
     required,
     envFiles,
+    optionalEnvFiles,
     typescript,
     inspector,
     ...limitsOf(limits),
   };
-  if (text !== undefined) return { ...common, kind: 'text', text };
-  const [file] = rest;
+  if (script !== undefined) return { ...common, task: 'run', kind: 'file', text: script };
+  return text === undefined ? withFile(common) : { ...common, kind: 'text', text };
+}
+
+/** The first word after the options names the program's file. */
+function withFile(common: Omit<Options, 'kind' | 'text'>): Options | Answer {
+  const [file] = common.argv;
   if (common.task === 'watch' && file === undefined)
     return { answer: 'node: --watch requires specifying a file\n', code: 9 };
-  if ((file === undefined && task !== 'test') || file === '-')
+  if ((file === undefined && common.task !== 'test') || file === '-')
     return { ...common, kind: 'none', text: '' };
   return { ...common, kind: 'file', text: file ?? '' };
 }
@@ -198,6 +230,7 @@ export const NO_OPTIONS: Options = Object.freeze({
   prints: false,
   required: [],
   envFiles: [],
+  optionalEnvFiles: [],
   ignored: [],
   typescript: false,
 } as const);

@@ -4,6 +4,7 @@ import { ABSENT } from './absent.ts';
 import { invoke } from './calls.ts';
 import { className, objectFor, shownKey } from './conversions.ts';
 import { fail } from './fault.ts';
+import { newerProperty } from './newer-names.ts';
 import { findProperty, readBinding, set } from './properties.ts';
 import { proxyGet, proxySet } from './proxies.ts';
 import { Binding, JsArray, JsObject, JsProxy, Slot, TAIL, type Key, type Value } from './values.ts';
@@ -11,8 +12,14 @@ import type { Vm } from './vm.ts';
 
 /**
  * Pushes the property's value, or begins the call that gives it. For the machine's own instructions.
+ * `written` is the name in the program's text, under which a miss is remembered.
  */
-export function read(vm: Vm, v: Value, key: Key): Sys<Value | typeof TAIL> | undefined {
+export function read(
+  vm: Vm,
+  v: Value,
+  key: Key,
+  written?: string,
+): Sys<Value | typeof TAIL> | undefined {
   const { stack } = vm.frame;
   if (typeof v === 'string') {
     if (key === 'length') {
@@ -25,8 +32,13 @@ export function read(vm: Vm, v: Value, key: Key): Sys<Value | typeof TAIL> | und
       return undefined;
     }
   }
-  const found = findIn(vm, v, key);
+  let found = findIn(vm, v, key);
   if (found === PROXY) return proxyGet(vm, v as JsObject, key, v);
+  if (found === ABSENT) {
+    if (written !== undefined && typeof key === 'string')
+      vm.missed.set(written, { value: v, name: key });
+    found = newerProperty(vm, objectFor(vm, v, key), key) ?? ABSENT;
+  }
   if (found instanceof Slot) {
     if (found.isAccessor) {
       if (found.get) return invoke(vm, found.get, v, []);

@@ -6,6 +6,7 @@
 import { CLONE } from '../../lib/base/index.ts';
 import type { Sys } from '../../linux/kernel/index.ts';
 import type { Code } from './code.ts';
+import type { Suspect } from './missing-names.ts';
 import type { Vm } from './vm.ts';
 import type { Frame } from './frame.ts';
 
@@ -210,6 +211,8 @@ export class JsDate extends JsObject {
   }
 }
 export class JsError extends JsObject {
+  /** The missing name that it may be due to. Undefined until it's first thrown. */
+  suspect: Suspect | false | undefined;
   /** The lines of `stack` below the first, which is made when somebody asks. */
   trace: readonly string[] | undefined;
   /** The place in the text, with a mark under it, for when nobody catches it. */

@@ -23,7 +23,8 @@ import { proxyHas } from './proxies.ts';
 import { ABSENT } from './absent.ts';
 import { lookup, store } from './reading.ts';
 import type { Realm } from './realm.ts';
-import { refusalIn } from './not-simulated.ts';
+import { recordRefusal, refusalIn } from './not-simulated.ts';
+import type { Suspect } from './missing-names.ts';
 import { ROOT_CODE } from './root-code.ts';
 import { steps } from './steps.ts';
 import { failedCall } from './system/failures.ts';
@@ -33,9 +34,11 @@ import {
   TAIL,
   Thrown,
   type Answer,
+  type JsError,
   type JsObject,
   type JsPromise,
   type Key,
+  type Property,
   type Value,
 } from './values.ts';
 
@@ -87,8 +90,16 @@ export class Vm {
   thrownAt = '';
   /** The value of the last statement at the prompt. */
   result: Value = undefined;
-  /** What an exception said isn't simulated, until it is recorded as evidence. */
-  private refusal: string | undefined;
+  /** Undefined for a Node that came from a distribution's package. */
+  imageVersion: string | undefined;
+  /** The latest read of each name that found nothing (missing-names.ts). */
+  readonly missed = new Map<string, Suspect>();
+  /** The caught errors that have been looked up in the list of names. */
+  readonly checked = new Set<string>();
+  /** Hidden built-ins, by name and owner (newer-names.ts). */
+  readonly newer = new Map<Key, Map<JsObject, Property>>();
+  /** An exception that may be due to Drydock, until it is recorded as evidence. */
+  private refusal: JsError | undefined;
 
   constructor() {
     this.frame = new Frame(ROOT_CODE, new Scope([], undefined, []), undefined, undefined, []);
@@ -124,12 +135,8 @@ export class Vm {
         if (this.pace.isDue() && this.nested === 0)
           yield* this.pace.keep(this, () => heapSize(this));
         try {
+          if (this.refusal !== undefined) yield* this.takeRefusal();
           const work = steps(this, base);
-          if (this.refusal !== undefined) {
-            const text = `node: not simulated: ${this.refusal}`;
-            this.refusal = undefined;
-            yield* sys.recordNotSimulated(text);
-          }
           if (work === undefined) yield* this.pause();
           else if (work !== DONE) {
             const { frame } = this;
@@ -141,9 +148,16 @@ export class Vm {
           this.unwind(this.asThrown(error));
         }
       }
+      if (this.refusal !== undefined) yield* this.takeRefusal();
     } finally {
       this.base = before;
     }
+  }
+
+  private takeRefusal(): Sys<void> {
+    const error = this.refusal!;
+    this.refusal = undefined;
+    return recordRefusal(this, error);
   }
 
   /** Pays for a slice. Signals wait for the event loop, as in Node. */
@@ -331,7 +345,7 @@ export class Vm {
   private unwind(thrown: Thrown): void {
     while (this.frames.length > this.base) {
       const { frame } = this;
-      this.refusal ??= refusalIn(this, thrown.value);
+      this.refusal = refusalIn(this, thrown.value) ?? this.refusal;
       const block = frame.takeBlock();
       if (block) {
         frame.stack.length = block.height;

@@ -9,7 +9,7 @@ import { cacheOf, manageCache } from './npm/cache.ts';
 import { omitsDev, orderOf } from './npm/flags.ts';
 import { readLock, readTree, writeTree } from './npm/locks.ts';
 import { remoteOf } from './npm/remote.ts';
-import { apply, install, standInsOf, treeOf } from './npm-install.ts';
+import { apply, install, reportOtherVersions, standInsOf, treeOf } from './npm-install.ts';
 import { findProject, writeManifest } from './npm-project.ts';
 import { npx } from './npx.ts';
 import { script } from './npm.ts';
@@ -171,6 +171,7 @@ function* installAll(
   yield* out('[3/4] Linking dependencies...\n[4/4] Building fresh packages...');
   yield* writeTree(project, tree);
   for (const said of standInsOf(tree)) yield* sys.write(2, `warning ${said}\n`);
+  yield* reportOtherVersions(tree);
   if (lock === undefined) yield* out('success Saved lockfile.');
   return 0;
 }

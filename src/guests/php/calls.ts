@@ -2,7 +2,8 @@
 import { wordTable } from '../../lib/base/index.ts';
 import type { Sys } from '../../linux/kernel/index.ts';
 import { Classes } from './classes.ts';
-import type { Arguments } from './native.ts';
+import { noClass, noFunction, noMember } from './missing-names.ts';
+import type { Arguments, NativeFunction } from './native.ts';
 import type { Scope } from './scope.ts';
 import type { FunctionDecl, Node, TypeName } from './tree.ts';
 import {
@@ -98,7 +99,7 @@ export abstract class Callables extends Classes {
       return yield* this.native(of, name.toLowerCase(), args);
     if (this.methodOf(of.class_, '__call'))
       return yield* this.callMethod(of, '__call', [name, arrayOf(args.values)]);
-    return this.fail('Error', `Call to undefined method ${of.class_.name}::${name}()`);
+    return yield* noMember(this, of.class_, `${name}()`);
   }
   *callStatic(
     class_: PhpClass,
@@ -138,7 +139,7 @@ export abstract class Callables extends Classes {
         ANY_ARGUMENTS([name, arrayOf(args.values)]),
         scope,
       );
-    return this.fail('Error', `Call to undefined method ${class_.name}::${name}()`);
+    return yield* noMember(this, class_, `${name}()`);
   }
   protected *enumMethod(class_: PhpClass, name: string, [value]: readonly Value[]): Sys<Value> {
     const cases = class_.decl.cases.map((each) => class_.constants.get(each.name) as PhpObject);
@@ -185,28 +186,30 @@ export abstract class Callables extends Classes {
     if (typeof value === 'string') {
       if (value.includes('::')) {
         const [of = '', name = ''] = value.split('::');
-        const class_ =
-          (yield* this.classNamed(of)) ?? this.fail('Error', `Class "${of}" not found`);
+        const class_ = (yield* this.classNamed(of)) ?? (yield* noClass(this, of));
         return yield* this.callStatic(class_, name, args, undefined);
       }
       const name = value.replace(/^\\/, '').toLowerCase();
       const decl = this.functions.get(name);
       if (decl) return yield* this.run(decl, args, undefined, undefined, undefined);
-      const native = this.natives.get(name);
+      const native = this.nativeNamed(name);
       if (native) return yield* this.callNative(name, native, args.values, args.refs);
-      return this.fail('Error', `Call to undefined function ${value}()`);
+      return yield* noFunction(this, value);
     }
     if (value instanceof PhpArray && value.size === 2) {
       const of = value.get(0) ?? null;
       const name = textOf(value.get(1) ?? null);
       if (of instanceof PhpObject)
         return yield* this.callMethod(of, name.replace(/^parent::/, ''), args);
-      const class_ =
-        (yield* this.classNamed(textOf(of))) ??
-        this.fail('Error', `Class "${textOf(of)}" not found`);
+      const class_ = (yield* this.classNamed(textOf(of))) ?? (yield* noClass(this, textOf(of)));
       return yield* this.callStatic(class_, name, args, undefined);
     }
     return this.fail('Error', 'Value not callable');
+  }
+  nativeNamed(name: string): NativeFunction | undefined {
+    // Drydock's own classes may call any function.
+    const isHidden = this.newerFunctions.has(name) && !this.file.startsWith('library/');
+    return isHidden ? undefined : this.natives.get(name);
   }
   isCallable(value: Value): boolean {
     if (value instanceof PhpObject)
@@ -214,7 +217,7 @@ export abstract class Callables extends Classes {
     if (typeof value === 'string')
       return (
         this.functions.has(value.toLowerCase()) ||
-        this.natives.has(value.toLowerCase()) ||
+        this.nativeNamed(value.toLowerCase()) !== undefined ||
         /^\w+::\w+$/.test(value)
       );
     if (!(value instanceof PhpArray) || value.size !== 2) return false;

@@ -2,6 +2,7 @@
 import type { Sys } from '../../linux/kernel/index.ts';
 import type { Arguments, NativeFunction } from './native.ts';
 import type { Scope } from './scope.ts';
+import { noClass, noMember } from './missing-names.ts';
 import { Session } from './session.ts';
 import type { ClassDecl, FunctionDecl, Node, TypeName } from './tree.ts';
 import {
@@ -24,8 +25,9 @@ export abstract class Classes extends Session {
   readonly classes = new Map<string, PhpClass>();
   readonly loaders: Value[] = [];
   natives: ReadonlyMap<string, NativeFunction> = new Map();
-  /** Functions that PHP has, and we have not. */
-  absent: ReadonlySet<string> = new Set();
+  newerFunctions: ReadonlySet<string> = new Set();
+  /** Whether a class comes from Drydock's library. */
+  isBuiltIn: (name: string) => boolean = () => false;
   protected objects = 0;
   /** Classes whose text is there but not read yet. */
   late: (name: string) => Sys<boolean> = function* () {
@@ -79,7 +81,8 @@ export abstract class Classes extends Session {
 
   // --- constants
 
-  constant(name: string, scope: Scope): Value {
+  /** Undefined if there is none. */
+  constant(name: string, scope: Scope): Value | undefined {
     const found =
       this.constants.get(name) ?? this.constants.get(name.slice(name.lastIndexOf('\\') + 1));
     if (found !== undefined) return found;
@@ -95,7 +98,7 @@ export abstract class Classes extends Session {
       case '__class__':
         return scope.class_?.name ?? '';
       default:
-        return this.fail('Error', `Undefined constant "${name}"`);
+        return undefined;
     }
   }
   *classConstant(class_: PhpClass, name: string): Sys<Value> {
@@ -113,7 +116,7 @@ export abstract class Classes extends Session {
       const decl = other?.decl.constants.find((each) => each.name === name);
       if (other && decl) return yield* this.eval(decl.value, this.scopeOf(other));
     }
-    return this.fail('Error', `Undefined constant ${class_.name}::${name}`);
+    return yield* noMember(this, class_, name);
   }
   protected scopeOf(class_: PhpClass): Scope {
     const common = {
@@ -139,10 +142,7 @@ export abstract class Classes extends Session {
       name = yield* this.eval(of, scope);
       if (name instanceof PhpObject) return name.class_;
     }
-    return (
-      (yield* this.classNamed(textOf(name))) ??
-      this.fail('Error', `Class "${textOf(name)}" not found`)
-    );
+    return (yield* this.classNamed(textOf(name))) ?? (yield* noClass(this, textOf(name)));
   }
   *classNamed(given: string): Sys<PhpClass | undefined> {
     const name = given.replace(/^\\/, '');
@@ -169,12 +169,10 @@ export abstract class Classes extends Session {
   }
 
   *declare(decl: ClassDecl, _scope: Scope, key = decl.name.toLowerCase()): Sys<PhpClass> {
-    const missing = (what: string, name: string) =>
-      this.fail('Error', `${what} "${name}" not found`);
     const parent =
       decl.parent === undefined
         ? undefined
-        : ((yield* this.classNamed(decl.parent)) ?? missing('Class', decl.parent));
+        : ((yield* this.classNamed(decl.parent)) ?? (yield* noClass(this, decl.parent)));
     const class_ = new PhpClass(decl.name, parent, decl);
     class_.kinds.add(decl.name.toLowerCase());
     for (const kind of parent?.kinds ?? []) class_.kinds.add(kind);
@@ -184,7 +182,7 @@ export abstract class Classes extends Session {
       for (const [name, ref] of parent.statics) class_.statics.set(name, ref);
     }
     for (const name of decl.interfaces) {
-      const other = (yield* this.classNamed(name)) ?? missing('Interface', name);
+      const other = (yield* this.classNamed(name)) ?? (yield* noClass(this, name, 'Interface'));
       for (const kind of other.kinds) class_.kinds.add(kind);
     }
     if (decl.kind === 'enum') class_.kinds.add('unitenum');
@@ -192,7 +190,9 @@ export abstract class Classes extends Session {
     const parts = [decl];
     for (const name of decl.traits)
       parts.unshift(
-        ...(yield* this.traitsOf((yield* this.classNamed(name)) ?? missing('Trait', name))),
+        ...(yield* this.traitsOf(
+          (yield* this.classNamed(name)) ?? (yield* noClass(this, name, 'Trait')),
+        )),
       );
     for (const part of parts) {
       for (const method of part.methods)

@@ -6,6 +6,7 @@ import { Exit, Thrown } from './errors.ts';
 import type { Arguments } from './native.ts';
 import { arithmetic } from './operators.ts';
 import { Places } from './places.ts';
+import { noConstant } from './missing-names.ts';
 import type { Scope } from './scope.ts';
 import { stepped } from './scoped.ts';
 import type { Argument, FunctionDecl, Item, Node } from './tree.ts';
@@ -68,9 +69,11 @@ export abstract class Expressions extends Places {
           );
         return text;
       }
-      case 'const':
+      case 'const': {
         this.line = node.line;
-        return this.constant(node.name, scope);
+        const value = this.constant(node.name, scope);
+        return value === undefined ? yield* noConstant(this, node.name) : value;
+      }
       case 'array':
         return yield* this.list(node.items, scope);
       case 'index':

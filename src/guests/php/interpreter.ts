@@ -6,10 +6,11 @@ import { ACCESSORS, TAKE_HUGE_STRINGS, exhausted, ownBytes } from './memory.ts';
 import { LONG_TEXT } from '../interpreter/pace.ts';
 import { HUGE_LENGTH, checkHugeArgument } from '../interpreter/heap.ts';
 import { atDepth, type Sys } from '../../linux/kernel/index.ts';
-import { Exit, NotSimulated, PhpError, Thrown } from './errors.ts';
+import { Exit, PhpError, Thrown } from './errors.ts';
 import { Expressions } from './expressions.ts';
 import { tokensOf } from './lexer.ts';
 import { ignoredByMethod, ignoredByNative, report } from './ignored-options.ts';
+import { noFunction } from './missing-names.ts';
 import type { Arguments, NativeFunction } from './native.ts';
 import { Parser } from './parser.ts';
 import type { Jump, Scope } from './scope.ts';
@@ -72,11 +73,10 @@ export class Interpreter extends Expressions {
     const special = SCOPED.get(name);
     if (special)
       return yield* special(this, (yield* this.args(node.args, scope, undefined)).values, scope);
-    const native = this.natives.get(full) ?? this.natives.get(name);
+    const native = this.nativeNamed(full) ?? this.nativeNamed(name);
     if (!native) {
       this.line = node.line;
-      if (this.absent.has(name)) throw new NotSimulated(`${fn}()`);
-      return this.fail('Error', `Call to undefined function ${node.fn as string}()`);
+      return yield* noFunction(this, node.fn as string);
     }
     const values: Value[] = [];
     const refs: (Ref | undefined)[] = [];

@@ -25,6 +25,7 @@ import { TEXTS } from './functions/text.ts';
 import { USERS } from './functions/users.ts';
 import { isUtc, reportUtcOnly } from '../interpreter/utc-only.ts';
 import { Interpreter } from './interpreter.ts';
+import { NOT_SIMULATED, newerFunctions } from './missing-names.ts';
 import type { Scope } from './scope.ts';
 import { fromBytes, toBytes } from './texts.ts';
 import LIBRARY from './texts.json' with { type: 'json' };
@@ -46,7 +47,7 @@ const NATIVES = new Map([
 ]);
 const FILES: Readonly<Record<string, string>> = LIBRARY;
 /** Where the library's classes stand. */
-const HOMES = new Map(
+export const HOMES = new Map(
   Object.entries(FILES).flatMap(([file, text]) =>
     [...text.matchAll(/^(?:final |abstract )?(?:class|interface|trait) (\w+)/gm)].map(
       ([, name]) => [name!.toLowerCase(), file] as const,
@@ -188,6 +189,7 @@ function outputs(
 /** The constants, and the classes of the library. */
 function* prepare(php: Interpreter, scope: Scope): Sys<void> {
   const loaded = new Set<string>(['library/core.php']);
+  php.isBuiltIn = (name) => HOMES.has(name);
   php.late = function* (name) {
     const home = HOMES.get(name);
     if (home === undefined || loaded.has(home)) return false;
@@ -228,6 +230,7 @@ function* runIt(run: Run): Sys<{ readonly code: number; readonly page: Page }> {
   const [a = 1, b = 2, c = 3, d = 4] = yield* sys.random(4);
   php.begin(a | (b << 8) | (c << 16) | (d << 24), unixUs);
   php.natives = NATIVES;
+  php.newerFunctions = newerFunctions(env['PHP_VERSION']);
   php.environment = env;
   php.sapi = sapi;
   php.input = input;
@@ -310,6 +313,14 @@ function recordFatal(text: string): Sys<void> {
   return sys.evidence({ kind: 'php-fatal', error, extension: lackedExtension(text) });
 }
 
+/** What isn't simulated, if that is why a script ends. */
+function refusalIn(error: unknown): string | undefined {
+  if (error instanceof NotSimulated) return error.message;
+  const message = error instanceof Thrown && error.object.get('message');
+  const isRefusal = typeof message === 'string' && message.startsWith(NOT_SIMULATED);
+  return isRefusal ? message.slice(NOT_SIMULATED.length) : undefined;
+}
+
 /** The status that a script leaves. */
 function* ending(php: Interpreter, work: () => Sys<void>): Sys<number> {
   try {
@@ -317,9 +328,10 @@ function* ending(php: Interpreter, work: () => Sys<void>): Sys<number> {
     return 0;
   } catch (error) {
     if (error instanceof Exit) return error.code;
-    if (error instanceof NotSimulated) {
-      php.echo(php.sapi === 'cli' ? '' : `not simulated: ${error.message}\n`);
-      const message = `php: not simulated: ${error.message}`;
+    const refused = refusalIn(error);
+    if (refused !== undefined) {
+      php.echo(php.sapi === 'cli' ? '' : `not simulated: ${refused}\n`);
+      const message = `php: not simulated: ${refused}`;
       yield* sys.recordNotSimulated(message);
       yield* php.log(message);
       if (php.sapi !== 'cli') php.status = 501;

@@ -6,6 +6,7 @@ import { lookAtClass, slotsOf } from './class-making.ts';
 import { BASE_EXCEPTION, OBJECT, plain, raised, typeError, typeOf } from './classes.ts';
 import { innate, innateOfClass } from './innate.ts';
 import { namesDict, getItem } from './keys.ts';
+import { lacksAttribute, lacksMethod } from './newer-names.ts';
 import {
   PyDict,
   PyBuiltin,
@@ -68,6 +69,7 @@ export function findAttribute(vm: Vm, self: Value, name: string): Found | undefi
   if (self instanceof PyClass) return classAttribute(vm, self, name);
   if (self instanceof PySuper) return superAttribute(vm, self, name);
   const type = typeOf(self);
+  if (vm.newerMethods.has(name) && lacksMethod(vm, type, name)) return undefined;
   if (!type.isPlain) {
     const own = lookup(type, '__getattribute__');
     if (own instanceof PyFunction) return overseen(vm, own, self, type, name);
@@ -181,7 +183,7 @@ export function bind(found: Value, self: Value, type: PyClass): Value {
 
 function moduleAttribute(vm: Vm, self: PyModule, name: string): Found | undefined {
   const own = self.names.get(name);
-  if (own !== undefined) return own;
+  if (own !== undefined) return lacksAttribute(vm, self, name) ? undefined : own;
   if (name === '__dict__') return namesDict(self.names);
   if (name === '__doc__') return null;
   if (name === '__class__') return typeOf(self);
@@ -283,6 +285,7 @@ export function setAttribute(
     return undefined;
   }
   if (self instanceof PyModule) {
+    if (lacksAttribute(vm, self, name)) vm.assigned.add(`${self.name}.${name}`);
     self.names.set(name, value);
     return undefined;
   }

@@ -24,13 +24,8 @@ import {
 } from './values.ts';
 import type { Vm } from './vm.ts';
 import { isPackageSource } from './packages/entry.ts';
-import {
-  CPYTHON_MODULES,
-  lacksModule,
-  minorFor,
-  moduleInLibrary,
-  UNKNOWN_MODULES,
-} from './library-names.ts';
+import { CPYTHON_MODULES, minorFor, moduleInLibrary } from './library-names.ts';
+import { lacksModule } from './newer-names.ts';
 import { BY_NAME } from './packages/index-of.ts';
 
 /** Makers of modules that are written in TypeScript; filled by those. */
@@ -51,13 +46,11 @@ export function* importModule(vm: Vm, name: string): Sys<PyModule> {
   const parts = name.split('.');
   for (let i = 1; i <= parts.length; i++) {
     const full = parts.slice(0, i).join('.');
-    const isAbsent = lacksModule(minorFor(vm.frame.code.file, vm.minor), full);
     // As in CPython, a package that another thread is still running doesn't hold up its modules.
     const parentModule = i < parts.length ? vm.modules.get(full) : undefined;
-    if (isAbsent && isLibraryModule(full)) found = undefined;
+    if (lacksModule(vm, full) && isLibraryModule(full)) found = undefined;
     else found = parentModule ?? (yield* loadModule(vm, full));
     if (!found) {
-      if (!isAbsent && UNKNOWN_MODULES.has(parts[0]!)) throw notSimulated(full);
       const parent = parts.slice(0, i - 1).join('.');
       if (yield* i === 1 ? isInPlaceholder(vm, full) : isLookAlike(vm, parent))
         throw notSimulated(full);
@@ -100,7 +93,7 @@ function* isInPlaceholder(vm: Vm, name: string): Sys<boolean> {
   return false;
 }
 
-/** Ends the program: a module of the real library that we do not have. */
+/** Ends the program: a module of a real package that we do not have. */
 function notSimulated(name: string): Error {
   return new NotSimulated(`the module ${name}`);
 }
@@ -128,7 +121,6 @@ export function* sourceToRun(vm: Vm, name: string): Sys<readonly [string, string
       if (text !== undefined) return [text, file];
     }
   }
-  if (UNKNOWN_MODULES.has(name.split('.')[0]!)) throw notSimulated(name);
   return undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Where the standard library lies, and its modules that are not simulated, so that an import of one says so. */
+/** The standard library's place, and the modules in it that are CPython's own. */
 
 export const libraryPath = (minor: number): string => `/usr/local/lib/python3.${minor}`;
 const IN_LIBRARY = /^\/usr\/local\/lib\/python3\.\d+\/(?!site-packages\/)(.*)$/;
@@ -18,35 +18,3 @@ export const CPYTHON_MODULES: ReadonlySet<string> = new Set(
 /** The dotted name of the library module in a file; undefined for files outside the library. */
 export const moduleInLibrary = (file: string): string | undefined =>
   placeInLibrary(file)?.slice(0, -'.py'.length).replaceAll('/', '.');
-
-const ADDED = ['zoneinfo graphlib', '', 'tomllib'];
-const REMOVED = [
-  'asynchat asyncore imp smtpd',
-  'aifc audioop cgi cgitb chunk crypt imghdr nntplib pipes sndhdr telnetlib uu',
-];
-/** Whether Python 3.`minor` lacks a module. The lists start at 3.9 and 3.12. */
-export const lacksModule = (minor: number, name: string): boolean =>
-  minor < Infinity &&
-  [...ADDED.slice(Math.max(0, minor - 8)), ...REMOVED.slice(0, Math.max(0, minor - 11))].some(
-    (names) => names.split(' ').includes(name),
-  );
-
-export const UNKNOWN_MODULES: ReadonlySet<string> = new Set(
-  (
-    'abc aifc antigravity argparse array ast asynchat asyncio asyncore audioop bdb binascii binhex bisect bz2 ' +
-    'calendar cgi cgitb chunk cmath cmd code codecs codeop colorsys compileall concurrent configparser ' +
-    'contextvars copyreg crypt csv ctypes curses dbm decimal difflib dis distutils doctest email ' +
-    'encodings ensurepip enum faulthandler fcntl filecmp fileinput fnmatch fractions ftplib gc genericpath getopt ' +
-    'getpass gettext glob graphlib grp gzip heapq hmac html imaplib imghdr imp importlib inspect ' +
-    'ipaddress keyword linecache locale lzma mailbox mailcap marshal mimetypes mmap modulefinder ' +
-    'multiprocessing netrc nis nntplib ntpath numbers opcode operator optparse ossaudiodev pathlib pdb pickle ' +
-    'pickletools pipes pkgutil plistlib poplib pprint profile pstats pty pwd py_compile pyclbr ' +
-    'pydoc queue quopri readline reprlib resource rlcompleter runpy sched secrets select selectors shelve ' +
-    'shlex shutil site smtpd smtplib sndhdr spwd sqlite3 ssl stat statistics stringprep struct ' +
-    'sunau symtable sysconfig syslog tabnanny tarfile telnetlib tempfile termios textwrap this ' +
-    'timeit tkinter token tokenize trace tracemalloc tty turtle types unicodedata unittest uu venv ' +
-    'warnings wave weakref webbrowser winreg winsound wsgiref xdrlib xml xmlrpc zipapp zipfile zipimport zlib ' +
-    'zoneinfo dataclasses threading cProfile idlelib lib2to3 msilib msvcrt nt nturl2path pydoc_data pyexpat ' +
-    'sre_compile sre_constants sre_parse turtledemo'
-  ).split(' '),
-);

@@ -4,6 +4,7 @@
  */
 import { compareText } from '../../lib/go-compat/index.ts';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { reportReplaced } from '../names/other-versions.ts';
 import { writeStub } from '../sizes/table.ts';
 import { configure, indexesOf } from './index-settings.ts';
 import { isUnavailable } from './packages/availability.ts';
@@ -314,6 +315,9 @@ function* satisfy(
   const all = order.map((each) => `${shown(each)}-${each.version}`).sort();
   yield* say(`Successfully installed ${all.join(' ')}\n`);
   yield* warnOfGaps(order, unchecked);
+  yield* reportReplaced(
+    order.map((each) => [each.name, each.version, each.actualVersion ?? each.version]),
+  );
   if (!place.isVirtual && (yield* sys.getuid()).uid === 0) yield* err(ROOT_WARNING);
   return 0;
 }

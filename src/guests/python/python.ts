@@ -17,6 +17,7 @@ import {
 } from '../../linux/kernel/index.ts';
 import './special-methods.ts';
 import './string-methods.ts';
+import { reportMissing } from '../names/missing-name.ts';
 import { asyncNames } from './async-names.ts';
 import { builtInNames } from './builtins.ts';
 import { invoke } from './calling.ts';
@@ -36,13 +37,13 @@ import { str } from './text.ts';
 import { makeEnvironments, siteOf } from './sites.ts';
 import { schedule } from './threads.ts';
 import { isError, tracebackText } from './traceback.ts';
-import { notModelled } from './unmodelled.ts';
+import { missingModule, notModelled } from './unmodelled.ts';
 import {
   NotSimulated,
   PyList,
   PyModule,
   PyTuple,
-  type PyObject,
+  PyObject,
   type Value,
   PyFunction,
 } from './values.ts';
@@ -200,6 +201,8 @@ function* runText(vm: Vm, main: PyModule, text: string, file: string): Sys<unkno
 function* runAsMain(vm: Vm, main: PyModule, name: string): Sys<unknown> {
   const found = yield* sourceToRun(vm, name);
   if (!found) {
+    if (yield* reportMissing('python', vm.environment['PYTHON_VERSION'], missingModule(name)))
+      throw new NotSimulated(`the module ${name}`);
     yield* sys.evidence({ kind: 'module-missing', language: 'python', name });
     throw new NoScript(`/usr/local/bin/python: No module named ${name}\n`, 1);
   }
@@ -266,12 +269,15 @@ function* ended(vm: Vm, error: unknown): Sys<number> {
   }
   const thrown = vm.asRaised(error);
   const { value } = thrown;
+  // The program may have given up because it detected a missing feature.
+  const context = value.names.get('__context__');
+  if (context instanceof PyObject) yield* notModelled(vm, context);
   if (value.type.name === 'SystemExit') return yield* exitCode(vm, value);
   yield* closeOutput(vm);
   const hook = vm.modules.get('sys')?.names.get('excepthook');
   if (hook instanceof PyFunction) yield* tellHook(vm, hook, value);
   else yield* printTo(vm, 'stderr', yield* tracebackText(vm, value));
-  const missing = notModelled(vm, value) ?? saidSo(value);
+  const missing = yield* notModelled(vm, value);
   if (missing !== undefined) {
     yield* sys.sayNotSimulated(`python: not simulated: ${missing}\n`);
     return NOT_SIMULATED;
@@ -291,13 +297,6 @@ function* tellHook(vm: Vm, hook: Value, error: PyObject): Sys<void> {
       `Error in sys.excepthook:\n${own}\nOriginal exception was:\n${first}`,
     );
   }
-}
-
-/** Our library refuses by NotImplementedError, which a program may catch. */
-function saidSo(error: PyObject): string | undefined {
-  const args = error.names.get('args');
-  const first = args instanceof PyTuple ? args.items[0] : undefined;
-  return typeof first === 'string' ? /^not simulated: (.*)/.exec(first)?.[1] : undefined;
 }
 
 function* exitCode(vm: Vm, value: PyObject): Sys<number> {

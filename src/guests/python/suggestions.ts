@@ -1,7 +1,5 @@
 /** "Did you mean" behind errors about names (`Python/suggestions.c`). */
 import { isLibraryModule } from './importing.ts';
-import { UNKNOWN_MODULES } from './library-names.ts';
-import { absentNames } from './absent-names.ts';
 import { raised, typeOf } from './classes.ts';
 import { PyClass, PyFunction, PyModule, PyObject, type Value } from './values.ts';
 import type { Vm } from './vm.ts';
@@ -48,8 +46,6 @@ function nearest(name: string, names: Iterable<string>): string | undefined {
   return found;
 }
 
-const isLibraryName = (name: string) => UNKNOWN_MODULES.has(name) || isLibraryModule(name);
-
 /** A name that nobody knows, with the nearest of those that can be seen from here. */
 export function notDefined(vm: Vm, name: string): Error {
   const { frame, builtins } = vm;
@@ -58,7 +54,7 @@ export function notDefined(vm: Vm, name: string): Error {
   const isNew = vm.minor >= 12;
   const self = frame.visible().get('self');
   const isOfSelf = isNew && self instanceof PyObject && attributeNames(self).includes(name);
-  if (isNew && isLibraryName(name)) error.value.names.set('$module', name);
+  if (isNew && isLibraryModule(name)) error.value.names.set('$module', name);
   const near =
     (isOfSelf ? `self.${name}` : undefined) ??
     nearest(name, frame.visible().keys()) ??
@@ -68,19 +64,14 @@ export function notDefined(vm: Vm, name: string): Error {
   return error;
 }
 
-/** What CPython has and we have not is no slip of the program's. */
-const isAbsent = (self: Value, name: string) =>
-  self instanceof PyModule && absentNames(self.name).has(name);
-
 /** What may have been meant by an attribute that is not there. */
 export function nearestAttribute(self: Value, name: string): string | undefined {
-  return isAbsent(self, name) ? undefined : nearest(name, attributeNames(self));
+  return nearest(name, attributeNames(self));
 }
 
 /** Names of an object, in the order of `dir()`. */
 function attributeNames(self: Value): readonly string[] {
   const names = new Set<string>();
-  if (self instanceof PyModule) for (const name of absentNames(self.name)) names.add(name);
   const holds = self instanceof PyObject || self instanceof PyModule || self instanceof PyFunction;
   if (holds) for (const name of self.names.keys()) names.add(name);
   for (const type of self instanceof PyClass ? self.order : typeOf(self).order)

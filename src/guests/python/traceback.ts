@@ -13,6 +13,7 @@ import { moduleInLibrary, placeInLibrary } from './library-names.ts';
 import { librarySource, readIfThere } from './importing.ts';
 import { nearestAttribute } from './suggestions.ts';
 import { str } from './text.ts';
+import { notModelled } from './unmodelled.ts';
 import { EXCEPTION } from './classes.ts';
 import { PyList, PyObject, PyTuple, isSubclass, type TraceLine } from './values.ts';
 import type { Vm } from './vm.ts';
@@ -41,7 +42,10 @@ export function* tracebackText(vm: Vm, error: PyObject, depth = 0, within = 0): 
   const inside = error.names.get('exceptions');
   const lines =
     error.trace !== undefined && error.trace.length > 0 ? yield* frameLines(vm, error.trace) : '';
-  if (depth === 0) yield* sys.evidence(reasonOf(error, lines));
+  // A name that only Drydock lacks is no slip, and no reason to install a package.
+  if (depth === 0 && (yield* notModelled(vm, error)) !== undefined)
+    error.names.set('$lacked', true);
+  else if (depth === 0) yield* sys.evidence(reasonOf(error, lines));
   const end = (yield* lastLine(vm, error)) + (yield* notesOf(vm, error));
   if (inside instanceof PyTuple) return text + (yield* groupText(vm, inside, lines, end, within));
   return text + (lines === '' ? '' : `Traceback (most recent call last):\n${lines}`) + end;
@@ -180,13 +184,14 @@ function* lastLine(vm: Vm, error: PyObject): Sys<string> {
     const said = (vm.minor < 11 ? error.names.get('$older') : undefined) ?? error.names.get('msg')!;
     return `  File "${file}", line ${line}\n${mark}${name}: ${yield* str(vm, said)}\n`;
   }
-  const text = (yield* str(vm, error)) + suggestion(error);
+  const text = (yield* str(vm, error)) + (vm.minor < 10 ? '' : suggestion(error));
   return text === '' ? `${name}\n` : `${name}: ${text}\n`;
 }
 
 function suggestion({ names, type }: PyObject): string {
   const name = names.get('name');
   const near = names.get('$near');
+  if (names.has('$lacked')) return '';
   if (typeof name !== 'string' || names.get('obj') === undefined) {
     const meant = typeof near === 'string' ? `. Did you mean: '${near}'?` : '';
     const module = names.get('$module');

@@ -24,8 +24,9 @@ import { frameOf } from './trace-objects.ts';
 import { steps } from './steps.ts';
 import { IgnoredOptions } from './ignored-options.ts';
 import { libraryPath } from './library-names.ts';
+import { newerNamesFor } from './newer-names.ts';
 import { osError } from './os-error.ts';
-import { refusalIn } from './unmodelled.ts';
+import { recordRefusal, refusalIn } from './unmodelled.ts';
 import { setRunning } from './asking.ts';
 import { makeException, raised, exceptionType, typeError } from './classes.ts';
 import {
@@ -117,8 +118,15 @@ export class Vm {
   /** Of the version: 12 of Python 3.12. */
   readonly minor: number;
   readonly ignored = new IgnoredOptions();
-  /** What an exception said isn't simulated, until it is recorded as evidence. */
-  private refusal: string | undefined;
+  /** An exception that may be due to Drydock, until it is recorded as evidence. */
+  private refusal: PyObject | undefined;
+  /** The messages of caught errors that have been looked up in the list of names. */
+  readonly checked = new Set<string>();
+  /** The names that this version lacks, by owner, and the methods of built-in types among them. */
+  readonly newerNames: Readonly<Record<string, readonly string[]>>;
+  readonly newerMethods: ReadonlySet<string>;
+  /** Those that the program has added itself, as `module.name`. */
+  readonly assigned = new Set<string>();
   /** Where its library lies. */
   readonly library: string;
   /** `sys.prefix`, which a virtual environment changes. */
@@ -129,6 +137,12 @@ export class Vm {
     this.environment = environment;
     this.minor = Number((environment['PYTHON_VERSION'] ?? '3.10').split('.')[1]);
     this.library = libraryPath(this.minor);
+    this.newerNames = newerNamesFor(environment['PYTHON_VERSION']);
+    this.newerMethods = new Set(
+      Object.entries(this.newerNames).flatMap(([owner, names]) =>
+        owner.startsWith('builtins.') ? names : [],
+      ),
+    );
   }
 
   get threadId(): number {
@@ -206,14 +220,13 @@ export class Vm {
           if (this.pace.isDue()) yield* sys.checkpoint(this);
         }
         try {
+          if (this.refusal !== undefined) {
+            const { refusal } = this;
+            this.refusal = undefined;
+            yield* recordRefusal(this, refusal);
+          }
           setRunning(this);
           work ??= steps(this, base);
-          if (this.refusal !== undefined) {
-            const text = `python: not simulated: ${this.refusal}`;
-            this.refusal = undefined;
-            yield* sys.recordNotSimulated(text);
-            setRunning(this);
-          }
           if (this.ignored.pending.length > 0) {
             yield* this.ignored.print();
             setRunning(this);
@@ -467,7 +480,7 @@ export class Vm {
     for (; this.frames.length > this.base;) {
       const { frame } = this;
       if (!again) trace.unshift(this.lineOfFrame(frame));
-      this.refusal ??= refusalIn(this, value);
+      this.refusal = refusalIn(this, value) ?? this.refusal;
       const { block } = frame;
       if (block) {
         frame.block = block.outer;

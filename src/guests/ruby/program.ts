@@ -11,6 +11,7 @@ import {
   type Program,
   type Sys,
 } from '../../linux/kernel/index.ts';
+import { reportNewer } from '../names/other-versions.ts';
 import { bytesOf } from './encodings.ts';
 import { NotSimulated } from './errors.ts';
 import { reportLocalZone } from '../interpreter/utc-only.ts';
@@ -52,7 +53,9 @@ function* begin(ruby: Interpreter, { argv, env }: ProcessStart): Sys<void> {
     for (const [names, native] of Object.entries(methods))
       for (const name of names.split(' '))
         ruby.addMethod(ruby.core(owner), name, { native }, 'public');
-  ruby.object.constants.set('RUBY_VERSION', ruby.text(env['RUBY_VERSION'] ?? PACKAGED_VERSION));
+  const version = env['RUBY_VERSION'] ?? PACKAGED_VERSION;
+  if (/^([12]|3\.0)\./.test(version)) yield* reportNewer(`Ruby ${version}`, 'Ruby 3.1');
+  ruby.object.constants.set('RUBY_VERSION', ruby.text(version));
   ruby.object.constants.set(
     'ARGV',
     argv.map((word) => ruby.text(word)),

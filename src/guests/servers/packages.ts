@@ -8,6 +8,7 @@
 import { rejection } from '../../api/index.ts';
 import { baseOf, humanSize } from '../../lib/go-compat/index.ts';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel/index.ts';
+import { reportPinned } from '../names/other-versions.ts';
 import { onDemand } from '../on-demand.ts';
 import { ALPINE } from '../sizes/distributions.ts';
 import { noticeUnknownSizes } from '../sizes/table.ts';
@@ -132,6 +133,7 @@ export function* apk(start: ProcessStart): Sys<number> {
   if (isOwnRelease && (yield* reportRemovedPackages(names.map(bareName)))) return 1;
   const code = yield* refuse('apk', names);
   if (code !== undefined) return code;
+  yield* reportPinned(names);
   const added = yield* packagesToAdd(ALPINE, names.map(bareName));
   yield* takeSpace(ALPINE, names.map(bareName), added, group);
   if (!args.includes('--no-cache')) yield* keepApkDownloads(added);
@@ -231,6 +233,7 @@ function* aptInstall(apt: Apt, start: ProcessStart, wanted: readonly string[]): 
   if (yield* reportRemovedPackages(names.map(bareName))) return 100;
   const code = yield* refuse('apt-get', names);
   if (code !== undefined) return code;
+  yield* reportPinned(names);
   const named = names.map(bareName);
   const added = yield* packagesToAdd(apt, named, apt.withRecommends);
   const extra = added.filter((name) => !named.includes(name)).sort();

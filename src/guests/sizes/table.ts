@@ -2,6 +2,7 @@
  * Tables of package sizes, and dependency resolution without versions or conflicts. A row holds a name, the
  * installed and download sizes in KiB, and relations: `a|b` is a choice, and `?a` a recommendation.
  */
+import { SIZE_NOTICE } from '../../api/index.ts';
 import { english, sizeStub } from '../../lib/base/index.ts';
 import { sys, type Sys } from '../../linux/kernel/index.ts';
 
@@ -62,7 +63,7 @@ export function* writeStub(path: string, bytes: number, compressed = bytes): Sys
 export function* noticeUnknownSizes(names: readonly string[]): Sys<void> {
   if (names.length > 0)
     yield* sys.notice(
-      'package size',
+      SIZE_NOTICE,
       english`Drydock doesn't know the size of ${names.join(', ')}, so a real installation takes more space.`,
     );
 }

@@ -7,6 +7,7 @@ import {
   noticeKind,
   repositoryName,
   withoutDigest,
+  VERSION_NOTICE,
   type RaisedNotice,
 } from '../../api/index.ts';
 import type { ClusterModel } from '../../model/index.ts';
@@ -22,8 +23,9 @@ const SIZE_LIMIT = /\bmore than \d/;
 
 /** These come with a command that Drydock carries out, so they don't explain a failure. */
 const isRemark = ({ subject, text }: RaisedNotice) =>
-  ['docker login', BUILT_NOTICE, HISTORY_NOTICE, INSECURE_NOTICE].includes(subject) ||
-  Object.values<string>(NOTICES).includes(text);
+  ['docker login', BUILT_NOTICE, HISTORY_NOTICE, INSECURE_NOTICE, VERSION_NOTICE].includes(
+    subject,
+  ) || Object.values<string>(NOTICES).includes(text);
 
 const ofNotice = (notice: RaisedNotice | undefined): Lack | undefined =>
   notice && { reason: { kind: 'notice', notice }, realMode: 'unknown' };

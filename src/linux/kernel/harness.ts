@@ -37,6 +37,7 @@ export class Recorder implements OutputListener, TerminalListener, ProcessListen
 /** A stub environment with no daemon; it records the requests it gets. */
 export class Outside implements KernelOutside {
   readonly asked: { readonly what: string; readonly token: number }[] = [];
+  kernel: Kernel | undefined;
 
   openApi(_request: ApiRequest, _sink: ApiSink): ApiCall | undefined {
     return undefined;
@@ -50,7 +51,9 @@ export class Outside implements KernelOutside {
     this.asked.push({ what: request.action, token });
   }
 
+  /** No lazy-loaded code is available. */
   compute(job: unknown, token: number): void {
+    if (Object.hasOwn(job as object, 'load')) return this.kernel?.answer(token, { why: 'no host' });
     this.asked.push({ what: String(job), token });
   }
 }
@@ -79,6 +82,7 @@ export class Bench {
       outside: this.outside,
       ...(network ? { network, networkNamespace: network.host } : {}),
     });
+    outside.kernel = this.kernel;
     for (const path of ['/bin', '/etc', '/tmp', '/root']) this.kernel.makeDirectories(path);
     for (const name of Object.keys(programs))
       this.put(`/bin/${name}`, `#!drydock ${name}\n`, 0o755);

@@ -4,6 +4,7 @@
  */
 import type { LayerBuilder } from '../../content/index.ts';
 import type { Values } from './layer-files.ts';
+import POSTGRES_PROGRAMS from './postgres-programs.json' with { type: 'json' };
 import { onAlpine, onDebian, type Family, type Flavour } from './recipe.ts';
 
 const POSTGRES_END = `
@@ -74,19 +75,21 @@ RUN set -eux; \t\twget -O postgresql.tar.bz2 \
 "$PG_SHA256 *postgresql.tar.bz2" | sha256sum -c -; \tmake install-world-bin; \tpostgres --version
   rest &alpine /bin/bash /sbin/su-exec=gosu${inPlace(POSTGRES_END, '/usr/local/share/postgresql', 70)}`;
 
-function postgresPrograms(layer: LayerBuilder, folder: string): void {
-  const names =
-    'clusterdb createdb createuser dropdb dropuser initdb pg_basebackup pg_ctl pg_dump ' +
-    'pg_dumpall pg_isready pg_restore postgres psql reindexdb vacuumdb';
-  for (const name of names.split(' ')) layer.program(`${folder}/${name}`);
+function postgresPrograms(layer: LayerBuilder, folder: string, major = ''): void {
+  for (const [name, range] of Object.entries(POSTGRES_PROGRAMS)) {
+    const [first, last] = range.split('-');
+    if (Number(major) >= Number(first) && Number(major) <= Number(last || Infinity))
+      layer.program(`${folder}/${name}`);
+  }
 }
 
 const postgres: Family = {
   name: 'postgres',
   flavours: { debian: onDebian(POSTGRES_DEBIAN), alpine: onAlpine(POSTGRES_ALPINE) },
   fills: {
-    debian: (layer, { MAJOR }) => postgresPrograms(layer, `/usr/lib/postgresql/${MAJOR}/bin`),
-    alpine: (layer) => postgresPrograms(layer, '/usr/local/bin'),
+    debian: (layer, { MAJOR }) =>
+      postgresPrograms(layer, `/usr/lib/postgresql/${MAJOR}/bin`, MAJOR),
+    alpine: (layer, { MAJOR }) => postgresPrograms(layer, '/usr/local/bin', MAJOR),
     sample: (layer) =>
       layer.file(
         '/usr/share/postgresql/postgresql.conf.sample',

@@ -27,6 +27,7 @@ import {
   packageName,
 } from './project.ts';
 import { isTooNew, releaseOf, noModule, sourcesOf } from './release.ts';
+import { reportOtherVersions } from './other-versions.ts';
 import { standIn } from './stand-in.ts';
 import { flagsOf, VALUED } from './flags.ts';
 import { lacksCompiler, linkageFor } from './linkage.ts';
@@ -192,6 +193,7 @@ export function* compiled(
     throw new NotSimulated(`the package${paths.length > 1 ? 's' : ''} ${paths.join(', ')}`);
   }
   if (yield* lacksCompiler(textsOf(packages), start)) return { code: 1 };
+  yield* reportOtherVersions(packages, target.module, releaseOf(start.env));
   const build: Build = {
     packages,
     main: target.path,

@@ -10,7 +10,7 @@ export interface Module {
   readonly path: string;
   /** `go 1.22` */
   readonly version: string | undefined;
-  readonly requires: readonly string[];
+  readonly requires: readonly (readonly [name: string, version: string])[];
   /** `replace server => ./server`: paths of modules, and the folders that stand for them. */
   readonly replaced: readonly (readonly [path: string, folder: string])[];
 }
@@ -50,7 +50,10 @@ export function* moduleOf(folder: string): Sys<Module | undefined> {
         ...blocks.join('\n').split('\n'),
         ...text.split('\n').map((line) => /^require\s+([^(\s].*)/.exec(line)?.[1] ?? ''),
       ];
-      const requires = lines.flatMap((line) => /^\s*([^\s/][^\s]*)\s+v/.exec(line)?.[1] ?? []);
+      const requires = lines.flatMap((line) => {
+        const [, name, wanted] = /^\s*([^\s/]\S*)\s+(v\S*)/.exec(line) ?? [];
+        return name ? [[name, wanted!] as const] : [];
+      });
       const replaced: [string, string][] = [];
       for (const match of text.matchAll(
         /^\s*(?:replace\s+)?([^\s(]+)(?:\s+v\S+)?\s+=>\s+(\.\S*|\/\S*)/gm,
@@ -208,7 +211,7 @@ export function* packagesFor(
 
 /** Whether `go.mod` names the module that a package is of. */
 export const isRequired = (path: string, module: Module | undefined): boolean =>
-  module?.requires.some((each) => path === each || path.startsWith(`${each}/`)) === true;
+  module?.requires.some(([each]) => path === each || path.startsWith(`${each}/`)) === true;
 
 function folderOf(path: string, module: Module | string): string {
   if (typeof module === 'string') return join(module, path);

@@ -17,7 +17,7 @@ import {
 import { noModule } from './release.ts';
 
 /** The modules that have packages here, in the versions that these are like. */
-const VERSIONS: ReadonlyMap<string, string> = new Map([
+export const VERSIONS: ReadonlyMap<string, string> = new Map([
   ['github.com/gin-contrib/cors', 'v1.7.5'],
   ['github.com/gin-gonic/gin', 'v1.10.1'],
   ['github.com/go-chi/chi/v5', 'v5.2.1'],

@@ -3,7 +3,7 @@
 const unused = (name) => ({
   get(made, key) {
     if (key in made || typeof key === 'symbol') return made[key];
-    return () => $.notSimulated(name);
+    return () => $.absent(name);
   },
 });
 module.exports = new Proxy(
@@ -17,7 +17,7 @@ module.exports = new Proxy(
           }
         },
       };
-      return (made[name] ||= missing[name]);
+      return (made[name] ||= Object.defineProperty(missing[name], 'name', { value: name }));
     },
   },
 );

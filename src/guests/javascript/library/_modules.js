@@ -12,6 +12,10 @@ delete $.start.env.WATCH_REPORT_DEPENDENCIES;
 function report(file) {
   if (isWatched && !file.includes('/node_modules/')) $.write(3, file + '\n');
 }
+const since = (version) => $.start.node >= version || ($.start.node >= 2019 && $.start.node < 2100);
+const DETECTS_MODULES = since(2207);
+const REQUIRES_MODULES = since(2212);
+const MODULE_SYNTAX = /^(Cannot use import statement outside|Unexpected token 'export')/;
 const packages = new Map();
 function packageAt(folder) {
   if (!packages.has(folder)) {
@@ -129,9 +133,13 @@ function resolve(name, from, conditions) {
 // What is not simulated can be loaded, looked at and extended; the program ends where it is used.
 const absent = (what) =>
   new Proxy(
-    function () {
-      $.notSimulated(what);
-    },
+    Object.defineProperty(
+      function () {
+        $.absent(what);
+      },
+      'name',
+      { value: what.split('.').pop() },
+    ),
     {
       get: (target, key) =>
         typeof key === 'symbol' || key in target || key === 'then' || key === '__esModule'
@@ -146,12 +154,13 @@ const absentModule = (name) => {
   return new Proxy({ ...FACTS[name] }, { get: (own, key) => (key in own ? own[key] : parts[key]) });
 };
 const absentModules = new Map();
-const core = (name) => {
+const core = (name, from = '/node_modules/') => {
   const bare = name.replace(/^node:/, '');
-  if ($.isCore(bare)) return { exports: $.load(bare) };
+  const isNewer = $.newerModules.includes(bare) && !String(from).includes('/node_modules/');
+  if ($.isCore(bare) && !isNewer) return { exports: $.load(bare) };
   if (!$.known.includes(bare)) {
-    if (name.startsWith('node:')) $.notSimulated('the module ' + bare);
-    return;
+    if (!name.startsWith('node:')) return;
+    throw $.coded(Error, 'ERR_UNKNOWN_BUILTIN_MODULE', 'No such built-in module: ' + name);
   }
   if (!absentModules.has(bare)) absentModules.set(bare, absentModule(bare));
   return { exports: absentModules.get(bare) };
@@ -175,7 +184,7 @@ class Module {
         'ERR_INVALID_ARG_VALUE',
         "The argument 'id' must be a non-empty string. Received ''",
       );
-    const found = core(name);
+    const found = core(name, this.filename);
     if (found) return found.exports;
     const file = Module._resolveFilename(name, this);
     const before = Module._cache[file];
@@ -212,7 +221,8 @@ class Module {
         how,
       );
     } catch (error) {
-      if (/^(Cannot use import statement outside|Unexpected token 'export')/.test(error.message))
+      if (file.endsWith('.js') && isModule(file)) return requireModule(this, file);
+      if (MODULE_SYNTAX.test(error.message))
         $.print(
           2,
           '(node:' +
@@ -261,7 +271,9 @@ Module._cache = Object.create(null);
 Module._extensions = {
   '.js'(module, file) {
     const about = file.endsWith('.js') ? scopeOf(file) : null;
-    if (about && about.type === 'module')
+    const isDeclared = file.endsWith('.mjs') || about?.type === 'module';
+    if (isDeclared && REQUIRES_MODULES) return requireModule(module, file);
+    if (isDeclared)
       throw $.coded(
         Error,
         'ERR_REQUIRE_ESM',
@@ -297,13 +309,65 @@ $.Module = Module;
 
 // ES modules, by URL.
 const loaded = new Map();
-const isModule = (file) =>
-  /\.m[jt]s$/.test(file) ||
-  ((file.endsWith('.js') || ($.start.typescript && /\.tsx?$/.test(file))) &&
-    (scopeOf(file) || {}).type === 'module');
+/** Whether a text fails as CommonJS because it is an ES module. */
+function hasModuleSyntax(text) {
+  if (!DETECTS_MODULES || !/\b(import|export|await)\b/.test(text)) return false;
+  const errorOf = (compile) => {
+    try {
+      compile();
+    } catch (error) {
+      return error;
+    }
+  };
+  const error = errorOf(() => $.compile(text, '', ['exports', 'require', 'module'], false));
+  return !!error && (MODULE_SYNTAX.test(error.message) || !errorOf(() => $.module(text, '')));
+}
+function isModule(file) {
+  if (/\.m[jt]s$/.test(file)) return true;
+  if (!file.endsWith('.js') && !($.start.typescript && /\.tsx?$/.test(file))) return false;
+  const type = scopeOf(file)?.type;
+  if (type || !DETECTS_MODULES || !file.endsWith('.js')) return type === 'module';
+  return hasModuleSyntax($.readText(file));
+}
+const warned = new Set();
+function warnOfDetection(file) {
+  const about = file.endsWith('.js') && !file.includes('/node_modules/') && scopeOf(file);
+  if (!about || about.type || warned.has(about)) return;
+  warned.add(about);
+  process.emitWarning(
+    `Module type of ${pathToFileURL(file)} is not specified and it doesn't parse as CommonJS.\n` +
+      'Reparsing as ES module because module syntax was detected. This incurs a performance overhead.\n' +
+      `To eliminate this warning, add "type": "module" to ${path.join(scopeFolder(file), 'package.json')}.`,
+    { code: 'MODULE_TYPELESS_PACKAGE_JSON' },
+  );
+}
+/** `require()` of an ES module, which has to finish without waiting. */
+function requireModule(module, file) {
+  const run = (record) => {
+    if (record.done) return;
+    record.done = Promise.resolve();
+    record.needs.forEach(run);
+    record.done = record.evaluate();
+    const [state, error] = $.outcome(record.done);
+    if (state === 'rejected') throw explained(error, record.url);
+    if (state === 'pending')
+      throw $.coded(
+        Error,
+        'ERR_REQUIRE_ASYNC_MODULE',
+        'require() cannot be used on an ESM graph with top-level await. Use import() instead.',
+      );
+    record.over = true;
+  };
+  const url = pathToFileURL(file).href;
+  const record = linked(url, sourceOf(file, false));
+  run(record);
+  const { namespace } = record;
+  if ('default' in namespace) namespace.__esModule ??= true;
+  module.exports = 'module.exports' in namespace ? namespace['module.exports'] : namespace;
+}
 function locate(name, from) {
   const base = from.startsWith('file:') ? fileURLToPath(from) : from;
-  if (core(name)) return 'node:' + name.replace(/^node:/, '');
+  if (core(name, base)) return 'node:' + name.replace(/^node:/, '');
   if (/^(data|https?):/.test(name)) $.notSimulated('import of ' + name.split(':')[0] + ' URLs');
   if (name.startsWith('file:')) return name;
   if (name[0] === '/' || /^\.\.?\//.test(name)) {
@@ -345,11 +409,13 @@ const wrap = (exports) => {
   space.default = exports;
   return { namespace: space, done: Promise.resolve() };
 };
-function linked(url) {
+/** With `text`, the module's source is known. */
+function linked(url, text) {
   const before = loaded.get(url);
   if (before) return before;
   let record;
   if (url.startsWith('node:')) record = wrap(core(url).exports);
+  else if (text !== undefined) record = $.module(text, url);
   else {
     const file = fileURLToPath(url);
     report(file);
@@ -358,7 +424,10 @@ function linked(url) {
       record = wrap(
         Module._cache[file] ? Module._cache[file].exports : (made.load(file), made.exports),
       );
-    } else record = $.module(sourceOf(file, false), url);
+    } else {
+      record = $.module(sourceOf(file, false), url);
+      warnOfDetection(file);
+    }
   }
   loaded.set(url, record);
   record.url = url;
@@ -403,7 +472,7 @@ function explained(error, url) {
     error.message +
     ' in ES module scope' +
     (name === 'require' ? ', you can use import instead' : '');
-  if (file.endsWith('.js'))
+  if (file.endsWith('.js') && scopeOf(file)?.type)
     text +=
       "\nThis file is being treated as an ES module because it has a '.js' file extension and '" +
       path.join(scopeFolder(file), 'package.json') +
@@ -461,15 +530,20 @@ function inspect(address) {
 }
 // What the command line asks for before the program: variables from files, and modules.
 function prepare() {
-  const { envFiles, required } = $.start;
+  const { envFiles, optionalEnvFiles, required } = $.start;
+  const found = {};
   for (const file of envFiles) {
-    if ($.kind(path.resolve(file)) === undefined) {
+    if ($.kind(path.resolve(file)) !== undefined)
+      Object.assign(found, require('_env_file')($.readText(path.resolve(file))));
+    else if (optionalEnvFiles.includes(file))
+      $.print(2, file + ' not found. Continuing without it.\n');
+    else {
       $.print(2, 'node: ' + file + ': not found\n');
       process.exit(9);
     }
-    const found = require('_env_file')($.readText(path.resolve(file)));
-    for (const key of Object.keys(found)) if (!(key in process.env)) process.env[key] = found[key];
   }
+  // A later file overrides an earlier one, and the environment overrides both.
+  for (const key of Object.keys(found)) if (!(key in process.env)) process.env[key] = found[key];
   if (required.length === 0) return;
   const made = new Module('internal/preload');
   made.filename = path.resolve('preload');
@@ -482,7 +556,11 @@ function check(file) {
 module.exports = {
   inspect,
   prepare,
+  hasModuleSyntax,
+  moduleText: (text) =>
+    evaluate(linked(pathToFileURL('x').href.slice(0, -1) + '[eval1]', text)).then(() => {}),
   main(name) {
+    if ($.start.task === 'run') return require('_run_script')(name, process.argv.slice(1));
     if ($.start.task === 'test') return require('_test_runner')(process.argv.slice(1));
     const full = path.resolve(name);
     let file = asFile(full) || asFolder(full);
@@ -502,7 +580,7 @@ module.exports = {
   },
   shortcuts() {
     for (const name of $.coreNames)
-      if (!name.includes('/') && !(name in globalThis))
+      if (!name.includes('/') && (name === 'crypto' || !(name in globalThis)))
         Object.defineProperty(globalThis, name, {
           configurable: true,
           enumerable: false,

@@ -115,6 +115,11 @@ Object.assign(process, {
     throw new Error('No such module: ' + name);
   },
 });
+if ($.start.node >= 2012)
+  process.loadEnvFile = (file = '.env') => {
+    const found = load('_env_file')(load('fs').readFileSync(file, 'utf8'));
+    for (const key of Object.keys(found)) if (!(key in process.env)) process.env[key] = found[key];
+  };
 for (const name of ['_exiting', '_warned', '_maxListeners', '_events', '_eventsCount'])
   Object.defineProperty(process, name, {
     enumerable: false,
@@ -168,7 +173,10 @@ const lazy = (name, make) => {
   Object.defineProperty(process, name, {
     configurable: true,
     enumerable: true,
-    get: () => made || (made = make()),
+    get() {
+      if (!made) $.hold('process.' + name, (made = make()));
+      return made;
+    },
   });
 };
 lazy('stdout', () => output(1));

@@ -56,6 +56,8 @@ $.onAbort = (signal, abort) => {
 };
 const sources = $.sources,
   cache = new Map();
+$.hold('modules', cache);
+$.describe = $describe;
 const names = Object.keys(sources).filter((name) => name !== 'bootstrap' && name[0] !== '_');
 function load(name) {
   const found = cache.get(name);
@@ -68,7 +70,9 @@ function load(name) {
     load,
     $,
   );
-  if (name[0] !== '_') load('_options').watch(name, module.exports);
+  if (name[0] === '_') return module.exports;
+  load('_options').watch(name, module.exports);
+  $.hideNewer($.start.versions.node, module.exports, name);
   return module.exports;
 }
 $.isCore = (name) => names.includes(name);
@@ -130,15 +134,6 @@ late(
   '_fetch',
 );
 late(['Blob', 'File', 'FormData'], '_form_data');
-for (const [since, owner, names] of [
-  [15, globalThis, 'AbortController AbortSignal'],
-  [16, globalThis, 'atob btoa'],
-  [17, globalThis, 'structuredClone DOMException'],
-  [18, globalThis, 'fetch Headers Request Response Blob FormData'],
-  [20, Array.prototype, 'toSorted toReversed toSpliced with'],
-])
-  if (parseInt(process.versions.node) < since)
-    for (const name of names.split(' ')) delete owner[name];
 late(['performance'], 'perf_hooks');
 late(['TextDecoder'], '_text_decoder');
 late(['Intl'], '_intl');
@@ -197,4 +192,6 @@ Object.defineProperty(globalThis, 'crypto', {
   enumerable: true,
   get: () => load('crypto').webcrypto,
 });
+if ($.start.node >= 2100) load('_language_21');
+$.hideNewer(process.versions.node, globalThis);
 return { load, hooks: load('_hooks'), run: load('_modules') };

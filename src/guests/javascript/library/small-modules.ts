@@ -22,5 +22,4 @@ module.exports = { request: no, get: no, createServer: no, Server: no, Agent, gl
 });
 
 /** Modules of the real Node that are not simulated. */
-export const KNOWN =
-  'cluster dgram domain http2 inspector punycode repl sqlite tls trace_events v8 wasi';
+export const KNOWN = 'cluster dgram domain http2 inspector punycode repl tls trace_events v8 wasi';

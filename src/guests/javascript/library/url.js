@@ -189,6 +189,9 @@ class URL {
   toJSON() {
     return this.href;
   }
+  static parse(text, base) {
+    return URL.canParse(text, base) ? new URL(text, base) : null;
+  }
   static canParse(text, base) {
     try {
       new URL(text, base);

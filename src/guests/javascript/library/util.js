@@ -106,6 +106,7 @@ module.exports = {
   looseEqual: (a, b) => isDeepStrictEqual(a, b, new Map(), true),
   stripVTControlCharacters: (text) => text.replace(/\u001b\[[\d;]*[A-Za-z]/g, ''),
   parseArgs: (config) => require('_parse_args')(config),
+  parseEnv: (text) => require('_env_file')(text),
   toUSVString: (text) => String(text).replace(/[\ud800-\udfff]/gu, '\ufffd'),
   types,
   isArray: Array.isArray,

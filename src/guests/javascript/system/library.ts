@@ -6,8 +6,17 @@ import { captureStack, commonLines, newError, stackOf } from '../errors.ts';
 import type { Frame } from '../frame.ts';
 import { arrayOf } from '../iteration.ts';
 import { localZone, namedZone } from '../local-zone.ts';
+import { hideNewer } from '../newer-names.ts';
 import { natives } from '../realm.ts';
-import { JsArray, JsError, JsFunction, JsObject, Thrown, type Value } from '../values.ts';
+import {
+  JsArray,
+  JsError,
+  JsFunction,
+  JsObject,
+  Thrown,
+  type JsPromise,
+  type Value,
+} from '../values.ts';
 import type { Vm } from '../vm.ts';
 
 /** Where an `error` event was emitted that nobody listened for. */
@@ -28,6 +37,18 @@ const callerOf = (vm: Vm): Frame | undefined =>
 export const LIBRARY = natives({
   /** A value that our own code needs to know. */
   hold: (vm, _self, [name, value]) => void vm.held.set(name as string, value),
+  /** Hides what is newer than this Node in a module, or without a name, in the global object. */
+  hideNewer: (vm, _self, [version, root, name]) =>
+    void (
+      root instanceof JsObject && hideNewer(vm, version as string, root, name as string | undefined)
+    ),
+  /** [state, value] of a promise, whose failure then counts as handled. */
+  outcome: (vm, _self, [given]) => {
+    const promise = given as JsPromise;
+    promise.handled = true;
+    vm.handledLate(promise);
+    return arrayOf(vm, [promise.state, promise.value]);
+  },
   /** [name, rule] of a time zone, or of the process's own. */
   zone: (vm, _self, [name]) => {
     const zone = typeof name === 'string' ? namedZone(name) : localZone(vm);

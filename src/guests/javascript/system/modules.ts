@@ -3,7 +3,7 @@ import type { AnyNode, Program } from 'acorn';
 import type { Sys } from '../../../linux/kernel/index.ts';
 import type { Code } from '../code.ts';
 import { compileText } from '../compiler.ts';
-import { Fault, NotSimulated } from '../fault.ts';
+import { AbsentName, Fault, NotSimulated } from '../fault.ts';
 import { Frame } from '../frame.ts';
 import { arrayOf } from '../iteration.ts';
 import { oldSyntaxLines } from '../node-lines.ts';
@@ -181,6 +181,9 @@ export const MODULES = natives(
         const { message, line, column } = error;
         throw new Fault('SyntaxError', `${file as string}:${line}:${column} - ${message}`);
       }
+    },
+    absent: (_vm, _self, [name]) => {
+      throw new AbsentName(name as string);
     },
     notSimulated: (_vm, _self, [what]) => {
       throw new NotSimulated(String(what as string));

@@ -4,6 +4,7 @@ import { sys, SysError, type Sys } from '../../../linux/kernel/index.ts';
 import { ANY_ARGUMENTS } from '../calls.ts';
 import { Exit } from '../errors.ts';
 import { report } from '../ignored-options.ts';
+import { noConstant } from '../missing-names.ts';
 import { fromBytes, toBytes } from '../texts.ts';
 import { arrayOf, kept, PhpArray, PhpObject, record, textOf, wholeOf } from '../values.ts';
 import { define, type Php } from './define.ts';
@@ -114,12 +115,12 @@ export const SYSTEM = define(
     'defined/1': (php, [name]) => php.constants.has(textOf(name!)),
     'constant/1': function* (php, [name]) {
       const [of = '', own] = textOf(name!).split('::');
-      if (own === undefined)
-        return php.constants.get(of) ?? php.fail('Error', `Undefined constant "${of}"`);
+      if (own === undefined) return php.constants.get(of) ?? (yield* noConstant(php, of));
       return yield* php.classConstant((yield* php.classNamed(of))!, own);
     },
     'function_exists/1': (php, [x]) =>
-      php.functions.has(textOf(x!).toLowerCase()) || php.natives.has(textOf(x!).toLowerCase()),
+      php.functions.has(textOf(x!).toLowerCase()) ||
+      php.nativeNamed(textOf(x!).toLowerCase()) !== undefined,
     'class_exists/1 interface_exists/1 enum_exists/1 trait_exists/1': function* (php, [x]) {
       return (yield* php.classNamed(textOf(x!))) !== undefined;
     },

@@ -5,6 +5,8 @@ export interface Package {
   /** As its metadata spell it. */
   readonly name: string;
   readonly version: string;
+  /** The version that its code is modeled on, if that is another. */
+  readonly actualVersion?: string;
   readonly wheel: string;
   readonly bytes: number;
   /** As `pip` prints them: "Collecting Werkzeug>=2.0". */

@@ -96,7 +96,12 @@ export function packageAt(name: string, version: string): Package {
   if (own)
     return own.version === version
       ? own
-      : { ...own, version, wheel: own.wheel.replace(`-${own.version}-`, `-${version}-`) };
+      : {
+          ...own,
+          version,
+          actualVersion: own.version,
+          wheel: own.wheel.replace(`-${own.version}-`, `-${version}-`),
+        };
   const module = MODULES[key] ?? key.replaceAll('-', '_');
   const programs = programsByName(key);
   return {

@@ -1,5 +1,6 @@
 /** What all objects can do, and blocks (`object.c`, `proc.c`, `vm_eval.c`). */
 import { sys, type Sys } from '../../../linux/kernel/index.ts';
+import { reportReplaced } from '../../names/other-versions.ts';
 import { NotSimulated } from '../errors.ts';
 import type { Interpreter } from '../interpreter.ts';
 import { evalIn } from '../loading.ts';
@@ -145,6 +146,16 @@ const KERNEL = natives<Value>('Kernel', {
     ),
   *__ignored(_, [subject, ...options], ruby) {
     for (const what of options) yield* ruby.ignore(ruby.string(subject), ruby.string(what));
+    return null;
+  },
+  /** Takes a name, the version that was asked for and the actual one, for each gem. */
+  *__replaced(_, words, ruby) {
+    const texts = words.map((word) => ruby.string(word));
+    yield* reportReplaced(
+      texts.flatMap((name, i) =>
+        i % 3 === 0 ? [[name, texts[i + 1]!, texts[i + 2]!] as const] : [],
+      ),
+    );
     return null;
   },
   __not_simulated(_, [what], ruby) {

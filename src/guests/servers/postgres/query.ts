@@ -1,11 +1,12 @@
 /** A query of the simple protocol: its statements, the transactions that they stand in, and COPY. */
 import { english } from '../../../lib/base/index.ts';
 import { SysError, sys, type Sys } from '../../../linux/kernel/index.ts';
+import { reportMissing } from '../../names/missing-name.ts';
 import { databaseNamed, withDatabase, type Cluster } from '../sql/cluster.ts';
 import { saveChange } from '../sql/data-files.ts';
 import { copyIn } from '../sql/copy.ts';
 import { tableNamed, withSequences } from '../sql/database.ts';
-import { SqlError } from '../sql/errors.ts';
+import { SqlError, notSimulated } from '../sql/errors.ts';
 import { newWork } from '../sql/execute.ts';
 import { splitStatements } from '../sql/lexer.ts';
 import { parseStatement } from '../sql/parser.ts';
@@ -162,14 +163,26 @@ function notified({ world, session, reply }: Done): Done {
   return { world, session: next, reply: reply.slice(0, at) + texts.join('') + reply.slice(at) };
 }
 
+/** The error for an unknown function that the real server has. */
+function* refusalOfName({ world, session }: Progress, error: SqlError): Sys<SqlError | undefined> {
+  if (error.kind !== 'no-function' || !error.facts.isUnknown) return undefined;
+  const name = error.subject;
+  const { extensions = [] } =
+    session.transaction?.own ?? world.cluster.databases[session.database] ?? {};
+  const owners = ['pg_catalog', ...extensions].map((owner) => [owner, `${name}()`] as const);
+  const isReal = yield* reportMissing('postgres', world.version, { owners, name });
+  return isReal ? notSimulated(`the function ${name}`) : undefined;
+}
+
 function* failed(
   world: World,
   progress: Progress,
-  error: SqlError,
+  raised: SqlError,
   text: string,
   at: number,
 ): Sys<Done> {
   const { session, reply, kept } = progress;
+  const error = (yield* refusalOfName(progress, raised)) ?? raised;
   const fields = errorFields(error, at);
   yield* sys.evidence({ kind: 'query-refused', message: fields['M']! });
   if (error.kind === 'no-table')
@@ -179,9 +192,9 @@ function* failed(
   if (fields['D'] !== undefined) yield* log(fields['D'], 'DETAIL', session);
   yield* log(text, 'STATEMENT', session);
   const { transaction, database } = session;
-  const notices = error instanceof Refused ? noticesReply(error.notices) : '';
+  const notices = raised instanceof Refused ? noticesReply(raised.notices) : '';
   // Numbers of sequences are used up.
-  const used = error instanceof Refused ? error.database : undefined;
+  const used = raised instanceof Refused ? raised.database : undefined;
   const next: Session = {
     ...session,
     copy: undefined,

@@ -5,9 +5,11 @@ import { alike, castTo, meantAs } from './conversion.ts';
 import { SqlError, notSimulated, said } from './errors.ts';
 import type { SqlFunction } from './function-kinds.ts';
 import { functionNamed, resultType } from './functions.ts';
+import { isTooNew } from './functions-system.ts';
 import { jsonOfRow } from './rows.ts';
 import { isRealFunction } from './keywords.ts';
 import { kindOf } from './kinds.ts';
+import type { Dialect } from './lexeme.ts';
 import type { Compile } from './ordering.ts';
 import type { Frame, Scope, Typed } from './scope.ts';
 import { isSetFunction, setFunction } from './set-functions.ts';
@@ -16,6 +18,7 @@ import type { Call, Expression, SqlValue } from './statements.ts';
 import { textOf } from './text-of.ts';
 import { isTypeWord } from './type-reader.ts';
 import { isWindowFunction, windowed } from './windows.ts';
+import type { Work } from './work.ts';
 
 export function compileCall(call: Call, scope: Scope, compile: Compile): Typed {
   const { work } = scope;
@@ -29,10 +32,24 @@ export function compileCall(call: Call, scope: Scope, compile: Compile): Typed {
     if (isSetFunction(name, work) || work.hooks.isSet(name)) return setItem(call, scope, compile);
   }
   if (call.filter || call.orderBy || call.isDistinct || call.isStar) {
+    // An unknown function is reported as such.
+    if (work.around.dialect === 'postgres') plain(call, scope, compile);
     const what = call.isStar ? `${name}(*)` : call.filter ? 'FILTER' : 'DISTINCT';
     throw said('42809', `${what} specified, but ${name} is not an aggregate function`, { at });
   }
   return plain(call, scope, compile);
+}
+
+/** Whether a built-in function of any kind has this name. */
+export function isSimulatedFunction(name: string, dialect: Dialect): boolean {
+  const work = { around: { dialect } } as Work;
+  return (
+    functionNamed(name, dialect) !== undefined ||
+    name === 'grouping' ||
+    isAggregate(name, work) ||
+    isWindowFunction(name) ||
+    isSetFunction(name, work)
+  );
 }
 
 /** A function of several rows among the items of SELECT: each of its values makes a row. */
@@ -83,12 +100,12 @@ function plain(call: Call, scope: Scope, compile: Compile): Typed {
     const run = (frame: Frame) => routine.run(own.map((value) => value.run(frame)));
     return { type: routine.type, run, ...(routine.fields && { fields: routine.fields }) };
   }
-  const found = functionNamed(name, dialect);
+  const found = isTooNew(name, work) ? undefined : functionNamed(name, dialect);
   if (!found || args.length < found.args[0] || args.length > found.args[1]) {
     if (!found && dialect === 'postgres' && isTypeWord(name) && args.length === 1)
       return casting(name, args[0]!, scope, compile, at);
     if (!found && isRealFunction(name, dialect)) throw notSimulated(`the function ${name}`);
-    throw new SqlError('no-function', name, { at, type: types.join(', ') });
+    throw new SqlError('no-function', name, { at, type: types.join(', '), isUnknown: !found });
   }
   if (CHOICES.test(name)) return choice(call, found, values, scope);
   const as = dialect === 'postgres' ? taken(name, types) : types;

@@ -47,6 +47,8 @@ export interface SqlErrorFacts {
   readonly type?: string;
   readonly value?: string;
   readonly row?: string;
+  /** No function of that name is simulated, whatever its arguments. */
+  readonly isUnknown?: boolean;
   /** Another table that it is about. */
   readonly other?: string;
   /** What may have been meant. */

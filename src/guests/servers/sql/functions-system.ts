@@ -1,6 +1,7 @@
 /** What PostgreSQL says of itself, and its sequences. */
 import { LOCK_FUNCTIONS } from './advisory-locks.ts';
 import { entry, withEntry } from './database.ts';
+import { instantOf } from './dates.ts';
 import { SqlError, notSimulated, said } from './errors.ts';
 import { ofTexts, type Functions, type SqlFunction } from './function-kinds.ts';
 import { indexDefinition, indexes } from './information-schema.ts';
@@ -54,16 +55,32 @@ function setValue(
   return last;
 }
 
-const uuid: SqlFunction = {
+/** Random, but for the hexadecimal digits that `prefix` gives. */
+const uuidOf = (prefix = (_work: Work) => ''): SqlFunction => ({
   args: [0, 0],
   type: 'uuid',
   run(_, work) {
     const digits = Array.from({ length: 32 }, () => Math.floor(work.random() * 16).toString(16));
     digits[12] = '4';
     digits[16] = '89ab'[Math.floor(work.random() * 4)]!;
+    const fixed = prefix(work).split('');
+    digits.splice(0, fixed.length, ...fixed);
     return digits.join('').replace(/(.{8})(.{4})(.{4})(.{4})(.{12})/, '$1-$2-$3-$4-$5');
   },
-};
+});
+const uuid = uuidOf();
+
+/** Milliseconds and their fraction. A count follows, so that the values of one statement ascend too. */
+function timePrefix(work: Work): string {
+  const us = instantOf(work.around.now)!;
+  const hex = (value: number, length: number) =>
+    Math.floor(value).toString(16).padStart(length, '0');
+  return `${hex(us / 1000, 12)}7${hex((us % 1000) * 4.096, 3)}8${hex(work.uuids++, 5)}`;
+}
+
+/** Whether the server is older than one of these functions. */
+export const isTooNew = (name: string, { around }: Work): boolean =>
+  /^uuidv[47]$/.test(name) && Number(/\d+/.exec(around.version)) < 18;
 
 const own = (run: (work: Work) => SqlValue, type = 'text'): SqlFunction => ({
   args: [0, 0],
@@ -155,6 +172,8 @@ export const SYSTEM_FUNCTIONS: Functions = {
   },
   gen_random_uuid: uuid,
   uuid_generate_v4: uuid,
+  uuidv4: uuid,
+  uuidv7: uuidOf(timePrefix),
   pg_size_pretty: ofTexts(1, 1, ([bytes]) => prettySize(Number(bytes))),
   pg_relation_size: size('main'),
   pg_table_size: size('table'),

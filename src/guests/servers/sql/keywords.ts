@@ -88,27 +88,8 @@ export const STATEMENTS: Readonly<Record<Dialect, ReadonlySet<string>>> = {
 
 /** Functions that the real ones have, beside those that are here. */
 export const FUNCTIONS: Readonly<Record<Dialect, ReadonlySet<string>>> = {
-  postgres: words(`
-    acosd acosh age any_value array_agg ascii asin asinh atanh bit_and bit_count bit_length
-    bit_or bit_xor bool_and bool_or box broadcast btrim cbrt ceil ceiling center chr circle
-    clock_timestamp col_description convert convert_from convert_to corr cosh cot covar_pop
-    covar_samp crc32 cume_dist current_query current_schemas currval decode degrees
-    dense_rank div encode every exp factorial first_value format format_type gcd
-    gen_random_bytes gen_random_uuid generate_subscripts get_bit get_byte grouping
-    inet_client_addr inet_server_addr initcap isfinite justify_days justify_hours
-    justify_interval lag last_value lastval lcm lead ln localtime localtimestamp log log10
-    lseg make_date make_interval make_time make_timestamp make_timestamptz masklen md5
-    min_scale mode mod normalize nth_value ntile num_nonnulls num_nulls obj_description
-    octet_length overlay parse_ident path percent_rank percentile_cont percentile_disc pi
-    plainto_tsquery point polygon pow power query_to_xml quote_ident quote_literal
-    quote_nullable radians radius random rank row_to_json scale session_user set_bit
-    set_byte setseed setweight sha224 sha256 sha384 sha512 shobj_description sign sin sind
-    sinh sqrt statement_timestamp stddev stddev_pop stddev_samp string_to_table strip
-    table_to_xml tan tand tanh timeofday to_ascii to_date to_hex to_json to_jsonb to_number
-    to_regclass to_timestamp to_tsquery to_tsvector transaction_timestamp translate
-    trim_array trim_scale txid_current unistr unnest upper_inc var_pop var_samp variance
-    width_bucket xmlagg xmlcomment xpath regr_slope regr_intercept regr_r2 sin cos acos atan
-    atan2 asin`),
+  // PostgreSQL has a generated list, which its server consults.
+  postgres: new Set(),
   mysql: words(`
     aes_decrypt aes_encrypt any_value asin atan atan2 benchmark bin bin_to_uuid bit_and
     bit_count bit_length bit_or bit_xor charset coercibility collation compress
@@ -133,12 +114,11 @@ export const FUNCTIONS: Readonly<Record<Dialect, ReadonlySet<string>>> = {
     row_number rank dense_rank percent_rank cume_dist ntile lag lead first_value last_value
     nth_value`),
 };
-const FAMILIES: Readonly<Record<Dialect, RegExp>> = {
-  postgres: /^(pg|json|jsonb|array|ts|regexp|has|range|multirange|inet|xml)_/,
+const FAMILIES: Readonly<Partial<Record<Dialect, RegExp>>> = {
   mysql: /^(json|st|mbr|gtid|ps|performance_schema)_/,
   sqlite: /^(json|sqlite)_/,
 };
 
 /** Functions that the real server has. */
 export const isRealFunction = (name: string, dialect: Dialect) =>
-  FUNCTIONS[dialect].has(name) || FAMILIES[dialect].test(name);
+  FUNCTIONS[dialect].has(name) || FAMILIES[dialect]?.test(name) === true;

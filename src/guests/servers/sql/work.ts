@@ -109,6 +109,8 @@ export class Work {
   readonly set = new Map<string, SqlValue>();
   /** How long the statement waits before it answers. */
   sleptUs = 0;
+  /** How many time-ordered UUIDs the statement has made. */
+  uuids = 0;
   locks: readonly AdvisoryLock[];
   /** The session that holds an advisory lock which the statement needs. */
   waitsFor: number | undefined;

@@ -104,14 +104,16 @@ gfortran; git-lfs; gm; gpasswd; gpg; gpg-agent; gpg1; groff; gs; gzexe; haproxy;
 http; hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop; iperf; iperf3; ipset; jlink;
 jo; jshell; keepalived; keytool; kmod; ld; locate; login; ltrace; lynx; mc; mongodump;
 mongoexport; mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh; ncdu; neofetch; nft; ngrep;
-nmap; ntp; numactl; objdump; openresty; openvpn; pandoc; parallel; parted; patchelf;
-pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config; postfix; privoxy; proftpd; ptx; pv;
-pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake; rclone; redis-benchmark;
+nmap; ntp; numactl; objdump; oid2name; openresty; openvpn; pandoc; parallel; parted; patchelf;
+pg_amcheck; pg_archivecleanup; pg_basebackup; pg_checksums; pg_config; pg_controldata; pg_ctl;
+pg_receivewal; pg_recvlogical; pg_resetwal; pg_rewind; pg_test_fsync; pg_test_timing; pg_upgrade;
+pg_verifybackup; pg_waldump; pgbench; picocom; pigz; pinky; pkg-config; postfix; privoxy; proftpd;
+ptx; pv; pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake; rclone; redis-benchmark;
 reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; runcon; runit; runuser; rustc; s3cmd; s6;
 screen; script; sdiff; setfacl; setpriv; slabtop; smartctl; sq; sqlite3; squid; ssh-keyscan;
 sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn; swig; tabs; terraform; tmux;
-tor; tshark; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m; watchman; whois;
-wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
+tor; tshark; unrar; upnpc; vacuumdb; vacuumlo; valgrind; varnishd; vault; vsftpd; w3m; watchman;
+whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
 
 system packages: apt-mark commands other than hold, unhold, auto, manual and showmanual; Package
 versions in apk list and apk search; Running a database server installed from a system package
@@ -119,8 +121,8 @@ versions in apk list and apk search; Running a database server installed from a 
 node: A development server's proxy to a target that isn't an HTTP URL; Calling mutating array
 methods on objects that aren't arrays; cluster; dgram; domain; Hot reloading and the allowed-hosts
 check in the Vite and react-scripts dev servers; http2; inspector; node --help; node --inspect (no
-debugger can attach); punycode; repl; sqlite; tls; trace_events; Type checking in tsc; v8; wasi;
-Writing declaration files in tsc
+debugger can attach); punycode; repl; tls; trace_events; Type checking in tsc; v8; wasi; Writing
+declaration files in tsc
 
 npm: access; adduser; bugs; deprecate; diff; dist-tag; docs; doctor; edit; explain; explore;
 find-dupes; get; help; hook; init in package managers other than npm, except for yarn init -y;
@@ -131,18 +133,19 @@ doesn't include (a placeholder is installed); ping; pkg; publish; query; repo; s
 star; stars; team; The interactive prompts of npm init; token; unpublish; unstar; up; update;
 upgrade; version; view; whoami
 
-python: aifc; antigravity; asynchat; Asynchronous generators; asyncore; audioop; binhex; cgi;
-cgitb; chunk; codeop; compileall; cProfile; crypt; ctypes; curses; Dictionary keys whose __hash__
-or __eq__ blocks or runs for a long time; dis; distutils; encodings; ensurepip; fcntl; ftplib;
-genericpath; idlelib; imaplib; imghdr; imp; Installing a local project that contains no Python
-module; lib2to3; mailbox; mailcap; math.factorial and similar functions with more than 100,000
-factors; mmap; modulefinder; msilib; msvcrt; netrc; nis; nntplib; nt; ntpath; nturl2path; opcode;
-os.fork() during an import, or in a callback such as a sorted key; ossaudiodev; pickletools;
-pipes; plistlib; poplib; profile; pstats; pty; py_compile; pyclbr; pydoc; pydoc_data; pyexpat;
-python --help; quopri; Random integers from a range of 2^53 values or more; rlcompleter; smtpd;
-sndhdr; spwd; sre_compile; sre_constants; sre_parse; stringprep; sunau; symtable; syslog;
+python: aifc; annotationlib; antigravity; asynchat; Asynchronous generators; asyncore; audioop;
+binhex; cgi; cgitb; chunk; codeop; compileall; compression; cProfile; crypt; ctypes; curses;
+Dictionary keys whose __hash__ or __eq__ blocks or runs for a long time; dis; distutils;
+dummy_threading; encodings; ensurepip; fcntl; formatter; ftplib; genericpath; idlelib; imaplib;
+imghdr; imp; Installing a local project that contains no Python module; lib2to3; macpath;
+macurl2path; mailbox; mailcap; math.factorial and similar functions with more than 100,000
+factors; mmap; modulefinder; netrc; nis; nntplib; ntpath; nturl2path; opcode; os.fork() during an
+import, or in a callback such as a sorted key; ossaudiodev; parser; pickletools; pipes; plistlib;
+poplib; posix; profile; pstats; pty; py_compile; pyclbr; pydoc; pydoc_data; pyexpat; python
+--help; quopri; Random integers from a range of 2^53 values or more; rlcompleter; smtpd; sndhdr;
+spwd; sre_compile; sre_constants; sre_parse; stringprep; sunau; symbol; symtable; syslog;
 tabnanny; telnetlib; this; tkinter; token; trace; tracemalloc; turtledemo; UDP sockets; uu; venv;
-wave; webbrowser; Wheels that contain native code; winreg; winsound; xdrlib; xmlrpc; zipapp
+wave; webbrowser; Wheels that contain native code; xdrlib; xmlrpc; zipapp
 
 pip: Checking the hashes of the packages that Drydock includes; Package indexes that aren't HTTP
 URLs; Packages that Drydock doesn't include (a placeholder is installed); The confirmation prompt
@@ -240,16 +243,9 @@ Strings longer than 16 million characters; Subscripts after an array slice, such
 substring with SQL regular expressions; TABLESAMPLE; to_char with a numeric format and a value
 that isn't a number; Triggers on views; WITHOUT ROWID
 
-postgres: acosd(); acosh(); ALTER DATABASE NAME SET SCHEMA; any_value(); archives of a real
-pg_dump; asinh(); atanh(); bit_count(); box(); center(); circle(); CLOSE; convert();
-convert_from(); convert_to(); cosh(); cot(); covar_pop(); covar_samp(); crc32(); current_query();
-DECLARE; FETCH; gen_random_bytes(); get_bit(); get_byte(); IMPORT; inet_client_addr();
-inet_server_addr(); LOAD; localtime(); lseg(); make_timestamptz(); MERGE; min_scale(); MOVE;
-normalize(); parse_ident(); path(); plainto_tsquery(); point(); polygon(); Query results in binary
-format; query_to_xml(); radius(); regr_intercept(); regr_r2(); regr_slope(); scale(); SECURITY;
-set_bit(); set_byte(); setweight(); sind(); sinh(); strip(); table_to_xml(); tand(); tanh(); The
-directory format of pg_dump; to_ascii(); to_tsquery(); to_tsvector(); trim_scale(); unistr();
-upper_inc(); xmlagg(); xmlcomment(); xpath()
+postgres: ALTER DATABASE NAME SET SCHEMA; archives of a real pg_dump; CLOSE; DECLARE; FETCH;
+IMPORT; LOAD; MERGE; MOVE; Query results in binary format; SECURITY; The directory format of
+pg_dump
 
 psql: \\bind; \\copyright; \\crosstabview; \\dA; \\dAc; \\dAf; \\dAo; \\dAp; \\dC; \\de; \\des;
 \\det; \\deu; \\dew; \\dF; \\dFd; \\dFp; \\dFt; \\dl; \\dP; \\dPi; \\dPt; \\drds; \\dRp; \\dRs;

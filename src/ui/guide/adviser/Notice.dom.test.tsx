@@ -1,6 +1,8 @@
-import { render, screen } from '@testing-library/react';
+import { render, renderHook, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { RaisedNotice } from '../../../api/index.ts';
+import { SIZE_NOTICE, VERSION_NOTICE, type RaisedNotice } from '../../../api/index.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useNotices } from './notice-store.ts';
 import { Notice } from './Notice.tsx';
 
 test('only the first placeholder mentions real mode', () => {
@@ -16,4 +18,14 @@ test('only the first placeholder mentions real mode', () => {
     return links.length;
   });
   expect(mentions).toEqual([0, 1, 0]);
+});
+
+test("the page leaves out a notice that can't change a result", () => {
+  const notices = [SIZE_NOTICE, VERSION_NOTICE].map((subject) => ({
+    node: 'node1',
+    subject,
+    text: '',
+  }));
+  useCluster.setState({ notices });
+  expect(renderHook(useNotices).result.current).toEqual([notices[1]]);
 });

@@ -1,6 +1,6 @@
 /** The "not simulated" notices that are still open. `chaos limits` lists all of them. */
 import { create } from 'zustand';
-import { noticeKind, type RaisedNotice } from '../../../api/index.ts';
+import { isMinorNotice, noticeKind, type RaisedNotice } from '../../../api/index.ts';
 import { isPlanted } from '../../../labs/index.ts';
 import { useLab } from '../../lab-state/lab-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -31,7 +31,9 @@ export function useNotices(): RaisedNotice[] {
   const isForeign = useLab((s) => s.isForeign);
   const isIntended = (notice: RaisedNotice) =>
     lab && noticeKind(notice) === 'offer' && isPlanted(notice.subject, lab, !isForeign);
-  return all.filter((notice) => isOpen(noticeKey(notice)) && !isIntended(notice)).reverse();
+  return all
+    .filter((notice) => isOpen(noticeKey(notice)) && !isIntended(notice) && !isMinorNotice(notice))
+    .reverse();
 }
 
 export const isFromLastCommand = (notice: RaisedNotice): boolean =>

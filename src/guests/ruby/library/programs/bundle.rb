@@ -1,9 +1,17 @@
-# bundle install and bundle exec. Knowingly different: versions, groups and Gemfile.lock are not looked at.
+# bundle install and bundle exec. Knowingly different: groups are not looked at, and versions only raise a notice.
 
 __library("programs/gem")
 
+def self.__gemfile = ENV["BUNDLE_GEMFILE"] || "Gemfile"
+
+def self.__pins
+  lock = "#{__gemfile}.lock"
+  return File.read(lock).scan(/^    ([\w.-]+) \(([\d.]+)/) if File.exist?(lock)
+  File.read(__gemfile).scan(/^\s*gem[ (]+["']([\w.-]+)["'],\s*["']([^"']+)/)
+end
+
 def self.__wanted
-  file = ENV["BUNDLE_GEMFILE"] || "Gemfile"
+  file = __gemfile
   (warn "Could not locate Gemfile"; exit 10) unless File.exist?(file)
   File.read(file).scan(/^\s*gem[ (]+["']([\w.-]+)/).flatten.uniq
 end
@@ -20,6 +28,7 @@ when "install"
     Gem.__install(name)
     puts "Installing #{name} #{Gem::KNOWN[name]}" if Gem::KNOWN[name]
   end
+  Gem.__check_versions(__pins)
   Gem.__tell_of("bundle", names)
   count = "#{names.size} Gemfile #{names.size == 1 ? "dependency" : "dependencies"}"
   puts "Bundle complete! #{count}, #{names.size} gem#{"s" if names.size != 1} now installed."

@@ -22,6 +22,20 @@ module Gem
     __ignored(tool, *flags.map { |flag| "the flag #{flag}" })
   end
 
+  def self.__satisfies?(version, requirement)
+    sign, wanted = requirement.match(/([~<>=!]*)\s*(.*)/).captures
+    own, other = [version, wanted].map { |text| text.split(".").map(&:to_i) }
+    order = own <=> (other + [0, 0]).first(3)
+    return order >= 0 && own.first(other.size - 1) == other[0...-1] if sign == "~>"
+    sign == "!=" ? order != 0 : (sign.empty? ? "=" : sign).include?("=><"[order])
+  end
+
+  # Takes pairs of a name and a requirement.
+  def self.__check_versions(pins)
+    others = pins.select { |name, wanted| KNOWN[name] && wanted && !__satisfies?(KNOWN[name], wanted) }
+    __replaced(*others.flat_map { |name, wanted| [name, wanted, KNOWN[name]] })
+  end
+
   def self.__tell_of(tool, names)
     others = names - KNOWN.keys
     what = __guard { __not_simulated("installed as a placeholder: #{others.join(", ")}") if others.any? }
@@ -36,6 +50,7 @@ if $0 == "gem"
   when "list" then Gem.__installed.sort.each { |name| puts "#{name} (#{Gem::KNOWN[name] || "placeholder"})" }
   when "install"
     Gem.__check_flags("gem")
+    Gem.__check_versions(names.map { |name| name.split(":") })
     names.map! { |name| name.split(":")[0] }
     names.each do |name|
       Gem.__install(name)
