@@ -80,6 +80,23 @@ function Registry({ layout, isLit }: PartProps) {
 /** The size of the words that say whose count it is. */
 const WHOSE = 30;
 
+type CountProps = Record<'x' | 'width' | 'size', number> & Record<'text' | 'whose', string>;
+
+function Count({ x, width, size, text, whose }: CountProps) {
+  return (
+    <>
+      <Label x={x} y={HEADER - (whose ? 15 : 0)} size={size} room={width - 24} isName>
+        {text}
+      </Label>
+      {whose && (
+        <Label x={x} y={HEADER + 24} size={WHOSE} room={width - 16}>
+          {whose}
+        </Label>
+      )}
+    </>
+  );
+}
+
 function Service({ service, scene, layout, plan, isLit }: PartProps & { service: SceneService }) {
   const { name, running, desired, actual, note, pending } = service;
   const whose = actual === undefined ? '' : t`as Swarm counts`;
@@ -113,14 +130,7 @@ function Service({ service, scene, layout, plan, isLit }: PartProps & { service:
       >
         {isLit('service', name) && <Ring {...box} />}
         <Box {...box} />
-        <Label x={box.x} y={HEADER - (whose ? 15 : 0)} size={size} room={width - 24} isName>
-          {text}
-        </Label>
-        {whose && (
-          <Label x={box.x} y={HEADER + 24} size={WHOSE} room={width - 16}>
-            {whose}
-          </Label>
-        )}
+        <Count x={box.x} width={width} size={size} text={text} whose={whose} />
       </g>
       {note && room > 160 && (
         <Label
