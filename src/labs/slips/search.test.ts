@@ -56,7 +56,7 @@ test('weak goals are reported with their lines', { tags: ['slow'] }, async () =>
   ]);
 });
 
-const TWO = block('setup', 'for each in a b; do docker run -d --name $each nginx; done');
+const TWO = block('setup', 'for each in red blue; do docker run -d --name $each nginx; done');
 const exercise = (task: string, goal: string, solution: string) => [
   '## Work',
   block('task', task),
@@ -65,10 +65,10 @@ const exercise = (task: string, goal: string, solution: string) => [
 ];
 
 test('a goal that another container meets is weak', async () => {
-  const stop = (goal: string) => exercise('Stop `a`.', block('check', goal), 'docker stop a');
+  const stop = (goal: string) => exercise('Stop `red`.', block('check', goal), 'docker stop red');
   const weak = 'node1 runs 1 container';
   expect(await planted(TWO, ...stop(weak))).toEqual([`by-mix-up: ${weak}`]);
-  expect(await planted(TWO, ...stop('container a is exited on node1'))).toEqual([]);
+  expect(await planted(TWO, ...stop('container red is exited on node1'))).toEqual([]);
 });
 
 test('a goal that ignores a unit is weak', async () => {
