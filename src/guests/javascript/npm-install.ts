@@ -9,7 +9,7 @@ import { PackageWriter, fetchFiles } from './npm/files.ts';
 import { isLocal, localPackage } from './npm/local.ts';
 import { chooseKnown } from './npm/lock-file.ts';
 import { hasOwnLock, readLock, readTree, writeOwnLock, writeTree } from './npm/locks.ts';
-import { satisfies } from './npm/ranges.ts';
+import { isVersion, satisfies } from './npm/ranges.ts';
 import {
   choose,
   isOtherVersion,
@@ -156,11 +156,18 @@ export function* warn(lines: readonly string[]): Sys<void> {
   if (lines.length > 0) yield* sys.write(2, lines.map((line) => `npm WARN ${line}\n`).join(''));
 }
 
-function* warnOfStandIns(tree: Tree): Sys<void> {
+function* warnOfStandIns(tree: Tree, typed: readonly string[] = []): Sys<void> {
   const lines = standInsOf(tree);
   if (lines[0] !== undefined) yield* sys.recordNotSimulated(`npm: ${lines[0]}`);
   yield* warn(lines);
   yield* reportOtherVersions(tree);
+  // A version on the command line is saved as a range, which a bundled version may satisfy.
+  yield* reportReplaced(
+    typed.map(readWish).flatMap(([name, wanted]) => {
+      const found = tree.get(`node_modules/${name}`);
+      return found && isVersion(wanted) ? [[name, wanted, found.version] as const] : [];
+    }),
+  );
 }
 
 export const reportOtherVersions = (tree: Tree): Sys<void> =>
@@ -276,7 +283,7 @@ export function* install(
   if (typed.length > 0 && !flags.includes('--no-save')) yield* writeManifest(project);
   const isKept = isClean || flags.some((flag) => /^--no-(?:package-lock|save)$/.test(flag));
   yield* writeTree(project, tree);
-  yield* warnOfStandIns(tree);
+  yield* warnOfStandIns(tree, typed);
   if (!isKept && (typed.length > 0 || !isWhole(project, tree, lock)))
     yield* warn(yield* writeOwnLock(project, tree, fixed));
   if (!flags.some((flag) => /^(?:-s|--(loglevel=)?silent)$/.test(flag)))
