@@ -6,6 +6,10 @@
  *
  * External inputs and faults take effect one at a time, at window boundaries. An input at time T comes before
  * everything else that happens at T.
+ *
+ * Above a few hundred nodes, the cost of a step is mostly cache misses and garbage collection, so an idle node
+ * holds no temporary lists. The loop runs only the nodes that have an event due, and a few at a time, so that
+ * it can stop for a keystroke.
  */
 import { assert } from '../../lib/base/index.ts';
 import { isLarge, MAX_NODES, type ActiveFault, type Input } from '../../api/index.ts';

@@ -456,7 +456,11 @@ function makeSource(core: EngineCore, path: string): ApiError | undefined {
   const made = attempt(() => core.kernel.makeDirectories(path));
   if (!(made instanceof SysError)) {
     recordEvidence(core.runtime, { kind: 'source-created', path });
-    if (ordinaryPathError(path)) core.runtime.notice(`-v ${path}`, NOTICES.hostPath);
+    if (ordinaryPathError(path))
+      core.runtime.notice(
+        `-v ${path}`,
+        english`A real host has this path, but a node doesn't, so Docker created an empty directory.`,
+      );
     return undefined;
   }
   const reason = `mkdir ${path}: ${errnoWords(made.errno)}`;

@@ -2,7 +2,7 @@
  * Registry-related API routes: search, push, distribution and credential checks (moby
  * api/server/router/image, distribution, system).
  */
-import { MILLISECOND_US, type Wakeable } from '../../../lib/base/index.ts';
+import { english, MILLISECOND_US, type Wakeable } from '../../../lib/base/index.ts';
 import type { Image } from '../../content/index.ts';
 import {
   recordEvidence,
@@ -19,7 +19,6 @@ import {
   withDefaultTag,
   familiarName,
   isDockerId,
-  NOTICES,
   type ApiCall,
   type ApiError,
   type ImageReference,
@@ -373,7 +372,10 @@ class HubLogin implements Wakeable {
     const isNew =
       core.hub.takesNewAccounts && isDockerId(credentials.username) && credentials.password !== '';
     if (known === 'unknown' && core.hub.takesNewAccounts && !isDockerId(credentials.username))
-      core.runtime.notice('docker login', NOTICES.dockerId);
+      core.runtime.notice(
+        'docker login',
+        english`The first login creates an account, if its name has 4 to 30 lowercase letters and digits.`,
+      );
     if (known === 'wrong' || (known === 'unknown' && !isNew)) {
       const message = 'unauthorized: incorrect username or password';
       const url = 'https://registry-1.docker.io/v2/';

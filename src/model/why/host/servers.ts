@@ -278,7 +278,9 @@ function secretsOf({ q, container }: Site): string[] {
     isWithin(Destination, '/run/secrets'),
   );
   return (
-    spec?.Secrets?.map(({ SecretID }) => SecretID) ?? mounts?.map(({ Source }) => Source) ?? []
+    spec?.Secrets?.flatMap(({ SecretID }) => SecretID ?? []) ??
+    mounts?.map(({ Source }) => Source) ??
+    []
   );
 }
 

@@ -18,7 +18,7 @@ async function wordsAfter(doc: string) {
 
 test.each([
   ['---\nfor', 'for', 'format'],
-  ['---\nformat: ', '', '2'],
+  ['---\nformat: ', '', '3'],
   ['---\nsum', 'sum', 'summary'],
   ['---\nviews: Raft, Go', 'Go', 'Gossip'],
   ['---\ncontrols: ', '', 'rewind'],
