@@ -246,11 +246,11 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
   },
   postgres: {
     'ALTER DATABASE ... SET SCHEMA': '`ALTER DATABASE NAME SET SCHEMA`',
+    'archives of a real pg_dump': 'Archives that a real `pg_dump` wrote',
     'the directory format of pg_dump': 'The directory format of `pg_dump`',
     'results in binary format': 'Query results in binary format',
   },
   psql: {
-    'archives of a real pg_dump': 'Archives that a real `pg_dump` wrote',
     'piping psql results to a program': 'Piping query results to a program',
   },
   mongo: {

@@ -49,7 +49,7 @@ it.each(['course.md', '1-start/week.md', '1-start/plan.md'])(
 );
 
 it.each([
-  ['course.md', 'format: 2', 'format: 3', '2: format 3 needs a newer'],
+  ['course.md', 'format: 2', 'format: 4', '2: format 4 needs a newer'],
   ['course.md', '45', 'long', '4: "long" must be'],
   ['course.md', '# My', 'My', '1: this file needs a title'],
   ['1-start/week.md', 'labs:', 'lab:', '3: unknown setting "lab"; did you mean "labs"'],

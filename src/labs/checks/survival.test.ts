@@ -4,9 +4,9 @@ import { encodeUtf8 } from '../../lib/base/index.ts';
 import { parseCheck } from '../format/check.ts';
 import { grade, Intake } from '../class/index.ts';
 
-it('reads a list of failures, in format 2 only', () => {
+it('reads a list of failures, from format 2 on', () => {
   const sentence = 'stack shop survives a drain, a lost node and an update without errors';
-  expect(parseCheck(sentence)!.survival).toEqual({
+  expect(parseCheck(sentence, 2)!.survival).toEqual({
     scope: 'stack',
     name: 'shop',
     failures: ['drained', 'node-lost', 'leader-lost', 'update'],

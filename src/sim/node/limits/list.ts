@@ -243,9 +243,9 @@ Strings longer than 16 million characters; Subscripts after an array slice, such
 substring with SQL regular expressions; TABLESAMPLE; to_char with a numeric format and a value
 that isn't a number; Triggers on views; WITHOUT ROWID
 
-postgres: ALTER DATABASE NAME SET SCHEMA; archives of a real pg_dump; CLOSE; DECLARE; FETCH;
-IMPORT; LOAD; MERGE; MOVE; Query results in binary format; SECURITY; The directory format of
-pg_dump
+postgres: ALTER DATABASE NAME SET SCHEMA; Archives that a real pg_dump wrote; CLOSE; DECLARE;
+FETCH; IMPORT; LOAD; MERGE; MOVE; Query results in binary format; SECURITY; The directory format
+of pg_dump
 
 psql: \\bind; \\copyright; \\crosstabview; \\dA; \\dAc; \\dAf; \\dAo; \\dAp; \\dC; \\de; \\des;
 \\det; \\deu; \\dew; \\dF; \\dFd; \\dFp; \\dFt; \\dl; \\dP; \\dPi; \\dPt; \\drds; \\dRp; \\dRs;
