@@ -3,7 +3,7 @@
  * that lazy views share. That is over a hundred requests, which take time even with a warm cache.
  */
 import { resolve } from 'node:path';
-import { normalizePath, type Plugin } from 'vite';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
 
 /** Modules that load on every visit but are kept out of the first script, which has to start the cluster. */
 export const SOON = ['src/ui/app/draw.tsx'];
@@ -30,6 +30,36 @@ const CHUNKS = {
 /** Pages that share a few modules with the main page, and must not get its styles. */
 const OTHER_PAGES = ['src/ui/embed/talk/main.ts', 'src/ui/class/scorm/launch-page.ts'];
 
+const INDEX = /\/src\/.*\/index\.ts$/;
+const IMPORTED = /(?<=^import \{)[^}]*|\w+(?= as )/gm;
+const EXPORTED = /(?<=^export \{)[^}]*/gm;
+
+/**
+ * The modules that these roots import, directly or not. An `index.ts` leads only to the modules whose names are
+ * imported, or the lab guide's code would load with the first prompt.
+ */
+function usedBy(
+  roots: readonly string[],
+  infoOf: (id: string) => Rolldown.ModuleInfo | null,
+): string[] {
+  const ids = new Set(roots);
+  const names = new Set<string>();
+  const offered = new Set<string>();
+  let read = 0;
+  for (const id of ids) {
+    const { code, importedIds } = infoOf(id) ?? { code: '', importedIds: [] };
+    const isIndex = INDEX.test(id);
+    const lists = [code?.match(IMPORTED), isIndex ? [] : code?.match(EXPORTED)];
+    for (const name of lists.join().match(/\w+/g) ?? []) names.add(name);
+    for (const next of importedIds)
+      (isIndex && /(?<!\/index)\.tsx?$/.test(next) ? offered : ids).add(next);
+    if (++read < ids.size) continue;
+    for (const next of offered)
+      if (infoOf(next)?.exports.some((name) => names.has(name))) ids.add(next);
+  }
+  return [...ids].slice(roots.length);
+}
+
 export function firstChunks(): Plugin {
   const chunkOf = new Map<string, string>();
   return {
@@ -44,12 +74,11 @@ export function firstChunks(): Plugin {
     },
     buildEnd() {
       const { root } = this.environment.config;
-      const importedBy = (roots: readonly string[]) => {
-        const ids = new Set(roots.map((file) => normalizePath(resolve(root, file))));
-        for (const id of ids)
-          for (const next of this.getModuleInfo(id)?.importedIds ?? []) ids.add(next);
-        return [...ids].slice(roots.length);
-      };
+      const importedBy = (roots: readonly string[]) =>
+        usedBy(
+          roots.map((file) => normalizePath(resolve(root, file))),
+          (id) => this.getModuleInfo(id),
+        );
       const shared = new Set(importedBy(OTHER_PAGES));
       for (const [name, roots] of Object.entries(CHUNKS))
         for (const id of importedBy(roots))
