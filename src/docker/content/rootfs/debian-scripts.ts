@@ -61,14 +61,20 @@ export const DEBIAN_SCRIPTS: Readonly<Record<string, string>> = {
     '#!/bin/sh\nmkdir -p /var/cache/debconf && cat "$@" >> /var/cache/debconf/config.dat\n',
 };
 
-/** The init script that `service NAME start` runs in a Debian image. */
+/** The init script that `service NAME start` runs in a Debian image. It can't rely on procps. */
 export const initScript = (name: string, start: string, reload = ''): string => `#!/bin/sh
-own='^(/usr/s?bin/)?${name}'
-runs() { pgrep -f "$own" >/dev/null; }
+pids() {
+  for each in /proc/[0-9]*; do
+    case "$(tr '\\0' ' ' 2>/dev/null <$each/cmdline)" in
+      ${name}* | /usr/bin/${name}* | /usr/sbin/${name}*) echo "\${each#/proc/}" ;;
+    esac
+  done
+}
+runs() { [ -n "$(pids)" ]; }
 case "$1" in
   start) runs || ${start} || exit; echo "Starting ${name}: ${name}." ;;
   stop)
-    pkill -f "$own" && while runs; do sleep 0.1; done
+    runs && kill $(pids) && while runs; do sleep 0.1; done
     echo "Stopping ${name}: ${name}." ;;
   restart|force-reload${reload === '' ? '|reload' : ''}) "$0" stop && "$0" start ;;${reload === '' ? '' : `\n  reload) ${reload} && echo "Reloading ${name}: ${name}." ;;`}
   status)
