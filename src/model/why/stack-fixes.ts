@@ -1,14 +1,12 @@
 /** Fixes for a stack's services. The next deploy would undo an update, so they edit the stack file. */
-import { differences, wordTable } from '../../lib/base/index.ts';
+import { wordTable } from '../../lib/base/index.ts';
 import { commandsOfScript } from '../../linux/shell/syntax/script-commands.ts';
-import type { ServiceFacts } from '../cluster/facts.ts';
-import type { StackEdit } from '../stack/plan.ts';
 import type { Fix } from './chain.ts';
-import { deploymentOf } from './history/stack-file.ts';
+import { deploymentOf, redeploy } from './history/stack-file.ts';
 import { callText } from './host/site.ts';
 import type { Inquiry } from './inquiry.ts';
 import { priced } from './prices.ts';
-import { commandLine, inFolder } from './recreate.ts';
+import { editService, type KeyChange } from './service-keys.ts';
 import { specWrites } from './swarm/specs.ts';
 
 /** The key that each flag sets. `-add` and `-rm` are left out of a flag's name. */
@@ -69,55 +67,25 @@ async function asEdit(
   { service, flags }: ReturnType<typeof updateIn>[number],
 ) {
   const deployment = await deploymentOf(q, service);
-  const { node = '', path = '' } = deployment?.linesAt().at(-1) ?? {};
-  const text = deployment?.isRead && (await q.file(node, path));
-  if (!text) return undefined;
-  const { editStack, valueAt } = await import('../stack/edit.ts');
-  const changes = new Map<string, StackEdit>();
+  const place = deployment?.isRead && deployment.linesAt().at(-1);
+  if (!place) return undefined;
+  const changes: KeyChange[] = [];
   for (let i = 0; i < flags.length; i += 2) {
     const [, flag = '', verb] = /^(.*?)(?:-(add|rm))?$/.exec(flags[i] ?? '')!;
-    if (!KEYS[flag]) return undefined;
-    const keys = ['services', service.shortName, ...KEYS[flag].split('.')];
-    const value = (flags[i + 1] ?? '').replaceAll('$', () => '$$');
-    const old = changes.get(keys.join())?.value ?? valueAt(text, keys);
-    const change = changeOf(service, keys, verb, value, old);
-    changes.set(change.path.join(), change);
+    const key = KEYS[flag];
+    if (!key) return undefined;
+    let value = (flags[i + 1] ?? '').replaceAll('$', () => '$$');
+    // The file names networks and secrets without the stack's prefix.
+    if (key === 'networks' || key === 'secrets')
+      value = value.replace(`${service.stack}_`, '').replace(/^src=(.*),target=\1$/, '$1');
+    const isCount = /replicas|attempts/.test(key);
+    changes.push([key, isCount ? Number(value) : value, verb as KeyChange[2]]);
   }
-  const old = text.split('\n');
-  const now = editStack(text, [...changes.values()]).split('\n');
-  const edits = differences(old, now).map(({ fromA, toA, fromB, toB }) => {
-    const before = old.slice(fromA, toA);
-    return { node, path, line: fromA + 1, before, after: now.slice(fromB, toB) };
-  });
   const { call } = deployment;
-  const typed = q.commandOf(call)?.lines.findLast(({ at }) => at <= call.at)?.text ?? '';
-  const variables = /(?:\w+=[\w./:-]* )*(?=docker stack deploy)/.exec(typed)?.[0] ?? '';
-  const command = inFolder(q.folderOf(call), variables + commandLine(['docker', ...call.words]));
+  const edits = await editService(q, place, service.shortName, changes);
+  const own = { ...fix, edits, commands: [redeploy(q, call)] };
   const latest = specWrites(q, service).at(-1)!;
-  const own = { ...fix, edits, commands: [{ node, command }] };
-  const isSure = !text.includes('$') && !flags.some((flag = '') => /-(add|rm)$/.test(flag));
+  const hasVariables = (await q.file(place.node, place.path))!.includes('$');
+  const isSure = !hasVariables && !changes.some(([, , verb]) => verb);
   return { fix: latest === call ? own : priced([own], 'undoes', callText(latest))[0]!, isSure };
-}
-
-function changeOf(
-  { stack }: ServiceFacts,
-  path: string[],
-  verb: string | undefined,
-  value: string,
-  old: unknown,
-) {
-  const key = path.at(-1)!;
-  if (!verb) return { path, value: /replicas|attempts/.test(key) ? Number(value) : value };
-  const [name = '', rest] = value.split(/=(.*)/s);
-  if (key === 'environment' || key === 'labels') return { path: [...path, name], value: rest };
-  // The file names networks and secrets without the stack's prefix.
-  const item = value.replace(`${stack}_`, '').replace(/^src=(.*),target=\1$/, '$1');
-  if (old && !Array.isArray(old)) return { path: [...path, item], value: {} };
-  const items = (old as string[] | undefined) ?? (key === 'networks' ? ['default'] : []);
-  const isIt = (each: unknown) =>
-    `:${String(each)}`.replaceAll(' ', '').endsWith(`:${item.replaceAll(' ', '')}`);
-  return {
-    path,
-    value: [...items.filter((each) => !isIt(each)), ...(verb === 'add' ? [item] : [])],
-  };
 }

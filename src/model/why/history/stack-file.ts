@@ -3,8 +3,8 @@ import { SECOND_US } from '../../../lib/base/index.ts';
 import { dirOf } from '../../../lib/go-compat/index.ts';
 import type { ServiceFacts } from '../../cluster/facts.ts';
 import { flagValues, type DockerCall } from '../../commands/facts.ts';
-import type { Edit, Fix, NodeCommand } from '../chain.ts';
-import { because, cause, hasFact, link, type Finding } from '../finding.ts';
+import type { NodeCommand } from '../chain.ts';
+import { because, cause, fixBy, hasFact, link, type Finding } from '../finding.ts';
 import { showLines } from '../host/dockerfile.ts';
 import { callText } from '../host/site.ts';
 import type { Inquiry } from '../inquiry.ts';
@@ -33,6 +33,14 @@ export async function deploymentOf(q: Inquiry, service: ServiceFacts) {
     files.flatMap((file) => yamlKey(file, ['services', service.shortName, ...keys])?.lines ?? []);
   const isRead = files.length > 0 && files.every((file) => yamlKey(file, ['services']));
   return { call, linesAt, isRead };
+}
+
+/** Repeats a deployment, with the variables that were typed in front of it. */
+export function redeploy(q: Inquiry, call: DockerCall, first = ''): NodeCommand {
+  const typed = q.commandOf(call)?.lines.findLast(({ at }) => at <= call.at)?.text ?? '';
+  const variables = /(?:\w+=[\w./:-]* )*(?=docker stack deploy)/.exec(typed)?.[0] ?? '';
+  const line = first + variables + commandLine(['docker', ...call.words]);
+  return { node: call.node, command: inFolder(q.folderOf(call), line) };
 }
 
 export const isTaskOf = ({ name }: ServiceFacts, task: unknown): boolean =>
@@ -182,12 +190,13 @@ const unsetIn = rule('variable unset at a deploy', async (search: Search) => {
 /** The `.env` beside the stack file sets the variable. */
 const skippedDotenv = rule(
   'stack skips .env',
-  async (search: Search, { place: { node, path }, name }: Unset) => {
+  async ({ q, call, probe }: Search, { place: { node, path }, name }: Unset) => {
     const dotenv = `${dirOf(path)}/.env`;
-    const lines = await linesOf(search.q, node, dotenv);
+    const lines = await linesOf(q, node, dotenv);
     if (!lines.some(({ text }) => text.replace(/^export /, '').startsWith(`${name}=`)))
       return undefined;
-    const fixes = redeploy(search, [], `set -a && . ${commandLine([dotenv])} && `);
+    const { command } = redeploy(q, call, `set -a && . ${commandLine([dotenv])} && `);
+    const fixes = fixBy(probe, node, command);
     return cause(link({ kind: 'stack-skips-dotenv', name }, node, showLines(dotenv)), fixes);
   },
 );
@@ -195,21 +204,17 @@ const skippedDotenv = rule(
 /** The container has a value for the variable, so the reference was meant for its shell. */
 const unescaped = rule(
   'container variable not escaped',
-  (search: Search, { place, name, used }: Unset) => {
-    if (!search.own?.some((entry) => entry.startsWith(`${name}=`) && entry !== `${name}=`))
+  ({ q, call, probe, own }: Search, { place, name, used }: Unset) => {
+    if (!own?.some((entry) => entry.startsWith(`${name}=`) && entry !== `${name}=`))
       return undefined;
-    const fixes = redeploy(search, [replaceIn(place, used, `$${used}`)]);
+    const edits = [replaceIn(place, used, `$${used}`)];
+    const fixes = [{ edits, commands: [redeploy(q, call)], probe }];
     return cause(
       link({ kind: 'stack-needs-escape', name }, place.node, showLines(place.path)),
       fixes,
     );
   },
 );
-
-function redeploy({ q, call, probe }: Search, edits: Edit[], first = ''): Fix[] {
-  const command = inFolder(q.folderOf(call), first + commandLine(['docker', ...call.words]));
-  return [{ edits, commands: [{ node: call.node, command }], probe }];
-}
 
 const OF_COMMAND: Kinds = ['file-missing', 'request-failed', ...OF_NAMES, ...OF_SCRIPT];
 /** The failures that an empty value under a key decides. */

@@ -88,7 +88,7 @@ export const explainDroppedWords = rule(
       site,
       { kind: 'compose-no-shell', word },
       commandShown(site),
-      await optionFix(site, {}, 'command', `[sh, -c, ${JSON.stringify(text)}]`),
+      await optionFix(site, {}, 'command', ['sh', '-c', text]),
     );
   },
 );

@@ -86,7 +86,7 @@ const onlyInProxy = rule(
       php,
       { kind: 'fpm-no-code', proxy: shortName(web.container) },
       inspect(php.container, 'Mounts'),
-      text ? await optionFix(php, { add: [['-v', text]] }, 'volumes', [text]) : [],
+      text ? await optionFix(php, { add: [['-v', text]] }, 'volumes', text, 'add') : [],
     );
   },
 );

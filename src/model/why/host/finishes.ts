@@ -61,7 +61,7 @@ const oneWordScript = rule('script of sh -c not quoted', async (site: ContainerS
 const noStdin = rule('shell without input', async (site: ContainerSite, { argv }: Finished) => {
   const { container } = site;
   if (!isInteractive(argv) || container.Config.OpenStdin) return undefined;
-  const fixes = await optionFix(site, { add: [['-it']] }, 'stdin_open', 'true');
+  const fixes = await optionFix(site, { add: [['-it']] }, 'stdin_open', true);
   return causeAt(
     site,
     { kind: 'no-stdin', program: argv[0] ?? '' },

@@ -3,15 +3,8 @@ import { baseOf } from '../../../lib/go-compat/index.ts';
 import type { Edit, Fix } from '../chain.ts';
 import { priced } from '../prices.ts';
 import { projectOf, recreate, type RunChange } from '../recreate.ts';
-import {
-  findSetting,
-  indentOf,
-  instructionOf,
-  replaceIn,
-  rewrite,
-  serviceKey,
-  type Place,
-} from '../settings.ts';
+import { editKey, type KeyChange } from '../service-keys.ts';
+import { findSetting, instructionOf, replaceIn, rewrite, serviceKey, type Place } from '../settings.ts';
 import { buildAt, mountAt, statOf, type Site } from './site.ts';
 
 export function commandFix(
@@ -56,44 +49,18 @@ export const dockerfileFix = (site: Site, edit: Edit | undefined): Promise<Fix[]
 
 export const capabilityFix = async (site: Site, name: string): Promise<Fix[]> =>
   priced(
-    await optionFix(site, { add: [['--cap-add', name]] }, 'cap_add', [name]),
+    await optionFix(site, { add: [['--cap-add', name]] }, 'cap_add', name, 'add'),
     'capability',
     name,
   );
 
-/** Changes flags of `docker run`, or sets the corresponding key of a Compose service. An array adds list items. */
-export async function optionFix(
-  site: Site,
-  run: RunChange,
-  key: string,
-  value: string | readonly string[] | undefined,
-): Promise<Fix[]> {
+/** Changes flags of `docker run`, or the corresponding key of a Compose service. */
+export async function optionFix(site: Site, run: RunChange, ...change: KeyChange): Promise<Fix[]> {
   const { q, container } = site;
   if (!container) return [];
   if (!projectOf(container)) return changeFix(site, { run });
-  const [head, next] = (await serviceKey(q, container, ''))?.lines ?? [];
-  if (!head || !next) return [];
-  const own = await serviceKey(q, container, key);
-  const [first, item] = own?.lines ?? [];
-  const indent = indentOf(first ?? next);
-  const start = `${indent}${key.split('.').at(-1)}:`;
-  let edit: Edit;
-  if (typeof value === 'object') {
-    if (first && !item) return [];
-    const items = value.map(
-      (text) =>
-        (item ? indentOf(item) : `${indent}  `) +
-        (own?.value.kind === 'mapping' ? text.replace('=', ': ') : `- ${text}`),
-    );
-    edit = first ? rewrite(first, first.text, ...items) : rewrite(head, head.text, start, ...items);
-  } else {
-    const after = value === undefined ? [] : [`${start} ${value}`];
-    edit =
-      own && first
-        ? { ...rewrite(first, ...after), before: own.lines.map(({ text }) => text) }
-        : rewrite(head, head.text, ...after);
-  }
-  return changeFix(site, { edits: [edit] });
+  if (!(await serviceKey(q, container, ''))) return [];
+  return changeFix(site, { edits: await editKey(q, container, change) });
 }
 
 export async function variableFix(site: Site, name: string, value: string): Promise<Fix[]> {
@@ -106,7 +73,7 @@ export async function variableFix(site: Site, name: string, value: string): Prom
     drop: (flag, text) => flag === '-e' && text.startsWith(`${name}=`),
     add: [['-e', `${name}=${value}`]],
   };
-  return optionFix(site, run, 'environment', [`${name}=${value}`]);
+  return optionFix(site, run, 'environment', `${name}=${value}`, 'add');
 }
 
 const jsonForm = (words: readonly string[]) =>
@@ -118,7 +85,7 @@ export async function argvFix(site: Site, argv: readonly string[]): Promise<Fix[
   if (!container || role === 'other') return [];
   const { Config } = container;
   const image = (await q.image(node, container.Image))?.Config;
-  const inCompose = (words: readonly string[]) => jsonForm(words).replaceAll('$', () => '$$');
+  const inCompose = (words: readonly string[]) => words.map((w) => w.replaceAll('$', () => '$$'));
   if (role === 'probe') {
     const text = argv[1] === '-c' ? (argv[2] ?? '') : argv.join(' ');
     const isOwn = String(image?.Healthcheck?.Test) !== String(Config.Healthcheck?.Test);

@@ -25,7 +25,7 @@ export const processLimit = rule(
       site,
       { drop: (flag) => flag === '--pids-limit', add: [['--pids-limit', higher]] },
       (await serviceKey(q, container, nested)) ? nested : 'pids_limit',
-      higher,
+      Number(higher),
     );
     return causeAt(
       site,

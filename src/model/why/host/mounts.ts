@@ -132,7 +132,7 @@ export const explainHidden = rule(
     const modules = /^.*?\/node_modules(?=\/|$)/.exec(path)?.[0];
     const fixes = [
       ...(modules && !mount.Name
-        ? await optionFix(site, { add: [['-v', modules]] }, 'volumes', [modules])
+        ? await optionFix(site, { add: [['-v', modules]] }, 'volumes', modules, 'add')
         : []),
       ...(await mountFix(site, mount)),
     ];

@@ -303,7 +303,7 @@ async function accessFixes(
     site,
     { drop: (flag) => flag === '-u', add: [['-u', owner]] },
     'user',
-    `"${owner}"`,
+    owner,
   );
 }
 
@@ -312,7 +312,8 @@ async function tmpfsFixes(site: Site, { reached, uid }: PathFacts) {
   if (reached.type !== 'dir' || reached.path === '/') return [];
   const candidates = [[reached.path], [reached.path, '/run']].map((paths) => {
     const mounts = paths.map((path) => (uid === 0 ? path : `${path}:uid=${uid}`));
-    return optionFix(site, { add: mounts.map((text) => ['--tmpfs', text]) }, 'tmpfs', mounts);
+    const add = mounts.map((text) => ['--tmpfs', text] as const);
+    return optionFix(site, { add }, 'tmpfs', mounts, 'add');
   });
   return (await Promise.all(candidates)).flat();
 }

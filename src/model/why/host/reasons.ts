@@ -260,7 +260,7 @@ const missingInput = rule('input read without stdin', async (site: Site, { type 
   const { role, container } = site;
   if (type !== 'EOFError' || role !== 'main' || !container || container.Config.OpenStdin)
     return undefined;
-  const fixes = await optionFix(site, { add: [['-it']] }, 'stdin_open', 'true');
+  const fixes = await optionFix(site, { add: [['-it']] }, 'stdin_open', true);
   return causeAt(site, { kind: 'no-input' }, inspect(container, 'Config.OpenStdin'), fixes);
 });
 

@@ -91,7 +91,7 @@ const appendedCommand = rule(
       site,
       { add: [['--entrypoint', '']], command },
       'entrypoint',
-      '[]',
+      [],
     );
     const values = {
       command: excerpt(commandLine(command)),

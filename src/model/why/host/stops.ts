@@ -50,7 +50,7 @@ export const explainSlowStop = rule(
 );
 
 const programOf = ({ argv }: Timeout) => baseOf(argv[0] ?? '');
-const initFix = (site: ContainerSite) => optionFix(site, { add: [['--init']] }, 'init', 'true');
+const initFix = (site: ContainerSite) => optionFix(site, { add: [['--init']] }, 'init', true);
 
 /** PID 1 is a shell on a terminal, which ignores SIGTERM. */
 const interactiveShell = rule(

@@ -85,6 +85,6 @@ const onlyInDotenv = rule('variable only in .env', async (site: ContainerSite, n
   const lines = project ? await linesOf(site.q, site.node, `${project.folder}/.env`) : [];
   const place = lines.find(({ text }) => text.startsWith(`${name}=`));
   if (!place) return undefined;
-  const fixes = await optionFix(site, {}, 'environment', [`${name}=\${${name}}`]);
+  const fixes = await optionFix(site, {}, 'environment', `${name}=\${${name}}`, 'add');
   return causeAt(site, { kind: 'dotenv-not-passed', name }, showLines(place.path), fixes);
 });

@@ -2,16 +2,9 @@
 import type { Edit, Fix, NodeCommand } from '../chain.ts';
 import { fixBy } from '../finding.ts';
 import type { Inquiry, Inspected } from '../inquiry.ts';
-import { commandLine, projectOf, recreate, type RunChange } from '../recreate.ts';
-import {
-  buildOfImage,
-  linesOf,
-  findSetting,
-  indentOf,
-  replaceIn,
-  rewrite,
-  serviceKey,
-} from '../settings.ts';
+import { projectOf, recreate, type RunChange } from '../recreate.ts';
+import { editKey } from '../service-keys.ts';
+import { buildOfImage, linesOf, findSetting, replaceIn, rewrite } from '../settings.ts';
 import { hasDns, networksOf, serviceOf, type Peer, type Request } from './peers.ts';
 import { joinHostPort } from './values.ts';
 
@@ -39,43 +32,6 @@ async function changed(
   return commands.length > 0 ? [{ edits, commands, probe }] : [];
 }
 
-/** Adds an item to a list of a Compose service. A missing list starts with the `implied` items. */
-async function addItem(
-  q: Inquiry,
-  container: Inspected,
-  key: string,
-  item: string,
-  implied: string[] = [],
-): Promise<Edit[]> {
-  const [head, first] = (await serviceKey(q, container, key))?.lines ?? [];
-  if (!head)
-    return setKey(
-      q,
-      container,
-      key,
-      [...implied, item].map((each) => `- ${each}`),
-    );
-  if (!first) return [replaceIn(head, '[', `[${item}, `)];
-  return [rewrite(first, `${indentOf(first)}- ${item}`, first.text)];
-}
-
-/** Replaces or adds a key of a Compose service. */
-async function setKey(
-  q: Inquiry,
-  container: Inspected,
-  key: string,
-  value: readonly string[],
-): Promise<Edit[]> {
-  const [head, first] = (await serviceKey(q, container, ''))?.lines ?? [];
-  if (!head || !first) return [];
-  const lines = [`${key}:`, ...value.map((line) => `  ${line}`)].map(
-    (line) => indentOf(first) + line,
-  );
-  const old = (await serviceKey(q, container, key))?.lines;
-  if (!old?.[0]) return [rewrite(head, head.text, ...lines)];
-  return [{ ...rewrite(old[0], ...lines), before: old.map(({ text }) => text) }];
-}
-
 const asWord = (text: string) =>
   new RegExp(`(?<![\\w.-])${text.replaceAll(/\W/g, '\\$&')}(?![\\w.-])`);
 
@@ -87,33 +43,16 @@ export async function replaceValue(
   to: string,
 ): Promise<Fix[]> {
   if (!container) return [];
-  const { q, probe } = trial;
-  const { node, Config } = container;
+  const { q } = trial;
+  const { Config } = container;
   const pattern = asWord(from);
   const swap = (text: string) => text.replace(pattern, () => to);
-  const service = serviceOf(q, container);
   const fixes: Fix[] = [];
   for (const entry of Config.Env?.filter((each) => pattern.test(each)) ?? []) {
     const place = await findSetting(q, container, { env: entry.replace(/=.*/s, '') });
     const change: RunChange = { drop: (_, value) => value === entry, add: [['-e', swap(entry)]] };
     const edits = place && projectOf(container) ? [replaceIn(place, pattern, to)] : [];
-    if (service)
-      fixes.push(
-        ...fixBy(
-          probe,
-          q.model.leader ?? node,
-          commandLine([
-            'docker',
-            'service',
-            'update',
-            '-d',
-            '--env-add',
-            swap(entry),
-            service.name,
-          ]),
-        ),
-      );
-    else fixes.push(...(await changed(trial, container, edits, change)));
+    fixes.push(...(await changed(trial, container, edits, change)));
   }
   const check = Config.Healthcheck?.Test?.slice(1).join(' ') ?? '';
   if (pattern.test(check))
@@ -226,7 +165,7 @@ export async function publish(
   const place = old && (await findSetting(q, server, { key: 'ports', text: old }));
   const edits = place
     ? [replaceIn(place, old, mapping)]
-    : await addItem(q, server, 'ports', `"${mapping}"`);
+    : await editKey(q, server, ['ports', mapping, 'add']);
   const drop = (flag: string, value: string) =>
     flag === '-p' && old !== undefined && asWord(old).test(value);
   return changed(trial, server, edits, { drop, add: [['-p', mapping]] });
@@ -237,9 +176,8 @@ export const rerun = (trial: Trial, container: Inspected, change: RunChange): Pr
 
 export async function addHostAlias(trial: Trial, client: Inspected): Promise<Fix[]> {
   const entry = 'host.docker.internal:host-gateway';
-  return changed(trial, client, await addItem(trial.q, client, 'extra_hosts', entry), {
-    add: [['--add-host', entry]],
-  });
+  const edits = await editKey(trial.q, client, ['extra_hosts', entry, 'add']);
+  return changed(trial, client, edits, { add: [['--add-host', entry]] });
 }
 
 /** Adds a network that leads outside, and leaves the internal one as it is for its other containers. */
@@ -247,19 +185,15 @@ export async function addOpenNetwork(trial: Trial, container: Inspected): Promis
   const { node, name } = container;
   if (serviceOf(trial.q, container)) return [];
   return projectOf(container)
-    ? changed(trial, container, await addItem(trial.q, container, 'networks', 'default'))
+    ? changed(trial, container, await editKey(trial.q, container, ['networks', 'default', 'add']))
     : fixBy(trial.probe, node, `docker network connect bridge ${name}`, `docker restart ${name}`);
 }
 
 export async function shareNetwork(trial: Trial, client: Peer, server: Peer): Promise<Fix[]> {
   const theirs = networksOf(server).find(hasDns);
   const project = projectOf(client)?.name;
-  if (project && theirs?.startsWith(`${project}_`))
-    return changed(
-      trial,
-      client,
-      await addItem(trial.q, client, 'networks', theirs.slice(project.length + 1), ['default']),
-    );
+  const key = project && theirs?.startsWith(`${project}_`) && theirs.slice(project.length + 1);
+  if (key) return changed(trial, client, await editKey(trial.q, client, ['networks', key, 'add']));
   const existing = theirs ?? networksOf(client).find(hasDns);
   const network = existing ?? `${server.label}-net`;
   return fixBy(
@@ -284,14 +218,11 @@ export async function waitForHealth(
   const needs = client.Config.Labels?.['com.docker.compose.depends_on']?.split(',') ?? [];
   if (needs.some((each) => each && !each.startsWith(`${server.label}:`))) return [];
   const test = `nc -z 127.0.0.1 ${port} || bash -c '</dev/tcp/127.0.0.1/${port}'`;
+  const need = { [server.label]: { condition: 'service_healthy' } };
+  const check = { test, interval: '2s', retries: 30 };
   const edits = [
-    ...(await setKey(q, client, 'depends_on', [
-      `${server.label}:`,
-      '  condition: service_healthy',
-    ])),
-    ...(server.Config.Healthcheck
-      ? []
-      : await setKey(q, server, 'healthcheck', [`test: ${test}`, 'interval: 2s', 'retries: 30'])),
+    ...(await editKey(q, client, ['depends_on', need])),
+    ...(server.Config.Healthcheck ? [] : await editKey(q, server, ['healthcheck', check])),
   ];
   // Both containers start again, or a mere retry would pass for a cure.
   return [

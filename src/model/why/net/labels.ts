@@ -2,15 +2,14 @@
 import type { EvidenceOf } from '../../../api/index.ts';
 import { SECOND_US } from '../../../lib/base/index.ts';
 import type { ServiceFacts } from '../../cluster/facts.ts';
-import { flagValues } from '../../commands/facts.ts';
 import type { Fix, Link } from '../chain.ts';
 import { because, cause, link, probedBy } from '../finding.ts';
+import { deploymentOf, redeploy } from '../history/stack-file.ts';
 import { optionFix } from '../host/fixes.ts';
 import { siteOf } from '../host/site.ts';
 import type { Inquiry } from '../inquiry.ts';
-import { commandLine, inFolder } from '../recreate.ts';
 import { rule, type Answer } from '../rule.ts';
-import { indentOf, linesOf, resolvePath, rewrite, yamlKey } from '../settings.ts';
+import { indentOf, rewrite } from '../settings.ts';
 import { updateFix } from '../swarm/fixes.ts';
 import { managerOf } from '../swarm/nodes.ts';
 import type { Fact } from '../words.ts';
@@ -79,7 +78,7 @@ async function ofContainers(request: Request, { node }: Peer, fact: Unrouted): A
   return notEnabled(
     say,
     name,
-    await optionFix(site, { add: [['--label', ENABLE]] }, 'labels', [ENABLE]),
+    await optionFix(site, { add: [['--label', ENABLE]] }, 'labels', ENABLE, 'add'),
   );
 }
 
@@ -127,26 +126,11 @@ const taskLabels = rule(
   },
 );
 
-/** The next deploy would undo an update by hand, so a stack's file is the better place. */
-async function moveUnderDeploy(
-  q: Inquiry,
-  { stack, shortName }: ServiceFacts,
-): Promise<Omit<Fix, 'probe'> | undefined> {
-  const call = q.calls.findLast(
-    ({ command, args }) => command === 'stack deploy' && args[0] === stack,
-  );
-  if (!call) return undefined;
-  const { node, words } = call;
-  const folder = q.folderOf(call);
-  const file = await linesOf(
-    q,
-    node,
-    resolvePath(folder, flagValues(call, 'compose-file')[0] ?? ''),
-  );
-  const [labels, deploy] = ['labels', 'deploy'].map(
-    (key) => yamlKey(file, ['services', shortName, key])?.lines,
-  );
-  if (!labels?.[0]) return undefined;
+/** Moves the lines as they are, with their variables and comments. */
+async function moveUnderDeploy(q: Inquiry, service: ServiceFacts) {
+  const deployment = await deploymentOf(q, service);
+  const [labels, deploy] = ['labels', 'deploy'].map((key) => deployment?.linesAt(key));
+  if (!deployment || !labels?.[0]) return undefined;
   const before = labels.map(({ text }) => text);
   const indent = indentOf(labels[0]);
   const step = deploy?.[1] ? indentOf(deploy[1]).slice(indent.length) : '  ';
@@ -156,8 +140,5 @@ async function moveUnderDeploy(
   const edits = deploy?.[0]
     ? [{ ...rewrite(labels[0]), before }, rewrite(deploy[0], ...moved)]
     : [{ ...rewrite(labels[0], ...moved), before }];
-  return {
-    edits,
-    commands: [{ node, command: inFolder(folder, commandLine(['docker', ...words])) }],
-  };
+  return { edits, commands: [redeploy(q, deployment.call)] };
 }
