@@ -63,8 +63,7 @@ async function originOf(
   const asked = type === 'command' ? commandWith(Number(name)) : undefined;
   const failed = asked && failedPart(asked).call;
   if (failed) return { call: failed };
-  for (const node of q.nodes) {
-    const entries = await q.evidenceOf(node, 'request-failed', 'login-refused', 'table-missing');
+    const entries = await q.allEvidence('request-failed', 'login-refused', 'table-missing');
     for (const entry of entries.filter(({ at }) => times.includes(at))) {
       const command = commandWith(entry.cause);
       const call = command?.docker.findLast(
@@ -75,7 +74,6 @@ async function originOf(
       const request = await clientOf(q, command, entry.program, entry.fact.dial);
       if (request) return { request };
     }
-  }
   return {};
 }
 

@@ -178,15 +178,27 @@ export class Inquiry {
   }
 
   /** Oldest first. */
-  async evidence(node: string): Promise<readonly Evidence[]> {
-    return (await this.json<Evidence[]>(node, '/xray/evidence')) ?? [];
+  async evidence(node: string): Promise<readonly (Evidence & { readonly node: string })[]> {
+    const all = (await this.json<Evidence[]>(node, '/xray/evidence')) ?? [];
+    // An entry keeps its identity, by which `ask` knows it.
+    return all.map((entry) => Object.assign(entry, { node }));
   }
 
   async evidenceOf<Kind extends EvidenceFact['kind']>(node: string, ...kinds: Kind[]) {
     const all = await this.evidence(node);
-    return all.filter((entry): entry is EvidenceOf<Kind> =>
+    return all.filter((entry): entry is EvidenceOf<Kind> & typeof entry =>
       kinds.includes(entry.fact.kind as Kind),
     );
+  }
+
+  /** The evidence of all nodes, oldest first. */
+  async allEvidence<Kind extends EvidenceFact['kind']>(...kinds: Kind[]) {
+    const all = await this.onAll((node) => this.evidenceOf(node, ...kinds));
+    return all.sort((a, b) => a.at - b.at);
+  }
+
+  async onAll<T>(read: (node: string) => Promise<readonly T[]>): Promise<T[]> {
+    return (await Promise.all(this.nodes.map(read))).flat();
   }
 
   /** Newest first, including stopped ones. */

@@ -17,17 +17,10 @@ async function originOf({ q, node }: Site, name: string) {
   const image = await q.image(node, name);
   if (!image) return undefined;
   const isImported = image.Comment?.startsWith('Imported from') === true;
-  const copy = (await copiesIn(q)).findLast(
-    (each) => each.image === (isImported ? undefined : image.Id),
+  const entry = (await q.allEvidence('container-copied')).findLast(
+    ({ fact }) => fact.image === (isImported ? undefined : image.Id),
   );
-  return { id: image.Id, isImported, copy };
-}
-
-async function copiesIn(q: Inquiry) {
-  const lists = q.nodes.map(async (node) =>
-    (await q.evidenceOf(node, 'container-copied')).map(({ fact, at }) => ({ ...fact, at, node })),
-  );
-  return (await Promise.all(lists)).flat().sort((a, b) => a.at - b.at);
+  return { id: image.Id, isImported, copy: entry && { ...entry, ...entry.fact } };
 }
 
 /** The image is a copy of a container that kept the `wanted` path, or any volume, in a mount. */

@@ -21,8 +21,7 @@ export async function explainBrokenConnection(
   error: string,
 ): Answer {
   const since = failure.at - (NETWORK_ERROR.test(error) ? PATIENCE_US : SECOND_US / 10);
-  for (const each of q.nodes) {
-    const entry = (await q.evidenceOf(each, 'request-stopped')).findLast(
+const entry = (await q.allEvidence('request-stopped')).findLast(
       ({ fact: { dial, stop }, at, firstAt, cause: input }) =>
         (stop.why === 'dropped' || stop.why === 'hung') &&
         dial?.node === node &&
@@ -32,9 +31,7 @@ export async function explainBrokenConnection(
         firstAt <= failure.at &&
         at >= since,
     );
-    if (entry) return q.explainEvidence(each, entry);
-  }
-  return undefined;
+return entry && q.explainEvidence(entry.node, entry);
 }
 
 /** The error is about a connection, and a server on a shared network stopped while the client ran. */
@@ -43,7 +40,7 @@ export const withStoppedServer = rule(
   async (site: Site, found: Finding, error: string): Answer => {
     const { q, container, at = 0 } = site;
     if (!container || !NETWORK_ERROR.test(error)) return undefined;
-    const peers = (await Promise.all(q.nodes.map((node) => peersOf({ q, at }, node)))).flat();
+    const peers = await q.onAll((node) => peersOf({ q, at }, node));
     const since = peers.find(({ Id }) => Id === container.Id)?.sandbox?.since ?? at;
     const [last] = peers
       .filter((peer) => peer.Id !== container.Id)

@@ -39,16 +39,14 @@ export function deathInService(q: Inquiry, { tasks }: ServiceFacts): Answer {
 }
 
 /** A death in the container that a client dialed, at the moment when its connection closed. */
-export function diedServing({ q, dial, at, probe }: Request): Answer {
+export async function diedServing({ q, dial, at, probe }: Request): Answer {
   const isNow = (each: Death) =>
     [each.firstAt, each.at].some((time) => Math.abs(time - at) < CLOSES_WITHIN_US);
-  return firstFor(q.nodes, async (node) => {
-    const deaths = (await q.evidenceOf(node, 'process-died')).filter(isNow);
-    return firstFor(deaths.toReversed(), async (death) => {
-      const container = await q.container(node, death.container);
-      if (!container || !isDialed(q, dial, container)) return undefined;
-      return explainDeath({ ...siteOf(q, container, 'other'), probe: probe.command }, death);
-    });
+  const deaths = (await q.allEvidence('process-died')).filter(isNow);
+  return firstFor(deaths.toReversed(), async (death) => {
+    const container = await q.container(death.node, death.container);
+    if (!container || !isDialed(q, dial, container)) return undefined;
+    return explainDeath({ ...siteOf(q, container, 'other'), probe: probe.command }, death);
   });
 }
 

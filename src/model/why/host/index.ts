@@ -49,7 +49,7 @@ export const HOST_RULES: Area = {
         },
       ];
     });
-    return [...commands, ...(await Promise.all(q.nodes.map((node) => failuresOn(q, node)))).flat()];
+    return [...commands, ...(await q.onAll((node) => failuresOn(q, node)))];
   },
 
   async evidence(q, node, entry) {

@@ -37,8 +37,7 @@ export const explainDefaultName = rule(
     const user = variableOf(server.container, 'POSTGRES_USER') || 'postgres';
     const database = variableOf(server.container, 'POSTGRES_DB') || user;
     if (name === { user, database }[part]) return undefined;
-    for (const node of q.nodes) {
-      const entry = (await q.evidenceOf(node, 'login-default')).findLast(
+const entry = (await q.allEvidence('login-default')).findLast(
         (each) =>
           each.fact.part === part &&
           each.fact.name === name &&
@@ -46,9 +45,9 @@ export const explainDefaultName = rule(
           each.firstAt <= at &&
           at - each.at < SECOND_US,
       );
-      if (!entry) continue;
-      const container = await q.container(node, entry.container);
-      const site: Site = { ...server, node, container };
+if (!entry) return undefined;
+      const container = await q.container(entry.node, entry.container);
+      const site: Site = { ...server, node: entry.node, container };
       const program = entry.program ?? 'psql';
       const flags = [
         ...(part === 'user' ? ['-U', user] : []),
@@ -73,8 +72,6 @@ export const explainDefaultName = rule(
           fixes,
         ),
       );
-    }
-    return undefined;
   },
 );
 

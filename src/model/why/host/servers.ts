@@ -156,7 +156,7 @@ export async function explainRefusalBefore(
   const own = sandboxes
     .filter(({ container }) => container === failure.container)
     .flatMap(({ addresses }) => addresses);
-  const everywhere = (await Promise.all(q.nodes.map((node) => sandboxesOf(q, node)))).flat();
+  const everywhere = await q.onAll((node) => sandboxesOf(q, node));
   const subnetOf = (address: string) => address.replace(/\d+$/, '');
   // A service sees the address of the load balancer on the client's network, so only the time ties them together.
   const isBalancer = (peer: string, server: string | undefined) =>
@@ -175,11 +175,8 @@ export async function explainRefusalBefore(
         !sandboxes.some((each) => each.container && each.addresses.includes(fact.peer)))
     );
   };
-  for (const node of q.nodes) {
-    const entry = (await q.evidenceOf(node, 'login-refused', 'table-missing')).findLast(isOwn);
-    if (entry) return explainRefusal(client, node, entry);
-  }
-  return undefined;
+  const entry = (await q.allEvidence('login-refused', 'table-missing')).findLast(isOwn);
+  return entry && explainRefusal(client, entry.node, entry);
 }
 
 type Login = EvidenceOf<'login-refused'>['fact'];

@@ -31,9 +31,7 @@ export const NET_RULES: Area = { explain, failures, evidence, command };
 
 /** The failed requests that a user may ask about, oldest first. Those of dockerd and of probes are routine. */
 async function requestsOf(q: Inquiry): Promise<Evidence<FailedRequest>[]> {
-  const seen = (
-    await Promise.all(q.nodes.map((node) => q.evidenceOf(node, 'request-failed')))
-  ).flat();
+  const seen = await q.allEvidence('request-failed');
   const found: Evidence<FailedRequest>[] = [];
   for (const entry of seen)
     if (

@@ -25,8 +25,8 @@ const ENABLE = 'traefik.enable=true';
 
 /** A request for which a Traefik had no router at that time. */
 export async function unroutedAt(q: Inquiry, at: number) {
-  const entries = await Promise.all(q.nodes.map((node) => q.evidenceOf(node, 'no-router')));
-  return entries.flat().findLast((each) => each.firstAt <= at && at - each.at < SECOND_US / 100);
+  const entries = await q.allEvidence('no-router');
+  return entries.findLast((each) => each.firstAt <= at && at - each.at < SECOND_US / 100);
 }
 
 /** Whether the labels have a rule that names the request's host or path. */

@@ -60,7 +60,7 @@ const deadConnection = rule(
   'no call since a restart',
   async ({ q, at }: Request, client: Peer, records: CallRecords): Answer => {
     const { node, label, Id } = client;
-    const peers = (await Promise.all(q.nodes.map((each) => peersOf({ q, at }, each)))).flat();
+    const peers = await q.onAll((each) => peersOf({ q, at }, each));
     return firstFor(records.edgesOf(records.party(node, Id)), (edge) => {
       const server = peers.find(
         (peer) =>

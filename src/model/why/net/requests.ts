@@ -55,11 +55,8 @@ export async function isOvercome(q: Inquiry, entry: Failed): Promise<boolean> {
 
 /** All recorded stops, oldest first. A node that only passed a request on says the least, so those come first. */
 export async function stopsOf(q: Inquiry): Promise<Stopped[]> {
-  const byNode = q.nodes.map(async (node) =>
-    (await q.evidenceOf(node, 'request-stopped')).map((entry) => ({ ...entry, node })),
-  );
   const rank = ({ fact }: Stopped) => Number(fact.stop.why !== 'unanswered');
-  return (await Promise.all(byNode)).flat().sort((a, b) => rank(a) - rank(b) || a.at - b.at);
+  return (await q.allEvidence('request-stopped')).sort((a, b) => rank(a) - rank(b));
 }
 
 async function stopOf(

@@ -57,7 +57,7 @@ export const withoutTasks = rule(
 
 async function gapOf(request: Request, service: ServiceFacts): Promise<Gap> {
   const { q, at } = request;
-  const sandboxes = (await Promise.all(q.nodes.map((node) => sandboxesOf(q, node)))).flat();
+  const sandboxes = await q.onAll((node) => sandboxesOf(q, node));
   const runs = service.history.flatMap((task) =>
     sandboxes
       .filter(

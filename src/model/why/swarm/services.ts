@@ -182,7 +182,7 @@ export async function swarmFailures(q: Inquiry): Promise<Failure[]> {
     found.push({ subject: { type, name }, at: time });
   for (const { name, standing } of q.model.managers)
     if (standing === 'no-quorum') add('node', name);
-  const evidence = (await Promise.all(q.nodes.map((node) => q.evidence(node)))).flat();
+  const evidence = await q.onAll((node) => q.evidence(node));
   for (const service of q.model.services) {
     const isStuck =
       service.running < service.desired || service.tasks.some(({ phase }) => phase === 'pending');
@@ -201,7 +201,6 @@ export async function swarmFailures(q: Inquiry): Promise<Failure[]> {
     if (isDown || isCutOff || isUnreachable || power !== 'on') add('node', name);
   }
   for (const { node } of oldEntries(q)) add('node', node, -1);
-  for (const node of q.nodes)
-    for (const entry of await q.evidenceOf(node, 'join-failed')) add('node', node, entry.at);
+  for (const entry of await q.allEvidence('join-failed')) add('node', entry.node, entry.at);
   return found;
 }

@@ -90,9 +90,8 @@ export const failedTraffic = rule(
       ? ({ kind: 'traffic-status', where, port, status } as const)
       : ({ kind: 'traffic-failed', where, port, reason } as const);
     const symptom = { ...link(said, node, command), at };
-    const runs = (await Promise.all(q.nodes.map((each) => sandboxesOf(q, each))))
-      .flat()
-      .filter(({ name, container }) => container && name === where);
+    const sandboxes = await q.onAll((each) => sandboxesOf(q, each));
+    const runs = sandboxes.filter(({ name, container }) => container && name === where);
     const failed = { q, failure, target, service: serviceAt(q, target), runs, timeoutUs };
     const found = await explainFailure(request, failed, symptom);
     return { ...probedBy(probe, found), traffic: failure };
