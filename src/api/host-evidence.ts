@@ -250,12 +250,8 @@ export type HostEvidence =
     }
   /** `wasStarting`: no check had passed yet. `seconds` count from the container's start. */
   | { readonly kind: 'turned-unhealthy'; readonly wasStarting: boolean; readonly seconds: number }
-  /** The load of the container and of the busiest others on its node, by ID. `caller` sent its latest request. */
-  | {
-      readonly kind: 'overloaded';
-      readonly loads: Readonly<Record<string, ContainerLoad>>;
-      readonly caller: string | undefined;
-    }
+  /** The load of the container and of the busiest others on its node, by ID. */
+  | { readonly kind: 'overloaded'; readonly loads: Readonly<Record<string, ContainerLoad>> }
   | { readonly kind: 'chaos-killed' }
   /** A program met something that isn't simulated, even if it then went on. */
   | { readonly kind: 'not-simulated'; readonly text: string }

@@ -4,10 +4,11 @@ import type { Sandbox } from '../../host/index.ts';
 import { SECOND_US, wordTable } from '../../lib/base/index.ts';
 import type { ClusterModel } from '../cluster/facts.ts';
 import type { Chain, Link, Subject } from './chain.ts';
-import { cause, link } from './finding.ts';
+import { cause, follow, link, open } from './finding.ts';
 import { isTaskOf } from './history/stack-file.ts';
 import type { Inquiry } from './inquiry.ts';
 import { rule } from './rule.ts';
+import { together } from './swarm/nodes.ts';
 import { endOf, stays } from './symptom.ts';
 import type { TriedFix } from './try-fix.ts';
 import type { Fact } from './words.ts';
@@ -66,40 +67,23 @@ export async function withExperiment(
 ): Promise<Chain<Fact>> {
   const sandbox = suspects && (await host.sandbox());
   const guilty = sandbox ? await guiltyOf(sandbox, suspects).finally(() => sandbox.close()) : [];
-  const weak = weakness(model, chain)?.links ?? [];
-  if (!suspects || !guilty[0]) return { ...chain, links: [...chain.links, ...weak] };
-  const { faults: _, ...symptom } = suspects;
-  const { node } = symptom.probe;
-  const commands = guilty.map(({ mend }) => ({ node, command: `chaos ${mend}` }));
-  const fix: TriedFix = { ...symptom, edits: [], commands, costs: [] };
-  const known = chain.links.filter(({ relation }) => relation !== 'evidence');
-  const links = [...known, ...injectedFaults(node, guilty).links, ...weak];
-  return { subject: chain.subject, verdict: 'cause', links, fixes: [fix, ...chain.fixes] };
+  if (suspects && guilty[0]) {
+    const { faults: _, ...symptom } = suspects;
+    const { node } = symptom.probe;
+    const commands = guilty.map(({ mend }) => ({ node, command: `chaos ${mend}` }));
+    const fix: TriedFix = { ...symptom, edits: [], commands, costs: [] };
+    const known = chain.links.filter(({ relation }) => relation !== 'evidence');
+    const { links } = follow(known, 'because', together(guilty.map((each) => ended(node, each))));
+    chain = { subject: chain.subject, verdict: 'cause', links, fixes: [fix, ...chain.fixes] };
+  }
+  return { ...chain, links: follow(chain.links, 'and', weakness(model, chain)).links };
 }
 
-const joined = (links: Link<Fact>[], first: Link['relation']) => ({
-  ...cause(links[0]!),
-  links: links.map((each, i) => ({ ...each, relation: i === 0 ? first : ('and' as const) })),
+/** The symptom went on a copy without this fault, and not with it. */
+const ended = rule('fault ended on a copy', (node: string, active: ActiveFault) => {
+  const [fault, command] = [faultLabel(active), `chaos ${active.mend}`];
+  return cause(link({ kind: 'fault-injected', fault, command }, node, 'chaos list'));
 });
-
-/** The symptom went on a copy without these faults, and with no fewer. */
-const injectedFaults = rule(
-  'fault ended on a copy',
-  (node: string, all: readonly ActiveFault[]) => {
-    const facts = all.map(
-      (each) =>
-        ({
-          kind: 'fault-injected',
-          fault: faultLabel(each),
-          command: `chaos ${each.mend}`,
-        }) as const,
-    );
-    return joined(
-      facts.map((fact) => link(fact, node, 'chaos list')),
-      'because',
-    );
-  },
-);
 
 /** A request failed with a task of a service that has no other, or that can't notice a hang. */
 const weakness = rule('service with a weakness', (model: ClusterModel, { links }: Chain<Fact>) => {
@@ -119,8 +103,9 @@ const weakness = rule('service with a weakness', (model: ClusterModel, { links }
   const kinds = [desired === 1 && 'single-replica', isUnchecked && 'hang-unchecked'] as const;
   const shows = `docker service inspect --pretty ${name}`;
   const node = model.leader ?? lost.shownBy.node;
-  const found = kinds.flatMap((kind) => (kind ? link({ kind, service: name }, node, shows) : []));
-  return found[0] && joined(found, 'and');
+  const say = (kind: (typeof kinds)[number]) =>
+    kind ? cause(link({ kind, service: name }, node, shows)) : undefined;
+  return together(kinds.map(say));
 });
 
 /** For a lab that hides its faults: the chain up to the first one, and no fix that ends one. */
@@ -136,11 +121,7 @@ export function withoutFaults({ suspects: _, ...chain }: Chain<Fact>): Chain<Fac
   const wait = isWait(first)
     ? [{ ...first, fact: { ...first.fact, how: 'unknown' as const } }]
     : [];
-  const shownBy = { node: first.shownBy.node, command: 'docker ps -a' };
-  const end = {
-    relation: index === 0 ? 'symptom' : 'because',
-    fact: { kind: 'fault-withheld' },
-    shownBy,
-  } as const;
-  return { ...chain, links: [...chain.links.slice(0, index), ...wait, end], fixes };
+  const end = open(link({ kind: 'fault-withheld' }, first.shownBy.node, 'docker ps -a'));
+  const known = [...chain.links.slice(0, index), ...wait];
+  return { ...chain, links: known[0] ? follow(known, 'because', end).links : end.links, fixes };
 }

@@ -45,6 +45,12 @@ export async function shortOfCpu(q: Inquiry, { node, Id }: Inspected): Answer {
   return found && { ...found, fixes: overloadFixes(q, [server], 1) };
 }
 
+/** A fact about a container's load. */
+export function loadLink(container: Inspected, fact: LoadFact, command = STATS) {
+  const { node } = container;
+  return link(fact, node, command, { type: 'container', name: shortName(container), node });
+}
+
 interface Overload {
   readonly q: Inquiry;
   /** Undefined for the present. */
@@ -101,36 +107,21 @@ const cpuLimit = rule('CPU limit reached', (server: Server) => {
     thread: [{ kind: 'single-thread', name }, STATS],
   };
   const [fact, command] = LIMITS[load.limit];
-  return because(
-    cause(link(fact, node, command, { type: 'container', name, node })),
-    busyNeighbor(server),
-  );
+  return because(cause(loadLink(container, fact, command)), busyNeighbor(server));
 });
 
 /** A container of another service uses much of the CPUs that the server competes for. */
-const busyNeighbor = rule(
-  'neighbor takes the CPUs',
-  ({ container: { node }, neighbor }: Server) => {
-    if (!neighbor) return undefined;
-    const name = shortName(neighbor.container);
-    const fact = {
-      kind: 'noisy-neighbor',
-      name,
-      node,
-      percent: Math.round(100 * neighbor.cpus),
-    } as const;
-    return cause(link(fact, node, STATS, { type: 'container', name, node }));
-  },
-);
+const busyNeighbor = rule('neighbor takes the CPUs', ({ neighbor }: Server) => {
+  if (!neighbor) return undefined;
+  const { container, cpus } = neighbor;
+  const [name, node, percent] = [shortName(container), container.node, Math.round(100 * cpus)];
+  return cause(loadLink(container, { kind: 'noisy-neighbor', name, node, percent }));
+});
 
 /** The server's queue grows, although it reaches no CPU limit and waits for no other server. */
-const busyWorkers = rule('queue without a limit', ({ container }: Server) => {
-  const { node } = container;
-  const name = shortName(container);
-  return cause(
-    link({ kind: 'too-few-workers', name }, node, STATS, { type: 'container', name, node }),
-  );
-});
+const busyWorkers = rule('queue without a limit', ({ container }: Server) =>
+  cause(loadLink(container, { kind: 'too-few-workers', name: shortName(container) })),
+);
 
 /** `chaos traffic` makes clearly more attempts than it has requests. */
 const retryingClients = rule('retries add to the load', ({ q, server, at }: Overload) => {
@@ -157,12 +148,12 @@ const missingReplicas = rule(
 /** The container was overloaded when its health check failed. */
 export const queuedProbe = rule(
   'health check in the queue',
-  async (q: Inquiry, { Id, node }: Inspected, at: number): Answer => {
+  async (q: Inquiry, { Id }: Inspected, at: number): Answer => {
     const own = (await overloadedServers(q, at)).find(({ container }) => container.Id === Id);
     if (!own) return undefined;
     const name = shortName(own.container);
     const fact = { kind: 'probe-queued', name, waiting: own.requests.waiting } as const;
-    const queued = link(fact, node, STATS, { type: 'container', name, node });
+    const queued = loadLink(own.container, fact);
     return because(queued, await overloadOf(q, at, (container) => container.Id === Id));
   },
 );

@@ -91,8 +91,7 @@ export class OverloadRecorder {
     if (!own) return;
     const busiest = all.sort(([, a], [, b]) => b.cpus - a.cpus).slice(0, 2);
     const loads = Object.fromEntries([own, ...busiest]);
-    const caller = core.kernel.network?.calls.callerOf(container);
-    recordEvidence(core.runtime, { kind: 'overloaded', loads, caller }, { container });
+    recordEvidence(core.runtime, { kind: 'overloaded', loads }, { container });
   }
 }
 

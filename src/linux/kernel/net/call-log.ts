@@ -109,14 +109,6 @@ export class CallLog {
     return only;
   }
 
-  /** The container that has sent the most of a container's open requests. */
-  callerOf(container: string): string | undefined {
-    const counts = new Map<string | undefined, number>();
-    for (const { container: own, caller } of this.serving.keys())
-      if (own === container && caller !== own) counts.set(caller, (counts.get(caller) ?? 0) + 1);
-    return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
-  }
-
   isQuiet(now: number): boolean {
     for (const edge of this.edges.values()) if (!edge.isQuiet(now)) return false;
     return true;

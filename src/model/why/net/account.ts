@@ -3,7 +3,7 @@ import { accountOf, isNoticed, type Part } from '../../waterfall/index.ts';
 import { because, cause, link, open } from '../finding.ts';
 import { shortName } from '../host/site.ts';
 import type { Inquiry } from '../inquiry.ts';
-import { overloadOf, shortOfCpu } from '../overload.ts';
+import { loadLink, overloadOf, shortOfCpu } from '../overload.ts';
 import { rule, type Answer } from '../rule.ts';
 import { managerOf } from '../swarm/nodes.ts';
 import { failedCall } from './last-call.ts';
@@ -51,19 +51,10 @@ const mainPart = rule(
     if (overload) return overload;
     const name = part.link?.to ?? (server ? shortName(server) : part.name);
     const other = part.link?.from ?? call.from?.name ?? call.host;
-    const fact = {
-      kind: 'time-spent',
-      how,
-      name,
-      other,
-      milliseconds: Math.round(us / 1000),
-    } as const;
+    const milliseconds = Math.round(us / 1000);
+    const fact = { kind: 'time-spent', how, name, other, milliseconds } as const;
     const spent = server
-      ? link(fact, server.node, `docker stats --no-stream ${server.name}`, {
-          type: 'container',
-          name,
-          node: server.node,
-        })
+      ? loadLink(server, fact)
       : link(fact, part.link?.from ?? managerOf(q), `ping -c 3 ${part.link?.to ?? call.host}`);
     const isAnswered = call.outcome === 'answered';
     if (how === 'delay' || (isAnswered && (how === 'stopped' || how === 'link')))

@@ -14,7 +14,7 @@ import { because, cause, follow, link, probedBy } from '../finding.ts';
 import type { Failure, Inquiry, Inspected } from '../inquiry.ts';
 import { timeSpent } from '../net/account.ts';
 import { sandboxesOf, type Request } from '../net/peers.ts';
-import { failedRequest, stoppedAt, stopsOf, type Stopped } from '../net/requests.ts';
+import { stoppedAt, stopsOf, type Stopped } from '../net/requests.ts';
 import { commandLine } from '../recreate.ts';
 import { rule, type Answer } from '../rule.ts';
 import type { Fact } from '../words.ts';
@@ -110,8 +110,6 @@ async function explainFailure(request: Request, failed: Failed, symptom: Link<Fa
   if (found) return status ? found : because(symptom, found);
   if (failure.target && service && reason === 'refused')
     return because(symptom, await withoutTasks(request, service));
-  const upstream = reason === 'timeout' && !timed && (await abandonedCall(failed));
-  if (upstream) return follow([symptom], 'and', await failedRequest(q, upstream));
   return because(symptom, (await stoppedServer(failed)) ?? nodeOutage(q, where) ?? timed);
 }
 
@@ -169,20 +167,6 @@ function hasSameTarget(stop: Stop, { service, failure, target }: Failed): boolea
   if (stop.why === 'no-listener' && !stop.container)
     return !failure.target && stop.port === target.port;
   return true;
-}
-
-/** A proxy's own request, which it gave up when its client did. Evidence outlasts the records of calls. */
-async function abandonedCall({ q, runs, failure: { at } }: Failed) {
-  const failed = await Promise.all(q.nodes.map((node) => q.evidenceOf(node, 'request-failed')));
-  return failed
-    .flat()
-    .findLast(
-      (each) =>
-        runs.some(({ container }) => container === each.container) &&
-        (each.fact.outcome === 'timeout' || each.fact.outcome === 'silent') &&
-        each.firstAt <= at + SLACK_US &&
-        each.at >= at - SLACK_US,
-    );
 }
 
 /** The connection was reset within a second of the end of the server's container. */
