@@ -3,6 +3,14 @@ import { expect, test } from 'vitest';
 import { CAUSE_CASES, appAfter, askWhy, countsAfter, saidAbout } from './cause-apps.ts';
 import { sample } from './sample.ts';
 
+/** The cause that Why? must give for a severe fault. */
+const CAUSES: Readonly<Record<string, RegExp>> = {
+  delay: /delayed packets[^]*A fault was injected/,
+  hang: /hung[^]*A fault was injected/,
+  kill: /`chaos kill` sent SIGKILL/,
+  cpu: /overloaded[^]*CPU limit/,
+};
+
 test.each(sample(CAUSE_CASES, 33))('$name', { timeout: 120_000 }, async (each) => {
   const { app, service, fault, isSevere, steps } = each;
   const cluster = appAfter(app, steps);
@@ -27,14 +35,16 @@ test.each(sample(CAUSE_CASES, 33))('$name', { timeout: 120_000 }, async (each) =
   }
 
   const shown = requests.findLast(({ waterfall }) => waterfall.account.isNoticed)?.waterfall;
+  if (isSevere && !isIdle) expect(shown).toBeDefined();
   const { id, outcome } = (shown ?? requests.at(-1)!.waterfall).rows[0];
   const { lines, fix } = await askWhy(cluster, id);
   const text = lines.join('\n');
+  if (process.env['WHY_SHOW']) process.stdout.write(`## ${each.name}\n${headline}\n${requests.at(-1)!.sentence}\n${text}\nFix: ${fix?.commands.map(({ command }) => command).join('; ')}\n`);
   const blamed = lines.map(namesIn).findLast((names) => names.length > 0) ?? [];
-  if (shown) expect(blamed, text).toContain(service);
+  if (shown) expect(blamed, text).toEqual([service]);
   else expect(blamed.filter((name) => name !== service)).toEqual([]);
   if (fault !== 'cpu') expect(text).not.toMatch(/overloaded|queue/);
-  if (isSevere && !isIdle && fault === 'cpu') expect(text).toMatch(/CPU limit/);
+  if (isSevere && !isIdle) expect(text).toMatch(CAUSES[fault]!);
   // A killed task is replaced without help.
   if (isSevere && outcome !== 'answered' && fault !== 'kill') expect(fix, text).toBeDefined();
   if (fix) expect(countsAfter(cluster, fix), text).toEqual({ answered: 25, failed: 0 });

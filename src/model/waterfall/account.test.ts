@@ -38,6 +38,12 @@ const RETRIES = api(
 const SLOW_WORKER = api('count(connect()); time.sleep(0.3)', { threads: false });
 const SLOW_THREADS = api('count(connect()); time.sleep(1)');
 const BUG = api('count(connect()); return self.send_error(500)');
+const INLINE = 'db.sendall(b"INCR n\\r\\n"); db.recv(99)';
+const UNKNOWN = api(`with connect() as db: ${INLINE}`);
+const UNKNOWN_POOL = api(`db = pool.get(); ${INLINE}; pool.put(db)`, {
+  setup: 'pool = queue.Queue(); pool.put(connect())',
+});
+const UNANSWERED = api('with connect() as db: db.sendall(b"INCR"); time.sleep(1)');
 const LINK = /^The link between node1 and node2/;
 const ON_LINK = /on the link between/;
 
@@ -116,6 +122,10 @@ const CASES: readonly (readonly [string, App, (string | number)[], RegExp, RegEx
     /^redis is slow/,
     /from redis/,
   ],
+  ['a delayed call in an unknown protocol', UNKNOWN, ['delay redis 400ms', 3], /^redis is slow/, /packets from redis\.1/],
+  ['a hung call in an unknown protocol', UNKNOWN, ['hang redis', 4], /^redis doesn't answer/, /redis\.1, which was hung/],
+  ['a full pool in an unknown protocol', UNKNOWN_POOL, ['delay redis 400ms', 8], /^redis is slow/, /from redis\.1/],
+  ['data that may need no answer', UNANSWERED, [2], /^api is slow/, /it waited for api\.1\.$/],
   ['a slow link', CHAIN, ['delay node1 node2 200ms', 5], LINK, ON_LINK],
   ['a cut link', CHAIN, ['cut node1 node2', 3], LINK, ON_LINK],
   ['a lossy link', CHAIN, ['loss node1 node2 30%', 4], LINK, ON_LINK],

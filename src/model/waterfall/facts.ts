@@ -48,7 +48,8 @@ export interface Part {
    * - `work`: `party` had the request, and wasn't waiting for a call.
    * - `stopped`: `party` was hung, paused or frozen.
    * - `failed`: `call` got an error, and its caller passed that on, or waited to try again.
-   * - `unknown`: the caller waited for `call`, whose server has no record, or an earlier simulator build's.
+   * - `unknown`: the caller waited for `call`, whose server has no record or an earlier simulator build's, or
+   *   had sent data that may have needed an answer.
    */
   readonly kind: 'delay' | 'link' | 'network' | 'queue' | 'work' | 'stopped' | 'failed' | 'unknown';
   /** Equal for the parts of one service, container, link or outside host. */

@@ -41,6 +41,8 @@ export const isRejected = (call: CallRow): boolean =>
 export const isOwed = ({ kind }: Pick<CallRow, 'kind'>): boolean =>
   kind === 'request' || kind === 'setup';
 
+const isUnknown = ({ kind }: CallRow) => kind === 'unknown';
+
 export function piecesOf(records: CallRecords, first: Step): Piece[] {
   const { startedAt, endedAt = records.now } = first.call;
   const divider = new Divider(records);
@@ -132,7 +134,9 @@ class Divider {
     );
     const own = this.inCalls(step, served, read);
     const rest = served.isBusy ? own : this.inOthersCalls(step, party, served, own);
-    const kept = divide(rest, [this.records.droppedOn(served.node)], (_, part) =>
+    // An idle server may have waited for an answer in a protocol that Drydock doesn't know.
+    const unclear = served.isBusy ? [] : this.records.callsBy(party).filter(isUnknown);
+    const kept = divide(rest, [this.records.droppedOn(served.node), ...unclear], (_, part) =>
       this.add(step, 'unknown', party, [part]),
     );
     if (!this.records.hasHolds) return this.add(step, 'unknown', party, kept);
@@ -140,16 +144,24 @@ class Divider {
     this.add(step, 'work', party, alone);
   }
 
+  /** Data of an unknown protocol is a call if it got an answer, or if its server was in no state to give one. */
+  private isAwaited({ id, kind, outcome }: CallRow): boolean {
+    if (kind !== 'unknown' || outcome === 'answered') return true;
+    const served = this.records.served(id);
+    return served !== undefined && this.records.stopOf(served) !== undefined;
+  }
+
   /** Takes the time in a request's own calls, and returns the rest. */
   private inCalls(step: Step, served: Served, stretches: Stretch[], via = step.via): Stretch[] {
-    const calls = this.records.childrenOf(served.id).filter(({ kind }) => kind !== 'unknown');
+    const made = this.records.childrenOf(served.id);
+    const calls = made.filter((call) => this.isAwaited(call));
     const give = (call: CallRow, part: Stretch) => this.follow(step, call, part, via);
     // A server needn't have waited for a call that outlasts its answer.
     const awaited = calls.filter((call) => endOf(call) <= endOf(served));
     const rest = divide(divide(stretches, awaited, give), calls, give);
     if (!rest.some(isLong)) return rest;
     // A call ends with the first byte of its answer, but the caller also waits for the others.
-    const holds = calls.flatMap((call) =>
+    const holds = made.flatMap((call) =>
       this.records.holdsOf(call).flatMap((hold) => (hold.endedAt ? { ...hold, call } : [])),
     );
     const received = divide(rest, holds, (hold, part) =>
@@ -182,7 +194,8 @@ class Divider {
     const via = step.via ?? { party, isQueue: false };
     const calls = this.records
       .callsBy(party)
-      .filter((call) => call.parent !== served.id && isOwed(call) && overlaps(call, served))
+      .filter((call) => call.parent !== served.id && overlaps(call, served))
+      .filter((call) => isOwed(call) || (isUnknown(call) && this.isAwaited(call)))
       .filter((call) => !this.isStanding(call, served));
     const rest = divide(stretches, calls, (call, part) => this.follow(step, call, part, via));
     // A driver may reconnect in the background, and keep requests waiting meanwhile.

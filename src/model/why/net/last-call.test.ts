@@ -52,6 +52,16 @@ const postgres = (query: string, keys = PASSWORD, rest = '') => ({
     rest,
   ),
 });
+/** The API runs its database's own client, from an image that has both. */
+const withClient = (image: string, argv: string, keys: string[] = []) => ({
+  'api.py': api(`subprocess.run(${JSON.stringify(argv.split('|'))}, check=True)`),
+  Dockerfile: `FROM ${image}\nRUN apt-get update && apt-get install -y python3\nENTRYPOINT []\n`,
+  'compose.yaml': compose({
+    api: ['build: .', 'command: python3 /r/api.py', ...API.slice(2)],
+    db: [`image: ${image}`, ...keys],
+  }),
+});
+const SLOW_UP = UP.replace('sleep 8', 'sleep 30');
 const REFUSED = { rule: 'refused by a database', verdict: 'unknown' } as const;
 
 sampledWhyCases(5, [
@@ -70,6 +80,22 @@ sampledWhyCases(5, [
     run: [UP, GET],
     kinds: ['server-answered', 'query-refused'],
     says: 'column "nope" does not exist',
+  },
+  {
+    ...REFUSED,
+    name: 'MariaDB refuses a query',
+    files: withClient('mariadb:11', 'mariadb|-hdb|-ppw|-e|SELECT nope', ['environment: [MARIADB_ROOT_PASSWORD=pw]']),
+    run: [SLOW_UP, GET],
+    kinds: ['server-answered', 'query-refused'],
+    says: "Unknown column 'nope'",
+  },
+  {
+    ...REFUSED,
+    name: 'MongoDB refuses a write',
+    files: withClient('mongo:8', 'mongosh|--host|db|--eval|db.visits.insertOne({_id: 1})'),
+    run: [SLOW_UP, `${GET}; sleep 2`, GET],
+    kinds: ['server-answered', 'query-refused'],
+    says: 'E11000 duplicate key',
   },
   {
     name: 'an init script failed, and the restart skipped the others',
