@@ -78,7 +78,9 @@ function recordRefusal({ store }: World, { peer }: Client, name: unknown): Sys<v
 
 function* perform(store: Store, scene: Scene, command: Doc): Sys<Done> {
   const done = carryOut(store, scene, command);
-  const { code, errmsg } = done.reply;
+  const { code, writeErrors } = done.reply;
+  // A refused write is part of a reply that says "ok".
+  const { errmsg } = (writeErrors as Doc[] | undefined)?.[0] ?? done.reply;
   if (typeof errmsg === 'string') yield* sys.evidence({ kind: 'query-refused', message: errmsg });
   if (code === NOT_IMPLEMENTED) yield* sys.recordNotSimulated(errmsg as string);
   return done;
