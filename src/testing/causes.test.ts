@@ -39,7 +39,10 @@ test.each(sample(CAUSE_CASES, 33))('$name', { timeout: 120_000 }, async (each) =
   const { id, outcome } = (shown ?? requests.at(-1)!.waterfall).rows[0];
   const { lines, fix } = await askWhy(cluster, id);
   const text = lines.join('\n');
-  if (process.env['WHY_SHOW']) process.stdout.write(`## ${each.name}\n${headline}\n${requests.at(-1)!.sentence}\n${text}\nFix: ${fix?.commands.map(({ command }) => command).join('; ')}\n`);
+  if (process.env['WHY_SHOW'])
+    process.stdout.write(
+      `## ${each.name}\n${headline}\n${requests.at(-1)!.sentence}\n${text}\nFix: ${fix?.commands.map(({ command }) => command).join('; ')}\n`,
+    );
   const blamed = lines.map(namesIn).findLast((names) => names.length > 0) ?? [];
   if (shown) expect(blamed, text).toEqual([service]);
   else expect(blamed.filter((name) => name !== service)).toEqual([]);

@@ -63,17 +63,17 @@ async function originOf(
   const asked = type === 'command' ? commandWith(Number(name)) : undefined;
   const failed = asked && failedPart(asked).call;
   if (failed) return { call: failed };
-    const entries = await q.allEvidence('request-failed', 'login-refused', 'table-missing');
-    for (const entry of entries.filter(({ at }) => times.includes(at))) {
-      const command = commandWith(entry.cause);
-      const call = command?.docker.findLast(
-        ({ at, endedAt = Infinity }) => at <= entry.at && entry.at <= endedAt,
-      );
-      if (call && command?.within === undefined && isExec(call)) return { call };
-      if (!command || !entry.isByCommand || entry.fact.kind !== 'request-failed') continue;
-      const request = await clientOf(q, command, entry.program, entry.fact.dial);
-      if (request) return { request };
-    }
+  const entries = await q.allEvidence('request-failed', 'login-refused', 'table-missing');
+  for (const entry of entries.filter(({ at }) => times.includes(at))) {
+    const command = commandWith(entry.cause);
+    const call = command?.docker.findLast(
+      ({ at, endedAt = Infinity }) => at <= entry.at && entry.at <= endedAt,
+    );
+    if (call && command?.within === undefined && isExec(call)) return { call };
+    if (!command || !entry.isByCommand || entry.fact.kind !== 'request-failed') continue;
+    const request = await clientOf(q, command, entry.program, entry.fact.dial);
+    if (request) return { request };
+  }
   return {};
 }
 

@@ -21,17 +21,17 @@ export async function explainBrokenConnection(
   error: string,
 ): Answer {
   const since = failure.at - (NETWORK_ERROR.test(error) ? PATIENCE_US : SECOND_US / 10);
-const entry = (await q.allEvidence('request-stopped')).findLast(
-      ({ fact: { dial, stop }, at, firstAt, cause: input }) =>
-        (stop.why === 'dropped' || stop.why === 'hung') &&
-        dial?.node === node &&
-        dial.port > 0 &&
-        dial.container === failure.container &&
-        (dial.container !== undefined || input === failure.cause) &&
-        firstAt <= failure.at &&
-        at >= since,
-    );
-return entry && q.explainEvidence(entry.node, entry);
+  const entry = (await q.allEvidence('request-stopped')).findLast(
+    ({ fact: { dial, stop }, at, firstAt, cause: input }) =>
+      (stop.why === 'dropped' || stop.why === 'hung') &&
+      dial?.node === node &&
+      dial.port > 0 &&
+      dial.container === failure.container &&
+      (dial.container !== undefined || input === failure.cause) &&
+      firstAt <= failure.at &&
+      at >= since,
+  );
+  return entry && q.explainEvidence(entry.node, entry);
 }
 
 /** The error is about a connection, and a server on a shared network stopped while the client ran. */

@@ -26,18 +26,17 @@ export const explainUnknownScript = rule(
   'script unknown to php-fpm',
   async (web: ContainerSite): Answer => {
     const { q, at = 0 } = web;
-const entry = (await q.allEvidence('script-unknown')).findLast(
-        (each) => each.firstAt <= at && Math.abs(at - each.at) < SECOND_US / 10,
-      );
-      const container = entry && (await q.container(entry.node, entry.container));
-      if (!container) return undefined;
-      const php = { ...web, ...siteOf(q, container, 'other'), container };
-      const { path, script } = entry.fact;
-      const names = { name: shortName(container), proxy: shortName(web.container) };
-      const unknown = observed(php, { kind: 'fpm-lacks-script', path, ...names });
-      const found =
-        (await otherPath(web, php, path, script)) ?? (await onlyInProxy(web, php, path));
-      return because(unknown, found ?? (await explainMissing(php, { path, cwd: '/' })));
+    const entry = (await q.allEvidence('script-unknown')).findLast(
+      (each) => each.firstAt <= at && Math.abs(at - each.at) < SECOND_US / 10,
+    );
+    const container = entry && (await q.container(entry.node, entry.container));
+    if (!container) return undefined;
+    const php = { ...web, ...siteOf(q, container, 'other'), container };
+    const { path, script } = entry.fact;
+    const names = { name: shortName(container), proxy: shortName(web.container) };
+    const unknown = observed(php, { kind: 'fpm-lacks-script', path, ...names });
+    const found = (await otherPath(web, php, path, script)) ?? (await onlyInProxy(web, php, path));
+    return because(unknown, found ?? (await explainMissing(php, { path, cwd: '/' })));
   },
 );
 

@@ -4,7 +4,14 @@ import type { Edit, Fix } from '../chain.ts';
 import { priced } from '../prices.ts';
 import { projectOf, recreate, type RunChange } from '../recreate.ts';
 import { editKey, type KeyChange } from '../service-keys.ts';
-import { findSetting, instructionOf, replaceIn, rewrite, serviceKey, type Place } from '../settings.ts';
+import {
+  findSetting,
+  instructionOf,
+  replaceIn,
+  rewrite,
+  serviceKey,
+  type Place,
+} from '../settings.ts';
 import { buildAt, mountAt, statOf, type Site } from './site.ts';
 
 export function commandFix(

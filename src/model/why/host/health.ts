@@ -94,10 +94,9 @@ const shortStartPeriod = rule(
 /** Whether the container never listened, and the same program took over `seconds` to listen in another one. */
 async function listensLater({ q, container }: ContainerSite, seconds: number): Promise<boolean> {
   const now = { q, at: Infinity };
-  const twins = (await q.onAll((node) => peersOf(now, node)))
-    .filter(
-      ({ Image, Args }) => Image === container.Image && String(Args) === String(container.Args),
-    );
+  const twins = (await q.onAll((node) => peersOf(now, node))).filter(
+    ({ Image, Args }) => Image === container.Image && String(Args) === String(container.Args),
+  );
   const startups = ({ runs }: Peer) =>
     runs
       .filter(({ listening }) => listening.length > 0)

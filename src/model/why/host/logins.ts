@@ -37,41 +37,41 @@ export const explainDefaultName = rule(
     const user = variableOf(server.container, 'POSTGRES_USER') || 'postgres';
     const database = variableOf(server.container, 'POSTGRES_DB') || user;
     if (name === { user, database }[part]) return undefined;
-const entry = (await q.allEvidence('login-default')).findLast(
-        (each) =>
-          each.fact.part === part &&
-          each.fact.name === name &&
-          each.cause === input &&
-          each.firstAt <= at &&
-          at - each.at < SECOND_US,
-      );
-if (!entry) return undefined;
-      const container = await q.container(entry.node, entry.container);
-      const site: Site = { ...server, node: entry.node, container };
-      const program = entry.program ?? 'psql';
-      const flags = [
-        ...(part === 'user' ? ['-U', user] : []),
-        ...(database === user && part === 'user' ? [] : ['-d', database]),
-      ];
-      const fact = { kind: `default-${part}`, program, name: name ?? '' } as const;
-      const check = input === 0 && container?.Config.Healthcheck?.Test?.slice(1).join(' ');
-      if (!container || !check || !check.includes(program))
-        return causeAt(site, fact, undefined, await clientFixes(site, input, program, flags));
-      const fixes = await checkFixes(
-        q,
-        container,
-        check.replace(program, commandLine([program, ...flags])),
-      );
-      return follow(
-        causeAt(site, fact).links,
-        'and',
-        causeAt(
-          site,
-          { kind: 'client-is-check', command: excerpt(check) },
-          inspect(container, 'Config.Healthcheck'),
-          fixes,
-        ),
-      );
+    const entry = (await q.allEvidence('login-default')).findLast(
+      (each) =>
+        each.fact.part === part &&
+        each.fact.name === name &&
+        each.cause === input &&
+        each.firstAt <= at &&
+        at - each.at < SECOND_US,
+    );
+    if (!entry) return undefined;
+    const container = await q.container(entry.node, entry.container);
+    const site: Site = { ...server, node: entry.node, container };
+    const program = entry.program ?? 'psql';
+    const flags = [
+      ...(part === 'user' ? ['-U', user] : []),
+      ...(database === user && part === 'user' ? [] : ['-d', database]),
+    ];
+    const fact = { kind: `default-${part}`, program, name: name ?? '' } as const;
+    const check = input === 0 && container?.Config.Healthcheck?.Test?.slice(1).join(' ');
+    if (!container || !check || !check.includes(program))
+      return causeAt(site, fact, undefined, await clientFixes(site, input, program, flags));
+    const fixes = await checkFixes(
+      q,
+      container,
+      check.replace(program, commandLine([program, ...flags])),
+    );
+    return follow(
+      causeAt(site, fact).links,
+      'and',
+      causeAt(
+        site,
+        { kind: 'client-is-check', command: excerpt(check) },
+        inspect(container, 'Config.Healthcheck'),
+        fixes,
+      ),
+    );
   },
 );
 

@@ -299,12 +299,7 @@ async function accessFixes(
   // Running as root would hand the directory to the container just the same.
   if (reached.uid === 0) return [];
   const owner = String(reached.uid);
-  return optionFix(
-    site,
-    { drop: (flag) => flag === '-u', add: [['-u', owner]] },
-    'user',
-    owner,
-  );
+  return optionFix(site, { drop: (flag) => flag === '-u', add: [['-u', owner]] }, 'user', owner);
 }
 
 /** Servers usually also write a PID file, so the second candidate adds /run. */

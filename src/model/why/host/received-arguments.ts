@@ -87,12 +87,7 @@ const appendedCommand = rule(
     if (String(argv.slice(-tail.length).map(baseOf)) !== String(tail)) return undefined;
     if (!isShell(command[0]) && (await imagePaths(site, `bin/${command[0]}`)).length === 0)
       return undefined;
-    const fixes = await optionFix(
-      site,
-      { add: [['--entrypoint', '']], command },
-      'entrypoint',
-      [],
-    );
+    const fixes = await optionFix(site, { add: [['--entrypoint', '']], command }, 'entrypoint', []);
     const values = {
       command: excerpt(commandLine(command)),
       entrypoint: excerpt(commandLine(entrypoint)),

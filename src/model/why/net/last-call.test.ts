@@ -84,7 +84,9 @@ sampledWhyCases(5, [
   {
     ...REFUSED,
     name: 'MariaDB refuses a query',
-    files: withClient('mariadb:11', 'mariadb|-hdb|-ppw|-e|SELECT nope', ['environment: [MARIADB_ROOT_PASSWORD=pw]']),
+    files: withClient('mariadb:11', 'mariadb|-hdb|-ppw|-e|SELECT nope', [
+      'environment: [MARIADB_ROOT_PASSWORD=pw]',
+    ]),
     run: [SLOW_UP, GET],
     kinds: ['server-answered', 'query-refused'],
     says: "Unknown column 'nope'",

@@ -62,15 +62,15 @@ export const ambiguousNetwork = rule(
   'Traefik chose another network',
   async (request: Request, outcome: RequestOutcome): Answer => {
     const { q, dial, at } = request;
-      const entry = (await q.allEvidence('route-ambiguous')).findLast(
-        (each) =>
-          each.firstAt <= at &&
-          at - each.at <= DIAL_TIMEOUT_US + SECOND_US &&
-          (outcome === 'silent' ||
-            (each.container === dial.container && each.fact.address === dial.address)),
-      );
-      const proxy = entry && (await peerOf(q, entry.node, entry.container, at));
-      // There is no fix to try, because a trial can succeed by luck.
-return proxy && cause(about(proxy, 'networks', entry.fact));
+    const entry = (await q.allEvidence('route-ambiguous')).findLast(
+      (each) =>
+        each.firstAt <= at &&
+        at - each.at <= DIAL_TIMEOUT_US + SECOND_US &&
+        (outcome === 'silent' ||
+          (each.container === dial.container && each.fact.address === dial.address)),
+    );
+    const proxy = entry && (await peerOf(q, entry.node, entry.container, at));
+    // There is no fix to try, because a trial can succeed by luck.
+    return proxy && cause(about(proxy, 'networks', entry.fact));
   },
 );

@@ -117,7 +117,10 @@ function Body({
             onClick={() => void seekToPresent().then(closeWhy)}
           >{t`Back to now`}</button>
         ) : (
-          <button type="button" onClick={() => askWhy(question.subject, question.waterfall)}>{t`Ask again`}</button>
+          <button
+            type="button"
+            onClick={() => askWhy(question.subject, question.waterfall)}
+          >{t`Ask again`}</button>
         )}
       </p>
     </>
