@@ -41,20 +41,19 @@ export function suspectedFaults(q: Inquiry, { type }: Subject, links: readonly L
 /** The fewest faults that have to end, and none if that doesn't help. */
 async function guiltyOf(sandbox: Sandbox, suspects: NonNullable<Chain['suspects']>) {
   const endWithout = async (faults: readonly ActiveFault[], until?: number) => {
-    const chaos = faults.map(({ mend }) => mend);
-    const { now } = await sandbox.step({ restore: 0, chaos, isQuick: true });
+    const { now } = await sandbox.step({ chaos: faults.map(({ mend }) => mend), isQuick: true });
     return endOf(sandbox, suspects, until ?? now + RECOVERY_US);
   };
   let guilty = suspects.faults;
   const end = await endWithout(guilty);
-  if (end === undefined) return [];
-  await sandbox.step({ restore: 0, isQuick: true });
-  if (!(await stays(sandbox, suspects, end))) return [];
+  if (end === undefined || !(await stays(sandbox, suspects, end))) return [];
   // One more period, because recovery takes a little longer in some copies.
   const until = end + 1;
   for (const fault of suspects.faults) {
     const others = guilty.filter((each) => each !== fault);
-    if (others.length > 0 && (await endWithout(others, until))) guilty = others;
+    if (others.length === 0) break;
+    await sandbox.step({ restore: 0, isQuick: true });
+    if (await endWithout(others, until)) guilty = others;
   }
   return guilty;
 }
@@ -81,8 +80,8 @@ export async function withExperiment(
 
 /** The symptom went on a copy without this fault, and not with it. */
 const ended = rule('fault ended on a copy', (node: string, active: ActiveFault) => {
-  const [fault, command] = [faultLabel(active), `chaos ${active.mend}`];
-  return cause(link({ kind: 'fault-injected', fault, command }, node, 'chaos list'));
+  const values = { fault: faultLabel(active), command: `chaos ${active.mend}` };
+  return cause(link({ kind: 'fault-injected', ...values }, node, 'chaos list'));
 });
 
 /** A request failed with a task of a service that has no other, or that can't notice a hang. */

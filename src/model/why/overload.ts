@@ -114,8 +114,9 @@ const cpuLimit = rule('CPU limit reached', (server: Server) => {
 const busyNeighbor = rule('neighbor takes the CPUs', ({ neighbor }: Server) => {
   if (!neighbor) return undefined;
   const { container, cpus } = neighbor;
-  const [name, node, percent] = [shortName(container), container.node, Math.round(100 * cpus)];
-  return cause(loadLink(container, { kind: 'noisy-neighbor', name, node, percent }));
+  const place = { name: shortName(container), node: container.node };
+  const percent = Math.round(100 * cpus);
+  return cause(loadLink(container, { kind: 'noisy-neighbor', ...place, percent }));
 });
 
 /** The server's queue grows, although it reaches no CPU limit and waits for no other server. */

@@ -6,8 +6,9 @@ import type { Inquiry, Inspected } from './inquiry.ts';
 import { projectOf } from './recreate.ts';
 import { serviceKey, type Place } from './settings.ts';
 
+export type Verb = 'add' | 'rm' | undefined;
 /** Sets a key such as `deploy.replicas`, or adds or removes items. Undefined removes the key. */
-export type KeyChange = readonly [key: string, value: EditValue | undefined, verb?: 'add' | 'rm'];
+export type KeyChange = readonly [key: string, value: EditValue | undefined, verb?: Verb];
 
 /** `place` is any line of the file. There are no edits if the file already has the changes. */
 export async function editService(

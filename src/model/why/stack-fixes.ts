@@ -6,7 +6,7 @@ import { deploymentOf, redeploy } from './history/stack-file.ts';
 import { callText } from './host/site.ts';
 import type { Inquiry } from './inquiry.ts';
 import { priced } from './prices.ts';
-import { editService, type KeyChange } from './service-keys.ts';
+import { editService, type KeyChange, type Verb } from './service-keys.ts';
 import { specWrites } from './swarm/specs.ts';
 
 /** The key that each flag sets. `-add` and `-rm` are left out of a flag's name. */
@@ -79,7 +79,7 @@ async function asEdit(
     if (key === 'networks' || key === 'secrets')
       value = value.replace(`${service.stack}_`, '').replace(/^src=(.*),target=\1$/, '$1');
     const isCount = /replicas|attempts/.test(key);
-    changes.push([key, isCount ? Number(value) : value, verb as KeyChange[2]]);
+    changes.push([key, isCount ? Number(value) : value, verb as Verb]);
   }
   const { call } = deployment;
   const edits = await editService(q, place, service.shortName, changes);

@@ -73,10 +73,10 @@ async function watch(sandbox: Sandbox, symptom: Symptom, until: number) {
 export const endOf = async (sandbox: Sandbox, symptom: Symptom, until = Infinity) =>
   (await watch(sandbox, symptom, until)).now;
 
-/** Whether an unchanged copy still has the symptom at the time when a changed one was rid of it. */
+/** Restores the unchanged copy. Whether it still has the symptom at the time when a changed one was rid of it. */
 export async function stays(sandbox: Sandbox, symptom: Symptom, until: number): Promise<boolean> {
+  const { now } = await sandbox.step({ restore: 0, isQuick: true });
   if (!symptom.traffic) return (await watch(sandbox, symptom, until)).hasEnded === false;
-  const { now } = await sandbox.step({ isQuick: true });
   const forUs = Math.max(0, until - now - symptom.traffic.seconds * SECOND_US);
   await sandbox.step({ forUs, isQuick: true });
   return !(await isGone(sandbox, symptom));

@@ -76,8 +76,8 @@ async function costsOf(sandbox: Sandbox, watch: ErrorWatch, start: Vitals, fix: 
   // A restart empties a queue too, but not for long.
   if (!(await (traffic ? isGone(sandbox, fix, CURED_SECONDS) : watch.isCured(fix.ends, probe))))
     return undefined;
-  await sandbox.step({ restore: START });
-  if (!isRetry && !(await stays(sandbox, fix, traffic ? end : Infinity))) return undefined;
+  if (isRetry) await sandbox.step({ restore: START });
+  else if (!(await stays(sandbox, fix, traffic ? end : Infinity))) return undefined;
   const control = await readVitals(sandbox);
   const before = { ...start, working: start.working.filter((each) => worksIn(control, each)) };
   await sandbox.step({ restore: CURED });

@@ -3,7 +3,6 @@ import type { MountPoint } from '../../../api/index.ts';
 import { flagValues, type DockerCall } from '../../commands/facts.ts';
 import { changeFix } from '../host/fixes.ts';
 import { causeAt, isWithin, mountAt, statOf, type ContainerSite, type Site } from '../host/site.ts';
-import type { Inquiry } from '../inquiry.ts';
 import { commandLine, isAnonymous } from '../recreate.ts';
 import { retryFix } from '../retry.ts';
 import { rule, type Answer } from '../rule.ts';

@@ -1,7 +1,7 @@
 /** Candidate fixes for failed requests. */
 import type { Edit, Fix, NodeCommand } from '../chain.ts';
 import { fixBy } from '../finding.ts';
-import type { Inquiry, Inspected } from '../inquiry.ts';
+import type { Inspected } from '../inquiry.ts';
 import { projectOf, recreate, type RunChange } from '../recreate.ts';
 import { editKey } from '../service-keys.ts';
 import { buildOfImage, linesOf, findSetting, replaceIn, rewrite } from '../settings.ts';
