@@ -90,7 +90,7 @@ export interface Said {
   readonly headline: string;
   /** The names of the boxes that have a border. */
   readonly borders: readonly string[];
-  /** The requests that ended last. */
+  /** The requests that ended last, after the latest one that was noticed. */
   readonly requests: readonly { readonly waterfall: Waterfall; readonly sentence: string }[];
   /** Whether one of the latest requests has failed, or was slow. */
   readonly isNoticed: boolean;
@@ -100,9 +100,10 @@ export function saidAbout(cluster: InlineCluster, read = callsOf): Said {
   const records = read(cluster);
   const map = appMapOf(modelOf(cluster.report({ withCalls: true })), records);
   const latest = inOrder(records.traffic());
-  const requests = latest
-    .filter(({ endedAt }) => endedAt !== undefined)
-    .slice(-4)
+  const ended = latest.filter(({ endedAt }) => endedAt !== undefined);
+  const noticed = ended.findLast((call) => isNoticed(call, records.now));
+  const requests = ended
+    .filter((call, i) => call === noticed || i >= ended.length - 4)
     .map(({ id }) => {
       const waterfall = waterfallOf(read(cluster, id), id)!;
       return {

@@ -35,7 +35,7 @@ test.each(sample(CAUSE_CASES, 33))('$name', { timeout: 120_000 }, async (each) =
   }
 
   const shown = requests.findLast(({ waterfall }) => waterfall.account.isNoticed)?.waterfall;
-  if (isSevere && !isIdle) expect(shown).toBeDefined();
+  expect(shown !== undefined).toBe(isNoticed);
   const { id, outcome } = (shown ?? requests.at(-1)!.waterfall).rows[0];
   const { lines, fix } = await askWhy(cluster, id);
   const text = lines.join('\n');
@@ -48,6 +48,7 @@ test.each(sample(CAUSE_CASES, 33))('$name', { timeout: 120_000 }, async (each) =
   else expect(blamed.filter((name) => name !== service)).toEqual([]);
   if (fault !== 'cpu') expect(text).not.toMatch(/overloaded|queue/);
   if (isSevere && !isIdle) expect(text).toMatch(CAUSES[fault]!);
+  if (fault === 'kill') expect(text).not.toContain('no complete response');
   // A killed task is replaced without help.
   if (isSevere && outcome !== 'answered' && fault !== 'kill') expect(fix, text).toBeDefined();
   if (fix) expect(countsAfter(cluster, fix), text).toEqual({ answered: 25, failed: 0 });

@@ -60,7 +60,8 @@ async function requestsOf(q: Inquiry): Promise<Evidence<FailedRequest>[]> {
 /** The failure that a stop means for a client that recorded none. */
 function failureAt(dial: Dial, stop: Stop): FailedRequest {
   const kind = 'request-failed';
-  if (stop.why !== 'dropped') return { kind, dial, outcome: 'silent' };
+  const hasConnected = /^(hung|no-listener|http)$/.test(stop.why);
+  if (stop.why !== 'dropped') return { kind, dial, outcome: hasConnected ? 'silent' : 'unreachable' };
   if (isReset(stop)) return { kind, dial, outcome: 'closed' };
   return { kind, dial, outcome: 'traffic' in stop.drop ? 'unreachable' : 'silent' };
 }
