@@ -57,7 +57,9 @@ function troubleOf(cause: Part | undefined, places: Places, edges: readonly AppE
   const chain = whole.slice(0, end).slice(-MAX_CHAIN);
   const last = edges.find(({ from, to }) => from === chain.at(-1)?.from && to === box);
   const reason = call.outcome === 'lost' ? undefined : failureOf(call.outcome);
-  const isSilent = last ? last.state === 'silent' : reason === 'timeout';
+  // An edge doesn't know that data of an unknown protocol needs an answer.
+  const isStuck = kind === 'stopped' && call.kind === 'unknown' && call.outcome !== 'answered';
+  const isSilent = isStuck || (last ? last.state === 'silent' : reason === 'timeout');
   return { kind, box, link, reason, isSilent, chain };
 }
 

@@ -13,7 +13,7 @@ import {
 } from 'yaml';
 import { isDict, type Dict } from '../../docker/cli/stack/loader.ts';
 import { differences } from '../../lib/base/index.ts';
-import type { StackEdit } from './plan.ts';
+import type { EditValue, StackEdit } from './plan.ts';
 import type { KeyPath } from './refusal.ts';
 
 type Entry = Pair<ParsedNode, ParsedNode | null>;
@@ -42,6 +42,10 @@ export function toYaml(value: unknown, indent = 2, flow = false): string {
     doubleQuotedAsJSON: true,
   });
 }
+
+/** Makes an edit write a value as JSON, which is the usual form of a command or a port mapping. */
+export const asJson = (value: unknown) =>
+  parse(JSON.stringify(value)).contents as unknown as EditValue;
 
 /** The offset after a node's last line. The parser's own range includes the comments that follow. */
 function endOf(text: string, node: ParsedNode): number {

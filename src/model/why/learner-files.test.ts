@@ -118,7 +118,7 @@ const CASES: WhyCase[] = [
     run: [INIT, DEPLOY, 'curl 127.0.0.1'],
     rule: 'mapping to a closed port',
     kinds: ['wrong-mapping'],
-    cures: '80:80\ndocker stack deploy',
+    cures: '- "80:80"\ndocker stack deploy',
   },
 ];
 

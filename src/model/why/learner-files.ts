@@ -17,7 +17,8 @@ export async function withinFiles(q: Inquiry, finding: Finding): Promise<Finding
     const files = await Promise.all(fix.edits.map(({ node, path }) => linesOf(q, node, path)));
     if (fix.edits.some((edit, i) => addsSecret(edit, files[i]!))) continue;
     // The commands may still help, if the edit was made but never applied.
-    const edits = fix.edits.filter((edit, i) => !isMade(edit, files[i]!));
+    const isMove = fix.edits.some(({ after }) => after.length === 0);
+    const edits = fix.edits.filter((edit, i) => isMove || !isMade(edit, files[i]!));
     if (edits.length + fix.commands.length > 0) fixes.push({ ...fix, edits });
   }
   const isCause = finding.isCause && links.at(-1)?.fact.kind !== 'advice-followed';

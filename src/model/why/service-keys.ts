@@ -17,16 +17,23 @@ export async function editService(
   service: string,
   changes: readonly KeyChange[],
 ): Promise<Edit[]> {
-  const { editStack, valueAt } = await import('../stack/edit.ts');
-  let text = (await q.file(node, path))!;
-  const old = text.split('\n');
+  const { asJson, editStack, valueAt } = await import('../stack/edit.ts');
+  const text = (await q.file(node, path))!;
+  const edits = new Map<string, StackEdit>();
   for (const [key, value, verb] of changes) {
     const keys = ['services', service, ...key.split('.')];
-    if (!verb) text = editStack(text, [{ path: keys, value }]);
-    for (const item of verb ? [value as string].flat() : [])
-      text = editStack(text, [itemEdit(keys, valueAt(text, keys), item, verb === 'add')]);
+    const whole = Array.isArray(value) ? asJson(value) : value;
+    for (const item of verb ? [value as string].flat() : ['']) {
+      const old = edits.get(keys.join())?.value ?? valueAt(text, keys);
+      const edit = verb ? itemEdit(keys, old, item, verb === 'add') : { path: keys, value: whole };
+      edits.set(edit.path.join(), edit);
+    }
   }
-  const now = text.split('\n');
+  const all = [...edits.values()].map(({ path, value }) => {
+    return { path, value: path.at(-1) === 'ports' ? [value].flat().map(asJson) : value };
+  });
+  const old = text.split('\n');
+  const now = editStack(text, all).split('\n');
   return differences(old, now).map(({ fromA, toA, fromB, toB }) => {
     const before = old.slice(fromA, toA);
     return { node, path, line: fromA + 1, before, after: now.slice(fromB, toB) };

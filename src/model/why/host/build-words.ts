@@ -1,5 +1,6 @@
 /** The text of facts about builds and images. */
 import { t } from '../../../i18n/index.ts';
+import { isSecretName } from '../../secrets/index.ts';
 import type { Values } from './values.ts';
 
 export const BUILD_WORDS = {
@@ -63,7 +64,9 @@ export const BUILD_WORDS = {
   'arg-out-of-scope': ({ name, line }: Values<'name' | 'line'>) =>
     t`\`${name}\` is empty here: the ARG on line ${line} is outside this stage. Repeat \`ARG ${name}\` after FROM.`,
   'arg-at-runtime': ({ name, line }: Values<'name' | 'line'>) =>
-    t`\`${name}\` is an ARG (line ${line}), which exists only during the build. Use ENV to keep it in the container.`,
+    isSecretName(name)
+      ? t`\`${name}\` is an ARG (line ${line}), which exists only during the build. Pass a secret when you start the container, because ENV would store it in the image.`
+      : t`\`${name}\` is an ARG (line ${line}), which exists only during the build. Use ENV to keep it in the container.`,
   'other-package-manager': ({ program }: Values<'program'>) =>
     t`The base image doesn't have \`${program}\`. Alpine uses \`apk\`, and Debian and Ubuntu use \`apt-get\`.`,
   'no-apt-lists': ({ subject }: Values<'subject'>) =>

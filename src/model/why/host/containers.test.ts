@@ -217,11 +217,20 @@ const CASES: WhyCase[] = [
   },
   {
     name: 'an ARG at run time',
-    files: { Dockerfile: 'FROM alpine\nARG KEY=1\nCMD echo ${KEY:?}\n' },
+    files: { Dockerfile: 'FROM alpine\nARG MODE=1\nCMD echo ${MODE:?}\n' },
     run: [BUILD_AND_RUN],
     rule: 'ARG used at runtime',
     kinds: ['arg-at-runtime'],
     cures: 'ENV',
+  },
+  {
+    name: 'a secret ARG at run time',
+    files: { Dockerfile: 'FROM alpine\nARG KEY=1\nCMD echo ${KEY:?}\n' },
+    run: [BUILD_AND_RUN],
+    rule: 'ARG used at runtime',
+    kinds: ['arg-at-runtime'],
+    neverSays: /Use ENV/,
+    never: /ENV/,
   },
   {
     name: 'a memory limit',

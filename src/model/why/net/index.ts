@@ -61,7 +61,8 @@ async function requestsOf(q: Inquiry): Promise<Evidence<FailedRequest>[]> {
 function failureAt(dial: Dial, stop: Stop): FailedRequest {
   const kind = 'request-failed';
   const hasConnected = /^(hung|no-listener|http)$/.test(stop.why);
-  if (stop.why !== 'dropped') return { kind, dial, outcome: hasConnected ? 'silent' : 'unreachable' };
+  if (stop.why !== 'dropped')
+    return { kind, dial, outcome: hasConnected ? 'silent' : 'unreachable' };
   if (isReset(stop)) return { kind, dial, outcome: 'closed' };
   return { kind, dial, outcome: 'traffic' in stop.drop ? 'unreachable' : 'silent' };
 }
