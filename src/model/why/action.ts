@@ -59,13 +59,12 @@ async function originOf(
   { type, name }: Subject,
   times: readonly number[],
 ): Promise<{ call?: DockerCall | undefined; request?: NodeCommand | undefined }> {
-  const commandWith = (id: number) => q.source.commands?.find((each) => each.id === id);
-  const asked = type === 'command' ? commandWith(Number(name)) : undefined;
+  const asked = type === 'command' ? q.commandWith(Number(name)) : undefined;
   const failed = asked && failedPart(asked).call;
   if (failed) return { call: failed };
   const entries = await q.allEvidence('request-failed', 'login-refused', 'table-missing');
   for (const entry of entries.filter(({ at }) => times.includes(at))) {
-    const command = commandWith(entry.cause);
+    const command = q.commandWith(entry.cause);
     const call = command?.docker.findLast(
       ({ at, endedAt = Infinity }) => at <= entry.at && entry.at <= endedAt,
     );

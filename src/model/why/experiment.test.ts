@@ -55,7 +55,7 @@ const CASES: WhyCase[] = [
     run: [INIT, service(), traffic('chaos hang web')],
     rule: 'service with a weakness',
     kinds: ['target-hung', 'fault-injected', 'single-replica', 'hang-unchecked'],
-    cures: 'chaos hang web.1',
+    cures: 'chaos hang web.1 on node1 off',
   },
   {
     name: 'decoy: a wrong port under a fault',

@@ -15,6 +15,7 @@ import type { Fact } from './words.ts';
 
 /** The time that a cluster gets to recover from its faults. */
 const RECOVERY_US = 20 * SECOND_US;
+const TASK_ID = /(?<=\.\d+)\.[0-9a-z]{25}\b/;
 /** The kinds of fault whose command has another name. */
 const KINDS: Readonly<Record<string, string>> = wordTable({
   crash: 'off',
@@ -35,7 +36,9 @@ export function suspectedFaults(q: Inquiry, { type }: Subject, links: readonly L
     .flatMap(({ faults }) => faults)
     .filter(({ at }) => times.length > 0 && times.every((time) => time < at))
     .map(({ verb }) => KINDS[verb] ?? verb);
-  return q.model.faults.filter(({ detail }) => !later.some((kind) => detail.kind.startsWith(kind)));
+  return q.model.faults
+    .filter(({ detail }) => !later.some((kind) => detail.kind.startsWith(kind)))
+    .map((fault) => ({ ...fault, mend: fault.mend.replace(TASK_ID, '') }));
 }
 
 /** The fewest faults that have to end, and none if that doesn't help. */
@@ -117,10 +120,9 @@ export function withoutFaults({ suspects: _, ...chain }: Chain<Fact>): Chain<Fac
   const index = chain.links.findIndex((each) => isWait(each) || INJECTED.test(each.fact.kind));
   const first = chain.links[index];
   if (!first) return { ...chain, fixes };
-  const wait = isWait(first)
-    ? [{ ...first, fact: { ...first.fact, how: 'unknown' as const } }]
-    : [];
   const end = open(link({ kind: 'fault-withheld' }, first.shownBy.node, 'docker ps -a'));
-  const known = [...chain.links.slice(0, index), ...wait];
+  const { shownBy } = end.links[0]!;
+  const wait = { ...first, shownBy, fact: { ...first.fact, how: 'unknown' as const } };
+  const known = chain.links.slice(0, index).concat(isWait(first) ? wait : []);
   return { ...chain, links: known[0] ? follow(known, 'because', end).links : end.links, fixes };
 }

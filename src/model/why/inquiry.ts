@@ -236,7 +236,7 @@ export class Inquiry {
   /** The command that created a container. */
   async creatorOf({ node, Id }: Inspected): Promise<CommandFacts | undefined> {
     const xray = await this.json<{ cause?: number }>(node, `/xray/containers/${Id}`);
-    return this.source.commands?.find(({ id }) => id === xray?.cause);
+    return this.commandWith(xray?.cause);
   }
 
   /** The calls and the account of the request that a call, such as that of a `RequestFailure`, belongs to. */
@@ -253,6 +253,11 @@ export class Inquiry {
   /** The latest `docker` calls, oldest first. */
   get calls(): DockerCall[] {
     return this.source.commands?.flatMap(({ docker }) => docker) ?? [];
+  }
+
+  /** The command with an input's ID, such as the `cause` of evidence. */
+  commandWith(id: number | undefined): CommandFacts | undefined {
+    return this.source.commands?.find((each) => each.id === id);
   }
 
   commandOf(call: DockerCall): CommandFacts | undefined {

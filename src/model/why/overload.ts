@@ -82,13 +82,11 @@ const overloadedServer = rule('more requests than answers', (overload: Overload)
   } as const;
   const symptom = { ...link(fact, server.container.node, STATS, about), at };
   let found = because(symptom, cpuLimit(server) ?? busyWorkers(server));
-  for (const further of [retryingClients(overload), missingReplicas(overload)])
-    if (further) found = follow(found.links, 'and', further);
   const retries = retriesTo(q, server, at);
-  return {
-    ...found,
-    fixes: overloadFixes(q, group, retries ? retries.attempts / retries.rate : 1),
-  };
+  for (const further of [retries && retryingClients(server, retries), missingReplicas(overload)])
+    if (further) found = follow(found.links, 'and', further);
+  const factor = retries ? retries.attempts / retries.rate : 1;
+  return { ...found, fixes: overloadFixes(q, group, factor) };
 });
 
 /** The kernel reports which limit holds the container back. */
@@ -125,10 +123,9 @@ const busyWorkers = rule('queue without a limit', ({ container }: Server) =>
 );
 
 /** `chaos traffic` makes clearly more attempts than it has requests. */
-const retryingClients = rule('retries add to the load', ({ q, server, at }: Overload) => {
-  const retries = retriesTo(q, server, at);
-  return retries && cause(link(retries, server.container.node, 'chaos traffic'));
-});
+const retryingClients = rule('retries add to the load', ({ container }: Server, fact: LoadFact) =>
+  cause(link(fact, container.node, 'chaos traffic')),
+);
 
 /** The service now runs fewer tasks than it should. That says nothing about an earlier overload. */
 const missingReplicas = rule(

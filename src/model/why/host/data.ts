@@ -31,9 +31,7 @@ export function commandAt(
   { q }: Site,
   entry: { readonly cause: number; readonly at: number },
 ): string | undefined {
-  const call = q.source.commands
-    ?.find(({ id }) => id === entry.cause)
-    ?.docker.findLast(({ at }) => at <= entry.at);
+  const call = q.commandWith(entry.cause)?.docker.findLast(({ at }) => at <= entry.at);
   return call && callText(call);
 }
 

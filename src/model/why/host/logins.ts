@@ -78,8 +78,8 @@ export const explainDefaultName = rule(
 async function clientFixes(site: Site, input: number, program: string, flags: readonly string[]) {
   const { q, container } = site;
   const isProgram = (word: string) => baseOf(word) === program;
-  const call = q.source.commands
-    ?.find(({ id }) => id === input)
+  const call = q
+    .commandWith(input)
     ?.docker.findLast(
       ({ command, words }) => / (exec|run)$/.test(command) && words.some(isProgram),
     );

@@ -54,7 +54,7 @@ const mainPart = rule(
     const milliseconds = Math.round(us / 1000);
     const fact = { kind: 'time-spent', how, name, other, milliseconds } as const;
     const spent = server
-      ? loadLink(server, fact)
+      ? loadLink(server, fact, how === 'delay' ? 'chaos list' : undefined)
       : link(fact, part.link?.from ?? managerOf(q), `ping -c 3 ${part.link?.to ?? call.host}`);
     const isAnswered = call.outcome === 'answered';
     if (how === 'delay' || (isAnswered && (how === 'stopped' || how === 'link')))

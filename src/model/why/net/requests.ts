@@ -104,8 +104,8 @@ function repetition({ fact: { dial, path, outcome }, program }: Failed, host?: s
 
 function probeOf(q: Inquiry, entry: Failed, client: Peer | undefined, again: string): NodeCommand {
   if (client && client.State.Status !== 'running') return worksProbe(client);
-  const exec = q.source.commands
-    ?.find(({ id }) => id === entry.cause)
+  const exec = q
+    .commandWith(entry.cause)
     ?.docker.findLast(({ command }) => command.endsWith(' exec'));
   // The cure for a missing socket is not to use it, which only the client itself can show.
   if (exec && entry.fact.outcome === 'no-socket')

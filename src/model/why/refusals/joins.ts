@@ -149,8 +149,8 @@ export const failedJoin = rule(
     node: string,
     { fact: { why, remote }, at, firstAt, cause: id }: EvidenceOf<'join-failed'>,
   ): Promise<Finding> => {
-    const call = q.source.commands
-      ?.find((each) => each.id === id)
+    const call = q
+      .commandWith(id)
       ?.docker.findLast(({ command }) => command === 'swarm join' || command === 'swarm init');
     const refused = call && { q, call, node, id };
     // A join that timed out continues in the background.

@@ -114,8 +114,8 @@ export const stoppedByHand = rule(
     const exit =
       id && (await q.evidenceOf(node, 'container-exited')).find((each) => each.container === id);
     if (!exit) return undefined;
-    const call = q.source.commands
-      ?.find((each) => each.id === exit.cause)
+    const call = q
+      .commandWith(exit.cause)
       ?.docker.findLast(
         ({ at, command }) => at <= exit.at && /^container (restart|stop|kill|rm)$/.test(command),
       );
