@@ -64,7 +64,7 @@ export const BUILD_WORDS = {
   'arg-out-of-scope': ({ name, line }: Values<'name' | 'line'>) =>
     t`\`${name}\` is empty here: the ARG on line ${line} is outside this stage. Repeat \`ARG ${name}\` after FROM.`,
   'arg-at-runtime': ({ name, line }: Values<'name' | 'line'>) =>
-    isSecretName(name)
+    isSecretName(String(name))
       ? t`\`${name}\` is an ARG (line ${line}), which exists only during the build. Pass a secret when you start the container, because ENV would store it in the image.`
       : t`\`${name}\` is an ARG (line ${line}), which exists only during the build. Use ENV to keep it in the container.`,
   'other-package-manager': ({ program }: Values<'program'>) =>
