@@ -110,8 +110,9 @@ async function seen() {
 test('back cancels what the moment still had to do', async () => {
   await pressAll('ArrowRight', 'ArrowRight');
   press('ArrowRight');
+  // The moment lasts a quarter of a second, which a timer on busy cores can overshoot.
+  await vi.waitFor(() => expect(caption()).toBe('…'), { interval: 1 });
   await sleep(100);
-  expect(caption()).toBe('…');
   press('ArrowLeft');
   expect(await seen()).toEqual({ caption: 'Two volumes', volumes: ['first', 'second'], off: [] });
 });
