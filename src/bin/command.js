@@ -1,8 +1,6 @@
 #!/usr/bin/env node
 /** Launcher for the `drydock` command. Prints a clear error if Node.js is too old to load the program. */
-import { existsSync, statSync } from 'node:fs';
-import module from 'node:module';
-import { fileURLToPath } from 'node:url';
+import { existsSync } from 'node:fs';
 
 const program = new URL('../../programs/drydock.js', import.meta.url);
 if (parseInt(process.versions.node, 10) < 26) {
@@ -14,8 +12,8 @@ if (parseInt(process.versions.node, 10) < 26) {
   );
   process.exitCode = 1;
 } else {
-  // `drydock real` runs as root, which must not read code from a shared folder, or leave files in a user's.
-  if (statSync(program).uid === (process.getuid?.() ?? 0))
-    module.enableCompileCache(fileURLToPath(new URL('../../.cache/compiled', import.meta.url)));
+  // Only the subcommands load enough code to gain from a cache. Root must not trust its shared folder.
+  if (/^[a-z]/.test(process.argv[2] ?? '') && process.getuid?.() !== 0)
+    (await import('node:module')).enableCompileCache();
   await import(program.href);
 }
