@@ -12,6 +12,7 @@ import {
   writeSubmission,
 } from '../../src/labs/class/index.ts';
 import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
+import { BOOK_PATH } from '../../src/labs/class/index.ts';
 import { accessible } from '../helpers/accessible.ts';
 import {
   button,
@@ -169,11 +170,12 @@ test('a class is assigned, followed live, and graded from files', async ({
 
   await test.step('the files give the same grid, and expose the copy', async () => {
     const requests: string[] = [];
-    teacher
-      .context()
-      .on('request', (request) =>
-        requests.push(`${request.method()} ${new URL(request.url()).hostname}`),
-      );
+    teacher.context().on('request', (request) => {
+      const { hostname, pathname } = new URL(request.url());
+      // The class's own server keeps the gradebook.
+      if (hostname !== 'teacher.test' || !pathname.endsWith(BOOK_PATH))
+        requests.push(`${request.method()} ${hostname}`);
+    });
     await teacher.getByRole('tab', { name: 'Grade' }).click();
     const buffer = Buffer.from(
       zipSync({ ...files, 'Fay_6/f.json': files['Cy_3/c.json']!.subarray(0, 300) }),

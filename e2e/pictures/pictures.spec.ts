@@ -65,7 +65,8 @@ test('an app with a slow database', async ({ page }) => {
   await openPage(page, './?nodes=3&seed=1');
   await type(page, 'node1', 'chaos demo slow-database');
   await page.getByText('Calls pile up').first().waitFor({ timeout: 120_000 });
-  await page.waitForTimeout(3000);
+  // The demo goes on to replace the API, whose restart has other causes.
+  await page.getByRole('button', { name: 'Pause time' }).click();
   await picture(page, 'App');
 });
 
