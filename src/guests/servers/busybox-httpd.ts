@@ -11,6 +11,7 @@ import {
   type HttpResponse,
   type ServerState,
 } from './http-server.ts';
+import { reportIgnored } from './ignored-settings.ts';
 
 interface SiteConfig {
   readonly root: string;
@@ -31,11 +32,20 @@ export function* busyboxHttpd(start: ProcessStart): Sys<number> {
       yield* sys.write(2, 'httpd: bind: Address already in use\n');
       return 1;
     }
+    yield* reportSettings(start.argv, root);
     state = { listener, connections: [], accepted: 0, root };
   }
   const config = { root: state.root };
   yield* serve(state, config, answerBusybox, start.resume !== undefined);
   return 0;
+}
+
+/** The configuration file has the rules for access, logins and proxies. */
+function* reportSettings(argv: readonly string[], root: string): Sys<void> {
+  const ignored = argv.filter((word) => /^-[a-z]*[cru]$/.test(word));
+  for (const path of ['/etc/httpd.conf', `${root}/httpd.conf`])
+    if (!((yield* sys.attempt(sys.stat(path))) instanceof SysError)) ignored.push(path);
+  yield* reportIgnored('httpd', ignored);
 }
 
 function* answerBusybox(request: HttpRequest, config: SiteConfig): Sys<HttpResponse> {
