@@ -94,6 +94,7 @@ export const FOLDER_ORDER: Readonly<Record<string, readonly string[]>> = {
     'parts',
     'focus',
     'why',
+    'browser',
     'marks',
     'settings',
     'load',

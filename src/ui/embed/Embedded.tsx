@@ -24,7 +24,7 @@ import { noteReset } from './reader-input.ts';
 import { beginAgain, startedAt } from './start-state.ts';
 import { LanguageMenu } from '../kit/translation/LanguageMenu.tsx';
 
-const WebPage = lazyPart(() => import('../terminal/web/WebPage.tsx').then((m) => m.WebPage));
+const WebPage = lazyPart(() => import('../views/browser/WebPage.tsx').then((m) => m.WebPage));
 
 export function Embedded({ options }: { readonly options: EmbedOptions }) {
   const { view, hasTerminal, caption, commands, run } = options;

@@ -17,7 +17,7 @@ import { useViewTitle } from './ViewBar.tsx';
 import { Timeline } from './timeline/Timeline.tsx';
 import './canvas.css';
 
-const WebPage = lazyPart(() => import('../terminal/web/WebPage.tsx').then((m) => m.WebPage));
+const WebPage = lazyPart(() => import('../views/browser/WebPage.tsx').then((m) => m.WebPage));
 const StatusBoard = lazyPart(() =>
   import('../guide/incident/StatusBoard.tsx').then((m) => m.StatusBoard),
 );

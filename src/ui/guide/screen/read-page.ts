@@ -3,7 +3,7 @@ import { t } from '../../../i18n/index.ts';
 import { readContentPolicy } from '../../../host/index.ts';
 import { decodeUtf8, singleQuote } from '../../../lib/base/index.ts';
 import type { DrawnPage } from '../../state/screen-store.ts';
-import { hideInlineCode } from '../../terminal/web/visit.ts';
+import { hideInlineCode } from '../../views/browser/visit.ts';
 import { tryScript } from '../checks/hidden-shell.ts';
 
 const MAX_LENGTH = 200;

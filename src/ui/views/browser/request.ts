@@ -1,6 +1,6 @@
 /** HTTP requests of the simulated browser. Each one runs `curl` on a node, so none can leave the cluster. */
 import { t } from '../../../i18n/index.ts';
-import { LOOPBACK } from './open-link.ts';
+import { LOOPBACK } from '../../terminal/web/open-link.ts';
 import { decodeUtf8, toBase64, singleQuote } from '../../../lib/base/index.ts';
 import { simulated } from '../../state/cluster.ts';
 import { currentModel, useCluster } from '../../state/cluster-store.ts';
