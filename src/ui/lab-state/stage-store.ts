@@ -26,6 +26,8 @@ export interface StageState {
   readonly isAsking: boolean;
   /** The presenter has changed the cluster, so the show's caption may be false. */
   readonly isOffScript: boolean;
+  /** The presenter has paused in the middle of a moment. */
+  readonly isHeld: boolean;
   readonly isRecordingVideo: boolean;
   /** How much of the video is done, in percent. */
   readonly videoProgress: number;
@@ -39,17 +41,24 @@ export interface StageState {
   readonly size: number;
 }
 
+/** Whether the address opens the stage with a demo or a shared moment, which the list must not precede. */
+function opensShow(): boolean {
+  const name = new URLSearchParams(globalThis.location?.search).get('stage');
+  return name !== null && (name !== '' || location.hash.startsWith('#run='));
+}
+
 export const useStage = create<StageState>(() => ({
   show: undefined,
   moment: TITLE,
   curtain: undefined,
   awaited: TITLE,
-  panel: 'programme',
+  panel: opensShow() ? undefined : 'programme',
   parts: 'both',
   isTyping: false,
   isBlank: false,
   isAsking: false,
   isOffScript: false,
+  isHeld: false,
   isRecordingVideo: false,
   videoProgress: 0,
   isSimple: true,
@@ -73,6 +82,7 @@ export const showPanel = (panel: StageState['panel']): void =>
   useStage.setState({ panel, isBlank: false });
 export const showFullView = (): void => useStage.setState({ isSimple: false });
 export const showDemoPicture = (): void => useStage.setState({ isSimple: true, parts: 'picture' });
+export const holdMoment = (isHeld: boolean): void => useStage.setState({ isHeld });
 export const toggleBlank = (): void => useStage.setState((s) => ({ isBlank: !s.isBlank }));
 export const attachNotes = (notes: Window): void => useStage.setState({ notes });
 export const startTyping = (): void =>
@@ -117,6 +127,7 @@ function playheadOf(show: Show, at: number): Playhead {
           moment: Math.min(made.at, last),
           isAsking: made.at > last,
           isOffScript: made.isOffScript,
+          isHeld: false,
         }),
       failed: ({ message }) =>
         showError(t`This moment could not be shown: ${translated(message)}.`),
@@ -143,7 +154,15 @@ export async function putOn(
   });
   const moment = Math.min(position, (show?.moments.length ?? 0) - 1);
   const isAsking = position > moment;
-  useStage.setState({ show, moment, isAsking, isOffScript, curtain: undefined, panel: undefined });
+  useStage.setState({
+    show,
+    moment,
+    isAsking,
+    isOffScript,
+    isHeld: false,
+    curtain: undefined,
+    panel: undefined,
+  });
 }
 
 /** Puts on the prepared show, and goes to the position that the address and the keys have asked for. */

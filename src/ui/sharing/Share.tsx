@@ -208,7 +208,7 @@ function Moment({ moment, onCaption }: MomentProps) {
           </button>
         )}
         {isOnStage && (
-          <button type="button" onClick={() => void saveImage()}>
+          <button type="button" onClick={() => void saveImage(moment.caption)}>
             <Image size={14} aria-hidden /> {t`Export image`}
           </button>
         )}

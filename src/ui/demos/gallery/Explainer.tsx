@@ -29,10 +29,25 @@ function useTurnKeys(turn: (by: number) => void): void {
   });
 }
 
+/** The index of the pause. As on the stage, `beat=3` in the URL is the third, so a reload returns to it. */
+function useBeatInAddress(last: number) {
+  const [at, setAt] = useState(() => {
+    const beat = Math.floor(Number(new URLSearchParams(location.search).get('beat'))) || 1;
+    return Math.max(0, Math.min(last, beat - 1));
+  });
+  useEffect(() => {
+    const address = new URL(location.href);
+    if (at === 0) address.searchParams.delete('beat');
+    else address.searchParams.set('beat', String(at + 1));
+    if (address.href !== location.href) history.replaceState(history.state, '', address);
+  }, [at]);
+  return [at, setAt] as const;
+}
+
 export function Explainer({ demo }: { readonly demo: Demo }) {
   const stills = stillsOf(demo);
   const last = stills.length - 1;
-  const [at, setAt] = useState(0);
+  const [at, setAt] = useBeatInAddress(last);
   const move = (by: number) => setAt(Math.max(0, Math.min(last, at + by)));
   const { text, notes, seconds } = stills[at]!;
   const number = at + 1;

@@ -1,6 +1,6 @@
 /** The gallery's subjects, and the end of a demo. */
 // @vitest-environment happy-dom
-import { render, screen, within } from '@testing-library/react';
+import { cleanup, render, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { demoGroups, demoNamed } from '../../../host/index.ts';
 import { button, click, visited } from '../../../testing/dom.ts';
@@ -24,6 +24,7 @@ test('the gallery starts with a link to each subject, and Raft comes later', () 
 
 async function readToEnd(name: string): Promise<void> {
   const demo = demoNamed(name)!;
+  history.replaceState(null, '', `/?demos=${name}`);
   render(<Explainer demo={demo} />);
   for (const _beat of demo.beats.slice(1)) await click('Next');
 }
@@ -40,6 +41,15 @@ test('a demo without a what-if ends with the next demo', async () => {
   await readToEnd('frozen-worker');
   await click(/^Next demo/);
   expect(visited).toHaveBeenCalledWith('?demos=out-of-memory');
+});
+
+test('a reload returns to the same pause', async () => {
+  await readToEnd('frozen-worker');
+  await click('Back');
+  const caption = screen.getByRole('heading', { level: 2 }).textContent;
+  cleanup();
+  render(<Explainer demo={demoNamed('frozen-worker')!} />);
+  expect(screen.getByRole('heading', { level: 2 }).textContent).toBe(caption);
 });
 
 test('a what-if without a question gets one from its titles', () => {

@@ -1,5 +1,5 @@
 /** The caption below the view: the current moment's narration, commands and output. */
-import { showText } from './show-text.ts';
+import { isLongCaption, showText } from './show-text.ts';
 import { rich } from '../../kit/language.ts';
 import { inContext, t } from '../../../i18n/index.ts';
 import { WhatHappened } from '../../workspace/WhatHappened.tsx';
@@ -11,13 +11,8 @@ import { usePage } from '../../state/page-store.ts';
 import type { CaptionLine } from '../../lab-state/show.ts';
 import { useStage } from '../../lab-state/stage-store.ts';
 
-/** Characters per row at the largest size. Longer captions use a smaller size. */
-const ROW = 85;
 /** The number of command, output and wait lines that fit. */
 const ACTIONS = 3;
-
-/** A Chinese character is as wide as two Latin ones. */
-const widthOf = (text: string) => text.replace(/[\u3000-\u9fff\uff00-\uff60]/g, '..').length;
 
 export function Caption() {
   const show = useStage((s) => (s.isOffScript ? undefined : s.show));
@@ -34,12 +29,12 @@ export function Caption() {
   const room = words ? ACTIONS - 1 : ACTIONS;
   // Keep the command above the last lines of its output.
   const kept = actions.length > room ? [actions[0]!, ...actions.slice(1 - room)] : actions;
-  const length = words && 'text' in words ? widthOf(showText(words.text)) : 0;
+  const text = words && 'text' in words ? showText(words.text) : '';
   return (
     <div
       className="stage-caption"
-      data-long={length > ROW * Math.min(2, ACTIONS - kept.length)}
-      data-words={length > 0}
+      data-long={isLongCaption(text, Math.min(2, ACTIONS - kept.length))}
+      data-words={text !== ''}
       aria-live="polite"
     >
       {asks && <Preparation />}

@@ -38,6 +38,7 @@ export function StageBar() {
     useStage();
   const speed = useCluster((s) => s.clock.speed);
   const isPaused = useCluster(looksPaused);
+  const isHeld = useStage((s) => s.isHeld) && isPaused;
   const count = show?.moments.length ?? 0;
   const { heading, look } = show?.moments[moment] ?? {};
   const isDemo = (curtain ?? show?.moments[0]?.look) !== undefined;
@@ -61,7 +62,7 @@ export function StageBar() {
           : isOffScript && t`Press → or ← to return to the script.`}
       </p>
       {look && !isOffScript && <BeatTime look={look} />}
-      {(!isDemo || isOffScript) && (
+      {(!isDemo || isOffScript || isHeld) && (
         <p className="stage-time">
           <span data-paused={isPaused}>{isPaused ? t`Paused` : pace}</span> <Clock />
         </p>

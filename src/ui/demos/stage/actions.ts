@@ -14,11 +14,13 @@ import { chaos, leaderName } from '../../state/session.ts';
 import { frontTerminal } from '../../terminal/terminal-session.ts';
 import { openWhatIf } from '../../views/what-if/open.tsx';
 import { surviveTranslation } from '../../kit/translation/survive.ts';
+import { abandonDemo } from './scripted-show.ts';
 import {
   TITLE,
   attachNotes,
   endTyping,
   goTo,
+  holdMoment,
   improvise,
   isAtQuestion,
   isAtTitle,
@@ -255,11 +257,15 @@ export function stopTyping(): void {
   endTyping();
 }
 
-/** The cluster resumes from its current state. */
+/** The cluster resumes from its current state, without the rest of a demo. */
 function leaveStage(): void {
-  void putOn(undefined).then(() => {
+  const { show } = useStage.getState();
+  void putOn(undefined).then(async () => {
     resetStage();
-    if (currentMode() === 'simulated') host().resume();
+    if (currentMode() !== 'simulated') return;
+    await syncState();
+    if (show?.script && useCluster.getState().play?.state === 'running') await abandonDemo();
+    else host().resume();
   });
   setStage(false);
   if (document.fullscreenElement) void document.exitFullscreen();
@@ -295,8 +301,9 @@ function togglePause(): void {
   const { show, moment, isOffScript } = useStage.getState();
   const { now, paused } = useCluster.getState().clock;
   const hasEnded = paused && now >= (show?.spanOf(moment)?.to ?? 0);
-  if (show?.script && !isOffScript && hasEnded) inject(() => Promise.resolve());
-  else TIME_ACTIONS.pause.run();
+  if (show?.script && !isOffScript && hasEnded) return inject(() => Promise.resolve());
+  holdMoment(!paused);
+  TIME_ACTIONS.pause.run();
 }
 
 function changePace(): void {

@@ -29,7 +29,7 @@ import { speedOfBeat } from '../../state/run/moment.ts';
 import { repeating } from '../../state/seek.ts';
 import { viewNamed } from '../../state/view-names.ts';
 import { shortly } from './passage.ts';
-import { scriptedShow } from './scripted-show.ts';
+import { abandonDemo, scriptedShow } from './scripted-show.ts';
 import { detachLab, urlOption } from '../../lab-state/lab-store.ts';
 import type { Show, ShowMoment } from '../../lab-state/show.ts';
 import { lowerCurtain, putOn, raiseCurtain, useStage } from '../../lab-state/stage-store.ts';
@@ -44,10 +44,14 @@ export async function showDemo(demo: Demo, position?: number): Promise<void> {
   const isWanted = () => useStage.getState().curtain === curtain;
   try {
     const beats = await rehearse(demo, isWanted);
-    if (!beats) return;
-    const run = await runUntil(beats.at(-1)!.to);
-    if (isWanted()) await repeating(host().loadRun(run, beats[0]!.from), beats[0]!.from);
-    if (isWanted()) await raiseCurtain(showOf(demo, beats, run));
+    if (beats) {
+      const run = await runUntil(beats.at(-1)!.to);
+      if (isWanted()) await repeating(host().loadRun(run, beats[0]!.from), beats[0]!.from);
+      if (isWanted()) await raiseCurtain(showOf(demo, beats, run));
+    }
+    // The presenter has left during the rehearsal.
+    const { show, curtain: other } = useStage.getState();
+    if (!show && !other) await abandonDemo();
   } catch (error) {
     await putOn(undefined);
     showError(t`This demo could not be prepared. ${translated((error as Error).message)}`);
@@ -58,6 +62,7 @@ export async function showDemo(demo: Demo, position?: number): Promise<void> {
 async function rehearse(demo: Demo, isWanted: () => boolean) {
   const present = () => useCluster.getState().play;
   await startNewCluster(demo);
+  if (!isWanted()) return undefined;
   const before = present()?.cause;
   // untranslated: a command
   const command = demoNamed(demo.name) === demo ? `demo ${demo.name}` : playCommand(demo);

@@ -178,6 +178,32 @@ test('P at a pause runs the cluster on, without the script’s later faults', SL
   expect(await seen()).toEqual(first);
 });
 
+test('P in the middle of a moment says that it is paused', SLOW, async () => {
+  await open('worker-crash');
+  await pressAll('ArrowRight', 'ArrowRight', 'ArrowRight');
+  vi.spyOn(simulated(), 'setSpeed').mockImplementationOnce(() => {});
+  press('ArrowRight');
+  await waitFor(() => expect(useCluster.getState().clock.paused).toBe(false));
+  press('p');
+  await expectText('Paused');
+  await pressAll('ArrowLeft');
+  expect(document.querySelector('.stage-time')).toBeNull();
+});
+
+test.each(['at a pause', 'behind the curtain'])('Escape %s ends the demo', SLOW, async (when) => {
+  await open('worker-crash');
+  await pressAll('ArrowRight');
+  const shown = when === 'at a pause' ? undefined : showDemo(demoNamed('worker-crash')!);
+  if (shown)
+    await waitFor(() => expect(useStage.getState().curtain).toBeDefined(), { interval: 1 });
+  press('Escape');
+  await shown;
+  await vi.waitFor(async () => expect((await clock()).paused).toBe(false), 15_000);
+  await runFor(60);
+  setStage(true);
+  expect(powered()).toEqual(['on', 'on', 'on']);
+});
+
 /** Leaves a demo at its first pause. */
 async function showCurrentCluster(): Promise<void> {
   await open('worker-crash');

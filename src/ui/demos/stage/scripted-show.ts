@@ -87,7 +87,7 @@ export function scriptedShow(
       await playPassage(span, cue);
       hold();
     },
-    script: { watch, abandon },
+    script: { watch, abandon: abandonDemo },
   };
 }
 
@@ -97,7 +97,7 @@ function hold(): void {
   host().setSpeed(1);
 }
 
-async function abandon(): Promise<void> {
+export async function abandonDemo(): Promise<void> {
   // A demo is played inside the simulator, and would go on to inject its next fault.
   // untranslated: a command
   await host().chaos('demo stop');

@@ -16,3 +16,10 @@ export function showText(text = ''): string {
   const parts = text.split(/((?:^|\n)(?:-|\d+\.) )/);
   return parts.map((part, i) => (i % 2 === 1 ? part : demoOrLabText(part))).join('');
 }
+
+/** Characters per row at the largest size. */
+const ROW = 85;
+
+/** Whether a caption needs a smaller size to fit in `rows`. A Chinese character is as wide as two Latin ones. */
+export const isLongCaption = (text: string, rows: number): boolean =>
+  text.replace(/[\u3000-\u9fff\uff00-\uff60]/g, '..').length > ROW * rows;

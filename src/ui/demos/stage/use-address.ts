@@ -6,7 +6,13 @@ import { useEffect, useRef } from 'react';
 import { t } from '../../../i18n/index.ts';
 import { demoNamed } from '../../../host/index.ts';
 import { foreignId, useLab } from '../../lab-state/lab-store.ts';
-import { clearRequest, positionOf, TITLE, useStage } from '../../lab-state/stage-store.ts';
+import {
+  clearRequest,
+  positionOf,
+  showPanel,
+  TITLE,
+  useStage,
+} from '../../lab-state/stage-store.ts';
 import { currentMode } from '../../state/cluster.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showError } from '../../state/page-store.ts';
@@ -52,6 +58,7 @@ export function useAddress(): void {
     if (currentMode() === 'real') showError(t`Failure demos need the simulator.`);
     else if (demo) void showDemo(demo, position);
     else showError(t`There is no failure demo named “${name}”.`);
+    if (!demo || currentMode() === 'real') showPanel('programme');
   }, [isReady, isUnderway, requested]);
 
   const demo = useStage((s) => (s.curtain ?? s.show)?.demo);

@@ -11,6 +11,8 @@ import { showError, setShare, setStage, usePage } from '../../state/page-store.t
 import { formatClock } from '../../state/virtual-time.ts';
 import { frontTerminal } from '../../terminal/terminal-session.ts';
 import { shortly, pauseAt } from '../stage/passage.ts';
+import { presentMoment } from '../stage/present-moment.ts';
+import { isLongCaption } from '../stage/show-text.ts';
 import { setScene, showOf } from '../stage/shared-show.ts';
 import type { Show } from '../../lab-state/show.ts';
 import {
@@ -104,11 +106,15 @@ async function exportVideo(
   }
 }
 
-/** Saves the stage as a PNG image for slides. */
-export async function saveImage(): Promise<void> {
+/** Saves the stage as a PNG image for slides. A `caption` that the user has changed replaces the stage's. */
+export async function saveImage(caption: string): Promise<void> {
+  const isOwn = caption !== presentMoment().caption;
   setShare(false);
   try {
-    const camera = await makeCamera(await stageDrawn(), dress);
+    const camera = await makeCamera(await stageDrawn(), (copy) => {
+      dress(copy);
+      if (isOwn) replaceCaption(copy, caption);
+    });
     const image = await camera();
     const canvas = document.createElement('canvas');
     [canvas.width, canvas.height] = [IMAGE_WIDTH, (IMAGE_WIDTH * image.height) / image.width];
@@ -119,6 +125,15 @@ export async function saveImage(): Promise<void> {
   } catch (error) {
     showError(t`The image could not be saved: ${(error as Error).message}.`);
   }
+}
+
+function replaceCaption(copy: HTMLElement, text: string): void {
+  const place = copy.querySelector<HTMLElement>('.stage-caption');
+  if (!place) return;
+  const words = Object.assign(document.createElement('p'), { textContent: text });
+  if (!place.matches('.stage-beat')) words.dataset['kind'] = 'said';
+  Object.assign(place.dataset, { long: isLongCaption(text, 2), words: true, failed: false });
+  place.replaceChildren(words);
 }
 
 const nameAt = (at: number) => formatClock(at).replace(/\D/g, '-');

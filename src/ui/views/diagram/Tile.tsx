@@ -65,6 +65,7 @@ function wordsOf({ state, note, name = '' }: SceneTask, scene: Scene, width: num
   const image = isVersion && (isAboutVersions(scene) || !name) ? imageLabel(note.image) : '';
   const version = image && (textWidth(image, 32) + 70 < width ? image : noteText(note));
   const remark = isVersion || note?.kind === 'container' ? '' : noteText(note);
+  const isRejected = state === 'failed' && note?.kind === 'no-image';
   return {
     // Cards with load have no names, and their neighbors need none.
     own:
@@ -72,6 +73,7 @@ function wordsOf({ state, note, name = '' }: SceneTask, scene: Scene, width: num
         ? ''
         : (nameWithin(note?.kind === 'container' ? note.name : name, width - 2 * PAD - ICON) ?? ''),
     label: version || remark || (LABELS[state] ?? ''),
+    failure: isRejected && width > 330 ? t`rejected: no image` : state === 'failed' ? remark : '',
     color: isVersion && version && state === 'running' ? imageColor(note.image) : undefined,
   };
 }
@@ -80,8 +82,10 @@ export function Tile({ task, scene, tile, isLit }: Props) {
   const { state } = task;
   const box = centered(tile);
   const [timer] = timersAt(scene, task.id);
-  const { own, label, color } = wordsOf(task, scene, tile.width);
+  const { own, label, color, failure } = wordsOf(task, scene, tile.width);
   const hasTwoLines = tile.height >= TALL_TILE && own !== '' && (label !== '' || !!timer);
+  // The timer takes the line of the state, and why a task failed matters more than its name.
+  const hidesFailure = timer !== undefined && failure !== '';
   const y = box.y + (hasTwoLines ? 26 : 0);
   const tone = timer && state !== 'running' ? 'pending' : TONES[state];
   const text = label || (state === 'lost' ? '' : own);
@@ -93,7 +97,20 @@ export function Tile({ task, scene, tile, isLit }: Props) {
     >
       {isLit('task', state) && <Ring {...box} width={box.width - 8} height={box.height - 8} />}
       <Box {...box} />
-      {hasTwoLines && (
+      {hasTwoLines && hidesFailure && (
+        <g data-tone="broken">
+          <StateLine
+            tile={tile}
+            y={box.y - 26}
+            text={failure}
+            color={undefined}
+            Icon={Cross}
+            isName={false}
+            isCentered={false}
+          />
+        </g>
+      )}
+      {hasTwoLines && !hidesFailure && (
         <Label
           x={tile.x + PAD}
           y={box.y - 26}

@@ -9,6 +9,8 @@ export const UNIT = 30 / 13;
 const BESIDE = 26;
 /** A narrower strip has no room for a ring and a number. */
 const LEAST_STRIP = 90;
+/** A narrower one has none for the words of a failure, which then goes above the node. */
+const LEAST_WORDED = 180;
 
 const bend = (from: Route[0], to: Route[0], y = (from.y + to.y) / 2) =>
   curve(from, { x: from.x, y }, { x: to.x, y }, to);
@@ -53,7 +55,8 @@ export function waysOf(plan: Plan): Ways {
   const strip = (place: RequestPlace, side: 1 | -1): Rect | undefined => {
     const node = nodeNamed(place.cutFrom ?? place.node);
     const task = place.cutFrom ? undefined : taskAt(place);
-    const hasOwn = task && task.above >= STRIP - 8 && task.tile.width / 2 - BESIDE >= LEAST_STRIP;
+    const least = side > 0 ? LEAST_STRIP : LEAST_WORDED;
+    const hasOwn = task && task.above >= STRIP - 8 && task.tile.width / 2 - BESIDE >= least;
     const below = hasOwn ? task.tile : node?.box;
     if (!below) return undefined;
     const width = below.width / 2 - BESIDE;
@@ -66,6 +69,11 @@ export function waysOf(plan: Plan): Ways {
     crossing,
     waiting: (place) => strip(place, 1),
     failures: (place) => strip(place, -1),
+    wideFailures(place, hasQueue) {
+      const own = strip(place, -1)!;
+      const width = hasQueue ? own.width + BESIDE + GAP / 2 : 2 * (own.width + BESIDE);
+      return { ...own, x: own.x - (hasQueue ? GAP / 2 : 0), width };
+    },
     route(life) {
       const { place } = life;
       const entry = nodeNamed(life.entry);

@@ -92,28 +92,33 @@ export function queuesOf({ waiting, lives }: InFlightFacts, ways: Ways, now: num
   });
 }
 
-/** Badges that have no room lose their words, and then merge. */
-export function badgesOf({ failures }: InFlightFacts, ways: Ways, now: number): Badge[] {
+/** Badges that have no room lose their crosses or their words, and then merge. */
+export function badgesOf({ failures, waiting }: InFlightFacts, ways: Ways, now: number): Badge[] {
   const { unit } = ways;
   const shown = failures.filter(({ lastAt }) => now < lastAt + BADGE_US);
-  return byStrip(shown, (place) => ways.failures(place)).flatMap(({ key, strip, items }) => {
+  return byStrip(shown, (place) => ways.failures(place)).flatMap(({ key, strip: own, items }) => {
     const causes = [...groupBy(items, ({ reason }) => reason).values()];
     const counted = (group: readonly FailureBadge[]) => formatNumber(total(group));
     const worded = (group: readonly FailureBadge[]) =>
       badgeText({ ...group[0]!, count: total(group) });
     const forms = [
       causes.map((group) => ({ group, text: worded(group), hasCross: true })),
+      causes.map((group) => ({ group, text: worded(group), hasCross: false })),
       causes.map((group) => ({ group, text: counted(group), hasCross: true })),
       [{ group: items, text: counted(items), hasCross: true }],
       [{ group: items, text: counted(items), hasCross: false }],
     ];
     const widthOf = ({ text, hasCross }: (typeof forms)[number][number]) =>
       ((hasCross ? BADGE_LEAD : BADGE_TAIL) + textWidth(text, TEXT_PX) + BADGE_TAIL) * unit;
-    const fits = (form: (typeof forms)[number]) =>
-      form.reduce((sum, one) => sum + widthOf(one) + GAP * unit, -GAP * unit) <= strip.width;
+    const lengthOf = (form: (typeof forms)[number]) =>
+      form.reduce((sum, one) => sum + widthOf(one) + GAP * unit, -GAP * unit);
+    const hasQueue = waiting.some(({ place }) => ways.failures(place)?.x === own.x);
+    const wide = ways.wideFailures?.(items[0]!.place, hasQueue) ?? own;
+    const strip = lengthOf(forms[0]!) > own.width && lengthOf(forms[1]!) <= wide.width ? wide : own;
+    const form = forms.find((each) => lengthOf(each) <= strip.width) ?? forms.at(-1)!;
     const height = Math.min(BADGE_HEIGHT * unit, strip.height);
-    let right = strip.x + strip.width;
-    return (forms.find(fits) ?? forms.at(-1)!).map((one): Badge => {
+    let right = Math.max(own.x + own.width, strip.x + Math.min(strip.width, lengthOf(form)));
+    return form.map((one): Badge => {
       const { group, text, hasCross } = one;
       const latest = group.reduce((a, b) => (b.lastAt > a.lastAt ? b : a));
       const width = widthOf(one);

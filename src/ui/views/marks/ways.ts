@@ -18,6 +18,8 @@ export interface Ways {
   waiting(place: RequestPlace): Rect | undefined;
   /** A free strip for the badges of failures, which fill it from the right. */
   failures(place: RequestPlace): Rect | undefined;
+  /** A wider strip, for words that don't fit in that one. It may take the place of a queue that isn't there. */
+  wideFailures?(place: RequestPlace, hasQueue: boolean): Rect;
   /** The labels that routes lead through. Marks pass behind them. */
   readonly labels: readonly Rect[];
 }
