@@ -3,13 +3,15 @@
  */
 import { failureText, playAction } from '../../host/run/play-script.ts';
 import { parseCheck } from '../../labs/format/check.ts';
+import { isStrict, parseTalkScript } from '../../labs/format/talk-script.ts';
 import { markdownNodes, Problems, type LabProblem } from '../../labs/markdown.ts';
 import { parseLab } from '../../labs/format/read-lab.ts';
 import { Learner } from '../../labs/authoring/verify.ts';
 import { SECOND_US } from '../../lib/base/index.ts';
-import { commandFacts, failureOf } from '../../model/index.ts';
-import { parseScript, problemText, type Action } from '../../sim/script/index.ts';
+import { commandFacts } from '../../model/index.ts';
+import { problemText, type Action } from '../../sim/script/index.ts';
 import { isCluster, readTalk, type StageCluster } from '../../ui/embed/talk/read-talk.ts';
+import { surpriseIn } from '../../ui/embed/talk/surprise.ts';
 import type { FigureBlock } from '../../ui/embed/figure/read-figure.ts';
 import { clusterWith, verifyFigure } from '../article/verify-figure.ts';
 import { inlineMachines } from '../labs/inline-machines.ts';
@@ -38,7 +40,7 @@ class Speaker extends Learner {
   }
 }
 
-/** A command that fails only gets advice, because a slide may want to show its error. */
+/** In an earlier format, a command that fails only gets advice, because a slide may want to show its error. */
 export async function playSlides(
   file: string,
   text: string,
@@ -48,13 +50,14 @@ export async function playSlides(
   const fences = markdownNodes(text.split('\n'), new Problems('')).filter(
     (node) => node.kind === 'fence' && node.word.toLowerCase() === 'cluster',
   );
-  const clusters = readTalk(text).slides.flat().filter(isCluster);
+  const { slides, format } = readTalk(text);
+  const clusters = slides.flat().filter(isCluster);
   for (const [i, piece] of clusters.entries()) {
     const { start = 0, end = 0 } = fences[i] ?? {};
     if (piece.block) await verifyFigure(withEngine(piece.block, engine), problems);
     else if ('run' in piece.attributes)
       problems.advise(start + 1, 'this cluster starts from a saved run, so it isn’t played');
-    else await playCluster(piece, end, engine, problems);
+    else await playCluster(piece, { end, engine, format }, problems);
   }
   return problems.all;
 }
@@ -66,8 +69,7 @@ function withEngine(block: FigureBlock, engine: string | undefined): FigureBlock
 
 async function playCluster(
   { attributes, moments }: StageCluster,
-  end: number,
-  engine: string | undefined,
+  { end, engine, format }: { end: number; engine: string | undefined; format: number },
   problems: Problems,
 ) {
   const { node = 'node1', commands = '' } = attributes;
@@ -76,11 +78,7 @@ async function playCluster(
   await speaker.begin();
   // Each caption becomes a blank line, so the last line is that of the closing fence.
   const lines = [commands, ...moments.map((moment) => moment.commands)].join('\n').split('\n');
-  const script = parseScript(
-    lines.map((each) => each.trimEnd()),
-    { defaultNode: node, hasOwnConditions: true },
-  );
-  for (const { at, value } of script) {
+  for (const { at, value, isMeantToFail } of parseTalkScript(lines.join('\n'), format, node)) {
     const place = end - lines.length + 1 + at;
     const since = cluster.now;
     const wrong =
@@ -90,11 +88,7 @@ async function playCluster(
       .commands()
       .map(commandFacts)
       .findLast((facts) => facts.isTyped && facts.at >= since);
-    const failure = value.kind === 'command' && typed?.status && failureOf(typed);
-    if (failure)
-      problems.advise(
-        place,
-        `this command exits with ${failure.status}: ${failure.error.trim().split('\n')[0]}`,
-      );
+    const surprise = value.kind === 'command' && typed && surpriseIn(typed, isMeantToFail);
+    if (surprise) problems[isStrict(format) ? 'error' : 'advise'](place, surprise.text);
   }
 }

@@ -85,6 +85,7 @@ export const VOCABULARY = {
   whatIfLine: { ask: 2, caption: 2, slider: 2, why: 2 },
   talkBlock: { cluster: 1, picture: 2 },
   talkSetting: { format: 1, title: 1 },
+  talkLine: { fails: 3 },
   articleSetting: { type: 2, summary: 2, lang: 2 },
   figureLine: { button: 2, slider: 2, choice: 2, click: 2, try: 2, then: 2, expect: 2 },
   clusterAttribute: {

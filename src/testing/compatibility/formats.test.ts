@@ -102,7 +102,7 @@ test.each(['format: 1', 'Format: "2" # strict', '# no format'])('%j reads the sa
     JSON.stringify(readLab('x', text)).replace('"format":1', '"format":2');
   expect(json(`\ufeff${inFormat(LAB, line).replaceAll('\n', '\r\n')}`)).toBe(json(LAB));
   expect(readDemo('x', inFormat(DEMO, line))).toEqual(readDemo('x', DEMO));
-  expect(readTalk(inFormat(TALK, line))).toEqual(readTalk(TALK));
+  expect({ ...readTalk(inFormat(TALK, line)), format: 2 }).toEqual(readTalk(TALK));
 });
 
 test.each([
@@ -165,5 +165,5 @@ test.each([
   const { problems, ...talk } = readTalk(inFormat(TALK, ''));
   expect(problems).toContainEqual(NEEDS_2);
   expect(readTalk(TALK).problems).toEqual([]);
-  expect(readTalk(TALK)).not.toEqual({ ...talk, problems: [] });
+  expect(readTalk(TALK)).not.toEqual({ ...talk, format: 2, problems: [] });
 });

@@ -66,7 +66,7 @@ export function Embedded({ options }: { readonly options: EmbedOptions }) {
 }
 
 function Mistakes() {
-  const mistakes = useMistakes();
+  const mistakes = useMistakes().filter(({ isNote }) => !isNote);
   if (mistakes.length === 0) return null;
   return (
     <div className="embed-failure" role="alert" lang="en">

@@ -1,4 +1,5 @@
 /** The calls that a host page's scripts can make to an embedded cluster. */
+import { LATEST_FORMAT } from '../../labs/format/talk-script.ts';
 import { simulated } from '../state/cluster.ts';
 import { usePage } from '../state/page-store.ts';
 import { linkTo } from '../state/run/run-link.ts';
@@ -7,7 +8,7 @@ import { clusterState } from './cluster-state.ts';
 import type { ClusterCalls } from './protocol.ts';
 import { screenOf, sessionOf } from './hands.ts';
 import { stopTime, whileItRuns } from './pace.ts';
-import { play } from './play.ts';
+import { play, type Rules } from './play.ts';
 import { noteScripted } from './reader-input.ts';
 import { beginAgain, goTo, hasLeftStart, startedAt } from './start-state.ts';
 import { forgetPrinted, waitFor } from './wait-for.ts';
@@ -20,6 +21,9 @@ type Calls = {
 };
 
 const link = async () => linkTo(location.href.split('?')[0]!, await runSoFar());
+
+const playHere = (commands: string, rules: Rules) =>
+  whileItRuns(() => play(commands, usePage.getState().terminal, rules));
 
 export const CALLS: Omit<Calls, 'theme' | 'lang'> = {
   type: (node, text) => {
@@ -49,7 +53,12 @@ export const CALLS: Omit<Calls, 'theme' | 'lang'> = {
     if (speed !== undefined) simulated().setSpeed(speed);
     stopTime(false);
   },
-  play: (commands) => whileItRuns(() => play(commands, usePage.getState().terminal)),
+  play: (commands) => playHere(commands, { format: LATEST_FORMAT }),
+  playOn: async (commands, format) => {
+    const surprises: string[] = [];
+    await playHere(commands, { format, onSurprise: (message) => surprises.push(message) });
+    return surprises;
+  },
   seek: (seconds) => {
     // untranslated: an error of the embed API
     if (!Number.isFinite(seconds) || seconds < 0)

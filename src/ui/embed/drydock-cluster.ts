@@ -35,6 +35,8 @@ const ASKED = [
   'container-start',
   'puzzle',
   'moves',
+  // Only a talk sets this.
+  'talk-format',
 ];
 /** The limit on open iframes. The one off screen the longest is suspended, and resumes when it is visible. */
 const MOST_OPEN = 4;
@@ -155,6 +157,10 @@ class Cluster extends HTMLElement implements ClusterElement {
 
   play(commands: string): Promise<void> {
     return this.ask('play', commands);
+  }
+
+  playOn(commands: string, format: number): Promise<readonly string[]> {
+    return this.ask('playOn', commands, format);
   }
 
   seek(seconds: number): Promise<void> {

@@ -80,7 +80,7 @@ export interface DrydockCluster extends HTMLElement {
   resume(speed?: number): Promise<void>;
   /**
    * Types commands at the current speed. The syntax is that of the `commands` attribute. Rejects at the first line
-   * that fails, and when `seek` or `reset` cancels it.
+   * that fails without the mark `fails`, and when `seek` or `reset` cancels it.
    */
   play(commands: string): Promise<void>;
   /** Seeks backward or forward to that second of virtual time. */

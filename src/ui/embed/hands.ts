@@ -20,11 +20,11 @@ export function sessionOf(node: string, slot = 0): TerminalSession {
   return session;
 }
 
-/** Types a command at the next prompt, and resolves when the next command can follow. */
+/** Types a command at the next prompt, and resolves when the next command can follow, or to false at a timeout. */
 export async function typeLine(
   { shell, text, typed }: Omit<Parameters<ScriptDriver['type']>[0], 'kind'>,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<boolean> {
   const session = sessionOf(shell.node, shell.slot);
   const isReady = promptWatcher(session);
   if (typed !== 'program') await settled(session, isReady, PATIENCE_US);
@@ -33,9 +33,10 @@ export async function typeLine(
   let unsent = text.split('\n').length;
   const feed = session.terminal.onLineFeed(() => unsent--);
   session.type(keysOfLine(text));
-  if (typed !== 'moment')
-    await settled(session, () => !session.isOpen || (unsent <= 0 && isReady()), PATIENCE_US);
+  const hasEnded = () => typed === 'moment' || !session.isOpen || (unsent <= 0 && isReady());
+  await settled(session, hasEnded, PATIENCE_US);
   feed.dispose();
+  return hasEnded();
 }
 
 /** Resolves when the condition holds, or after `most` microseconds of virtual time. */

@@ -5,14 +5,12 @@
 import { create } from 'zustand';
 import { NEWEST } from '../../api/versions/index.ts';
 import { nearest } from '../../lib/base/index.ts';
-import type { ClusterEvents } from './embed-api.ts';
+import type { Problem } from './protocol.ts';
 import { ATTRIBUTE_NAMES, valueMistake, viewsIn } from './talk/cluster-attributes.ts';
 
-type Mistake = ClusterEvents['problem'];
+export const useMistakes = create<readonly Problem[]>(() => []);
 
-export const useMistakes = create<readonly Mistake[]>(() => []);
-
-export const noteMistake = (mistake: Mistake): void =>
+export const noteMistake = (mistake: Problem): void =>
   useMistakes.setState((all) => [...all, mistake], true);
 
 /** `nodes` is the most that the cluster can have. */

@@ -1,5 +1,6 @@
 /** An embed's URL options: `?embed=1&view=raft terminal&nodes=3&commands=...`. */
 import { parseRun } from '../../host/index.ts';
+import { LATEST_FORMAT } from '../../labs/format/talk-script.ts';
 import { viewNamed, type ViewName } from '../state/view-names.ts';
 import { readRun } from '../state/run/read-run.ts';
 import type { SharedRun } from '../state/run/run-link.ts';
@@ -12,6 +13,8 @@ export interface EmbedOptions {
   /** The active terminal's node, which also runs commands that don't name one. */
   readonly node: string;
   readonly commands: string;
+  /** The format of the talk that the commands are from. */
+  readonly format: number;
   readonly speed: number;
   readonly caption: string;
   /** The initial run, or an error message. */
@@ -45,6 +48,7 @@ export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>
     node:
       Number(/^node([1-9]\d*)$/.exec(node)?.[1]) <= nodesIn(saved, session.nodes) ? node : 'node1',
     commands: query.get('commands') ?? '',
+    format: Number(query.get('talk-format') ?? LATEST_FORMAT),
     speed: speed > 0 ? speed : 1,
     caption: query.get('caption') ?? '',
     run,

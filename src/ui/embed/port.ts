@@ -1,12 +1,11 @@
 /** The calls and events that an embedded cluster offers its host page. */
 import { useCluster } from '../state/cluster-store.ts';
-import { useCommands } from '../state/command-store.ts';
 import { leaderName } from '../state/session.ts';
 import { CALLS } from './calls.ts';
 import { clusterState } from './cluster-state.ts';
 import { useMistakes } from './mistakes.ts';
 import { whileItRuns } from './pace.ts';
-import { watchReader } from './reader-input.ts';
+import { watchCommands, watchReader } from './reader-input.ts';
 import { startedAt } from './start-state.ts';
 import { connect, type Emit } from './connection.ts';
 import type { ClusterState } from './embed-api.ts';
@@ -47,11 +46,5 @@ function follow(event: Emit): void {
   useCluster.subscribe(({ model }, before) => {
     if (model !== before.model) timer ??= setTimeout(look, CHANGE_MS);
   });
-  useCommands.subscribe(({ commands }, before) => {
-    const known = new Set(before.commands.map(({ id }) => id));
-    for (const command of commands) {
-      const { node, text, did } = command;
-      if (did === 'type' && !known.has(command.id)) event('command', { node, text });
-    }
-  });
+  watchCommands(startedAt(), (command) => event('command', command));
 }

@@ -11,6 +11,7 @@ export interface ClusterCalls {
   pause(): void;
   resume(speed?: number): void;
   play(commands: string): void;
+  playOn(commands: string, format: number): readonly string[];
   seek(seconds: number): void;
   reset(): void;
   link(): string;
@@ -41,4 +42,9 @@ export type FrameMessage =
 export interface ClusterElement extends DrydockCluster {
   /** Unloads a cluster that is still starting, and rejects its calls. Returns whether it did. */
   cancelStart(): boolean;
+  /** Plays a moment of a talk in an earlier format. Goes on after a failed command, and returns the messages. */
+  playOn(commands: string, format: number): Promise<readonly string[]>;
 }
+
+/** A `problem` event as Drydock's own pages know it. A note is about a talk in an earlier format. */
+export type Problem = ClusterEvents['problem'] & { readonly isNote?: true };

@@ -1,5 +1,5 @@
-/** The reader's own input in an embed, as opposed to that of its scripts. */
-import { SECOND_US } from '../../lib/base/index.ts';
+/** The input in an embed: its commands, and the reader's own input as opposed to that of its scripts. */
+import { joinLines, SECOND_US } from '../../lib/base/index.ts';
 import { simulated } from '../state/cluster.ts';
 import { useCommands } from '../state/command-store.ts';
 import type { ClusterEvents } from './embed-api.ts';
@@ -53,6 +53,23 @@ export function watchReader(since: number, onInput: Listener): void {
       if (isNew && !takeScripted(text) && isTouched) own.add(id);
       seen.add(id);
       if (changes && own.delete(id)) onInput({ kind: 'change', seconds: (at - 1) / SECOND_US });
+    }
+  });
+}
+
+/** Reports each command from the time `since` on, as the shell read it. The screen may lag behind the keys. */
+export function watchCommands(
+  since: number,
+  onCommand: (command: ClusterEvents['command']) => void,
+): void {
+  const unread = new Set<number>();
+  useCommands.subscribe(({ commands, traces }, before) => {
+    const known = new Set(before.commands.map(({ id }) => id));
+    for (const { id, at, node, text, did, facts } of commands) {
+      if (did === 'type' && at >= since && !known.has(id)) unread.add(id);
+      // An earlier simulator build has no traces.
+      if ((traces && !facts) || !unread.delete(id)) continue;
+      onCommand({ node, text: joinLines(facts?.lines[0]?.text ?? text).trim() });
     }
   });
 }

@@ -1,4 +1,5 @@
 /** An embedded cluster's initial state: a saved run, commands typed for the reader, or both. */
+import { isStrict } from '../../labs/format/talk-script.ts';
 import { forgetCommands, knowLines } from '../state/command-store.ts';
 import { host, hostStarted, simulated } from '../state/cluster.ts';
 import { useCluster } from '../state/cluster-store.ts';
@@ -21,7 +22,7 @@ let isReplay = false;
 /** Call this when the cluster starts. */
 export function begin(options: EmbedOptions): Promise<void> {
   return whileItRuns(async () => {
-    const { run, commands, node, begun } = options;
+    const { run, commands, node, begun, format } = options;
     ({ speed } = options);
     isReplay = options.at !== undefined;
     await hostStarted();
@@ -34,8 +35,10 @@ export function begin(options: EmbedOptions): Promise<void> {
     await firstUpdate();
     if (begun === undefined && commands.trim() !== '') {
       host().setSpeed(QUICK);
+      const onSurprise = (text: string) =>
+        noteMistake({ attribute: 'commands', text, ...(!isStrict(format) && { isNote: true }) });
       try {
-        await play(commands, node);
+        await play(commands, node, { format, onSurprise });
       } catch (error) {
         noteMistake({ attribute: 'commands', text: (error as Error).message });
       }

@@ -13,10 +13,12 @@ import type { DrydockCluster } from '../embed-api.ts';
 import { checkAttributes, useMistakes } from '../mistakes.ts';
 import { embedOptions } from '../options.ts';
 import { keepPace, usePace, whileItRuns } from '../pace.ts';
-import { watchReader } from '../reader-input.ts';
+import { watchCommands, watchReader } from '../reader-input.ts';
+import { noteLine } from '../../state/command-store.ts';
 import { begin, startedAt } from '../start-state.ts';
 import { listenToTerminals } from '../wait-for.ts';
 import { Deck } from './deck.ts';
+import { loadImages } from './images.ts';
 import { listenToKeys } from './keys.ts';
 import { readTalk } from './read-talk.ts';
 
@@ -198,6 +200,84 @@ test('a slide that is flipped past stops starting, and still follows its script'
   await pressAll('Home', 'ArrowRight', 'ArrowRight');
   expect(await seen()).toEqual({ caption: 'Two volumes', volumes: ['first', 'second'], off: [] });
   expect(deck.problems.place.textContent).toBe(problems);
+});
+
+const TYPO = 'docker service scale nope=3';
+
+/** Plays the moments of another talk on the same cluster. */
+async function playTalk(format: number, ...moments: string[]) {
+  await pressAll('Home');
+  await CALLS.reset();
+  const script = moments.map((commands, i) => `> Caption ${i}\n${commands}\n`).join('');
+  const other = new Deck(
+    readTalk(`---\nformat: ${format}\n---\n~~~cluster speed=15\n${script}~~~`),
+  );
+  const captions = [];
+  for (const _moment of moments) {
+    other.turn(1);
+    await other.settled();
+    captions.push(other.place.querySelector('.caption')!.textContent);
+  }
+  const problems = [...other.problems.place.querySelectorAll('li')];
+  return { captions, problems: problems.map(({ textContent }) => textContent) };
+}
+
+test('in format 3, a failure replaces the caption unless it is marked', SLOW, async () => {
+  const moments = [
+    TYPO,
+    `fails ${TYPO}`,
+    'fails true',
+    'false',
+    `${TYPO} || true`,
+    'node2& dokcer',
+  ];
+  expect((await playTalk(3, ...moments)).captions).toEqual([
+    expect.stringMatching(/^Not as scripted, in line 6: this command exits with 1: .*manager/),
+    'Caption 1',
+    'Not as scripted, in line 10: this command is meant to fail, but succeeds',
+    'Not as scripted, in line 12: this command exits with 1',
+    'Caption 4',
+    expect.stringMatching(/^Not as scripted, in line 16: .*not found/),
+  ]);
+});
+
+test('earlier formats keep their captions, and list failing docker lines', SLOW, async () => {
+  expect(await playTalk(2, `false\n${TYPO}\ndokcer ps`)).toEqual({
+    captions: ['Caption 0'],
+    problems: [
+      expect.stringMatching(/^Note, line 7: this command exits with 1/),
+      expect.stringMatching(/^Note, line 8: this command exits with 127/),
+    ],
+  });
+});
+
+test('play rejects at a command that fails', SLOW, async () => {
+  await expect(CALLS.play(`true\n${TYPO}`)).rejects.toThrow('line 2: this command exits with 1');
+});
+
+test('the command event has the shell’s text, and ignores the initial commands', SLOW, async () => {
+  const heard: string[] = [];
+  watchCommands(startedAt(), ({ text }) => heard.push(text));
+  await CALLS.reset();
+  // The screen showed only this much when Return was pressed.
+  noteLine('node1', 'docker p');
+  await CALLS.play('docker ps');
+  await CALLS.reset();
+  expect(heard).toEqual(['docker ps']);
+});
+
+test('an image is looked for beside the talk, then in the site’s root, and then reported', () => {
+  const text = '# Pictures\n\n![A](a%20b.png) ![B](talks/b.png)';
+  const other = new Deck(readTalk(text));
+  loadImages(other, text, new URL('/talks/talk.md', location.href).href);
+  const images = [...other.place.querySelectorAll('img')];
+  const paths = () => images.map(({ src }) => new URL(src).pathname);
+  const fail = () => images[0]!.dispatchEvent(new Event('error'));
+  expect(paths()).toEqual(['/talks/a%20b.png', '/talks/b.png']);
+  fail();
+  expect(paths()[0]).toBe('/a%20b.png');
+  fail();
+  expect(other.problems.place.textContent).toContain("line 3: the image a b.png can't be loaded");
 });
 
 test('an embed names each wrong attribute', () => {

@@ -6,7 +6,7 @@ import { figureHtml } from '../figure/figure-html.ts';
 import { enliven } from '../figure/live-figure.ts';
 import { figureTexts, showTexts } from '../figure/texts.ts';
 import '../figure/figure.css';
-import type { ClusterElement } from '../protocol.ts';
+import type { ClusterElement, Problem } from '../protocol.ts';
 import { drawDiagram } from './draw-diagram.ts';
 import { isCluster, type Piece, type StageCluster, type Talk } from './read-talk.ts';
 import { mistakeOf, SlideScript, type Caption, type Step } from './slide-script.ts';
@@ -30,7 +30,9 @@ export class Deck {
   constructor(talk: Talk) {
     this.place.className = 'deck';
     this.problems = new ProblemList(talk.problems);
-    this.slides = talk.slides.map((pieces) => slideOf(pieces, () => this.tell(), this.problems));
+    this.slides = talk.slides.map((pieces) =>
+      slideOf(pieces, talk.format, () => this.tell(), this.problems),
+    );
     this.place.append(...this.slides.map(({ place }) => place), this.count, this.problems.place);
     enliven(this.place, { site: './', texts: () => figureTexts(t) });
     this.showLanguage();
@@ -126,7 +128,12 @@ function captionText(caption: Caption): string {
   return t`Not as scripted, in line ${caption.line}: ${caption.text}`;
 }
 
-function slideOf(pieces: readonly Piece[], changed: () => void, problems: ProblemList): Slide {
+function slideOf(
+  pieces: readonly Piece[],
+  format: number,
+  changed: () => void,
+  problems: ProblemList,
+): Slide {
   const place = document.createElement('section');
   const caption = document.createElement('p');
   caption.className = 'caption';
@@ -150,11 +157,12 @@ function slideOf(pieces: readonly Piece[], changed: () => void, problems: Proble
       place.insertAdjacentHTML('beforeend', figureHtml(piece.block.figure, { id }));
     } else {
       const cluster = elementOf(piece);
-      cluster.addEventListener('problem', ({ detail }) =>
-        problems.add(mistakeOf(detail.text, piece.line)),
+      cluster.setAttribute('talk-format', String(format));
+      cluster.addEventListener('problem', ({ detail }: { detail: Problem }) =>
+        problems.add({ ...mistakeOf(detail.text, piece.line), isError: !detail.isNote }),
       );
       clusters.push(cluster);
-      steps.push(...piece.moments.map((moment) => ({ ...moment, cluster })));
+      steps.push(...piece.moments.map((moment) => ({ ...moment, cluster, format })));
       place.append(cluster);
     }
   }

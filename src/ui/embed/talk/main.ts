@@ -7,6 +7,7 @@ import './stage.css';
 import { readTextFile } from '../../../labs/files/index.ts';
 import { ownKey } from '../../kit/own-storage.ts';
 import { Deck } from './deck.ts';
+import { loadImages } from './images.ts';
 import { listenToKeys } from './keys.ts';
 import { languageBar } from './language-bar.ts';
 import { readTalk } from './read-talk.ts';
@@ -36,7 +37,7 @@ async function begin(): Promise<void> {
   const answer = await fetch(address).catch(() => undefined);
   const isPage = answer?.headers.get('content-type')?.includes('text/html');
   if (!answer?.ok || isPage) return askForFile(() => t`There is no talk at ${address}.`);
-  show(await readTextFile(answer));
+  show(await readTextFile(answer), answer.url);
 }
 
 function keptFile(): string | null {
@@ -65,7 +66,7 @@ function showFile(text: string): void {
   }
 }
 
-function show(text: string): Deck | undefined {
+function show(text: string, address?: string): Deck | undefined {
   const talk = readTalk(text);
   if (talk.slides.length === 0) {
     const error = talk.problems.find(({ isError }) => isError);
@@ -74,6 +75,7 @@ function show(text: string): Deck | undefined {
   }
   document.title = talk.title;
   const deck = new Deck(talk);
+  loadImages(deck, text, address);
   showPage(deck.place);
   listenToKeys(deck);
   deck.goToAddress();

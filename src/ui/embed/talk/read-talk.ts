@@ -55,6 +55,7 @@ export const isCluster = (piece: Piece): piece is StageCluster =>
 
 export interface Talk {
   readonly title: string;
+  readonly format: number;
   readonly slides: readonly (readonly Piece[])[];
   readonly problems: readonly LabProblem[];
   /** Set if the file has `type: article`. */
@@ -87,7 +88,7 @@ export function readTalk(source: string, isInCourse = false): Talk {
   const top = firstContent(lines);
   const keys = BREAK.test(lines[top] ?? '') ? takeFrontMatter(lines, top, true, problems) : [];
   const settings = settingsOf(keys, problems);
-  if (!settings) return { title: 'Talk', slides: [], problems: problems.all };
+  if (!settings) return { title: 'Talk', format: 1, slides: [], problems: problems.all };
   const { format, article } = settings;
   const dialect = { format, isInCourse, isArticle: article !== undefined };
   let { title } = settings;
@@ -124,6 +125,7 @@ export function readTalk(source: string, isInCourse = false): Talk {
   }
   return {
     title: title || 'Talk',
+    format,
     slides: slides.filter((slide) => slide.length > 0),
     problems: problems.all.toSorted((a, b) => a.line - b.line),
     ...(article && { article }),
@@ -251,10 +253,12 @@ function clusterOf(fence: Fence, { format, isArticle }: Dialect, problems: Probl
     if (line.startsWith('>'))
       moments.push({ caption: line.replace(/^> ?/, ''), commands: '', line: start + i + 2 });
     else moments.at(-1)!.commands += `${line}\n`;
-    const advice = line.startsWith('>') ? undefined : adviceOn(line.trim(), nodes);
+    const advice = line.startsWith('>')
+      ? undefined
+      : adviceOn(line.trim().replace(/^fails +/, ''), nodes);
     if (advice !== undefined) problems.advise(start + i + 2, advice);
   }
-  const around = { nodes, lines: 'run' in attributes ? undefined : lines };
+  const around = { format, nodes, lines: 'run' in attributes ? undefined : lines };
   const [first, ...later] = moments.map((moment) => checked(moment, around, problems));
   const commands = first!.commands.trim() === '' ? {} : { commands: first!.commands };
   return { attributes: { ...attributes, ...commands }, moments: later, line: start + 1 };

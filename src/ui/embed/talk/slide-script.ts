@@ -1,5 +1,5 @@
 /** The moments of one slide. Its position, the number of moments played, decides its clusters and its caption. */
-import { linesBeforeCaption } from '../../../labs/format/talk-script.ts';
+import { isStrict, linesBeforeCaption } from '../../../labs/format/talk-script.ts';
 import { Playhead, type Cue } from '../../kit/playhead.ts';
 import type { ClusterEvents, DrydockCluster } from '../embed-api.ts';
 import type { ClusterElement } from '../protocol.ts';
@@ -7,12 +7,15 @@ import type { Moment } from './read-talk.ts';
 
 /** A moment with the cluster that it belongs to. */
 export interface Step extends Moment {
-  readonly cluster: DrydockCluster;
+  readonly cluster: ClusterElement;
+  readonly format: number;
 }
 
 export interface Mistake {
   readonly line: number;
   readonly text: string;
+  /** False for a failed command that its format allows. */
+  readonly isError?: boolean;
 }
 
 /** `waiting`: the caption isn't true yet. `playing`: its moment hasn't ended. */
@@ -128,7 +131,8 @@ export class SlideScript {
   }
 
   private async play(index: number, cue: Cue): Promise<void> {
-    const { cluster, caption: text, commands, mistake } = this.steps[index]!;
+    const step = this.steps[index]!;
+    const { cluster, caption: text, commands, mistake, format } = step;
     await this.restore(index);
     const { seconds: before } = await cluster.state();
     const played: Played = (this.played[index] = {
@@ -142,16 +146,22 @@ export class SlideScript {
     };
     if (mistake) return show({ state: 'failed', ...mistake });
     const lines = commands.split('\n');
-    const count = linesBeforeCaption(commands);
+    const count = linesBeforeCaption(commands, format);
     await this.follow(cluster, cue, async () => {
-      if (count > 0) await cluster.play(lines.slice(0, count).join('\n'));
+      if (count > 0) await this.type(step, lines.slice(0, count));
       if (cue.isDropped()) return;
       show({ state: 'playing', text });
       // Blank lines keep the numbers of the others.
-      await cluster.play(lines.fill('', 0, count).join('\n'));
+      await this.type(step, lines.fill('', 0, count));
       show({ state: 'done', text });
     }).catch(({ message }: Error) => this.fail(index, message));
     played.after = (await cluster.state()).seconds;
+  }
+
+  private async type({ cluster, format, line }: Step, lines: readonly string[]): Promise<void> {
+    if (isStrict(format)) return cluster.play(lines.join('\n'));
+    for (const message of await cluster.playOn(lines.join('\n'), format))
+      this.report({ ...mistakeOf(message, line), isError: false });
   }
 
   /** Runs a script on the cluster. It speeds up when the speaker hurries, and ends when the speaker leaves. */

@@ -28,10 +28,10 @@ export class ProblemList {
     this.draw();
   }
 
-  /** Adds an error that showed only when its line was played. */
-  add({ line, text }: Pick<Problem, 'line' | 'text'>): void {
+  /** Adds a problem that showed only when its line was played. */
+  add({ line, text, isError = true }: Pick<Problem, 'line' | 'text'> & Partial<Problem>): void {
     const others = this.problems.filter((each) => each.line !== line);
-    this.problems = [...others, { line, text, isError: true }].toSorted((a, b) => a.line - b.line);
+    this.problems = [...others, { line, text, isError }].toSorted((a, b) => a.line - b.line);
     this.draw();
   }
 
