@@ -180,10 +180,11 @@ function fillColumn(
  * formula, and the student sees no apostrophe. A reference ends in a semicolon too, so a whole run is encoded.
  */
 function feedbackCell(comment: string): string {
-  if (inertText(comment) === comment && !/[<>&]/.test(comment)) return comment;
+  if (inertText(comment) === comment && !/[<>&\n]/.test(comment)) return comment;
   const encoded = (signs: string) =>
     signs.replace(/[^\s;]/g, (sign) => `&#${sign.codePointAt(0)};`);
-  return `<p>${escapeHtml(comment).replace(/[;\t\r\n][\s"=+\-@＝＋－＠]+/g, encoded)}</p>`;
+  const html = escapeHtml(comment).replace(/\r?\n/g, '<br>');
+  return `<p>${html.replace(/[;\t\r\n][\s"=+\-@＝＋－＠]+/g, encoded)}</p>`;
 }
 
 /** Reads "7.5", "7,50" and "1,000.00". "1,000" could be one or a thousand, so it isn't read. */

@@ -227,6 +227,7 @@ describe('Moodle in another language', () => {
 
   it.each([
     ['Good work; -1 for being late', '<p>Good work; &#45;1 for being late</p>'],
+    ['Good.\n-1 for the name', '<p>Good.<br>-1 for the name</p>'],
     ['a;=-1;\t@b <-', '<p>a;&#61;&#45;1;\t&#64;b &lt;&#45;</p>'],
   ])('gets the comment %j unchanged, and never as a formula', async (comment, cell) => {
     const sheet = `${HEADINGS},Feedback comments\nParticipant 1,Ana Paz,,3,-,`;

@@ -29,6 +29,13 @@ export type Flag =
         | 'changed-total';
     };
 
+/** In the teacher's time zone, and in digits, because a note is translated only after it is written. */
+function localTime(iso: string): string {
+  const time = new Date(iso);
+  const shifted = new Date(+time - time.getTimezoneOffset() * 60_000);
+  return Number.isNaN(+shifted) ? iso : shifted.toISOString().slice(0, 19).replace('T', ' ');
+}
+
 /** These are also exported as CSV. */
 const FLAGS: Wording<Flag> = {
   'same-file': ({ names, hasMore }) =>
@@ -40,7 +47,7 @@ const FLAGS: Wording<Flag> = {
       ? english`Same run as ${names.join(', ')} and others.`
       : english`Same run as ${names.join(', ')}.`,
   namesake: ({ file, handedIn }) =>
-    english`One of several with this name: ${file}, handed in ${handedIn}.`,
+    english`One of several with this name: ${file}, handed in ${localTime(handedIn)}.`,
   refused: ({ file, cause }) => english`${file} was refused (${cause}).`,
   repeated: ({ files }) => english`These files hold the same submission: ${files.join(', ')}.`,
   'other-name': ({ name }) => english`The name in the file is “${name}”.`,

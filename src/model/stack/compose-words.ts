@@ -15,6 +15,8 @@ const SENTENCES = {
   dropped: (names: string) =>
     t`Swarm doesn't support these settings, so the copy lacks them: ${names}.`,
   respelled: (names: string) => t`Swarm is stricter about the form of these settings: ${names}.`,
+  'env-file': (names: string) =>
+    t`Swarm reads each line of an env_file as NAME=VALUE, so it refuses "export". The copy has the variables of ${names} under "environment". For those that look secret, it has only the name: export them before you deploy, and check the rest before you commit the copy.`,
   labels: (names: string) =>
     t`In a swarm, Traefik needs its Swarm provider and a port label, and reads deploy.labels. The copy moves the labels of ${names} there.`,
   'host-address': (names: string) =>

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { planOf, trickyStack } from '../../testing/stack-trials.ts';
 import { composeText, readStack } from './index.ts';
+import { parseStack } from './load.ts';
 
 function conversionOf(text: string) {
   const reading = readStack({ main: 'compose.yaml', files: { 'compose.yaml': text } });
@@ -83,4 +84,36 @@ test('a typo gets no conversion, and merged files only an explanation', () => {
     changes: [{ kind: 'merge' }],
     text: undefined,
   });
+});
+
+test('moves the variables of an env file with "export" into the copy, without its secrets', () => {
+  const files = {
+    'compose.yaml': `services:
+  web:
+    image: nginx
+    ports: ['80:80']
+    env_file: app.env
+    environment: [MODE=own]
+`,
+    'app.env': `export MODE=file
+export PRICE='5 $'
+export DB_PASSWORD=k3Jx9QwLp2Zr
+export DSN=db/\${DB_PASSWORD}
+OWNER=$USER
+`,
+  };
+  const reading = readStack({ main: 'compose.yaml', files });
+  expect(reading).toMatchObject({
+    error: { file: './app.env', message: expect.stringContaining('whitespaces') },
+    conversion: { changes: [{ kind: 'env-file', names: ['web'] }] },
+  });
+  const text = (reading.kind === 'error' && reading.conversion?.text) || '';
+  expect(parseStack(text)['services']).toEqual({
+    web: {
+      image: 'nginx',
+      ports: ['80:80'],
+      environment: { MODE: 'own', PRICE: '5 $$', DB_PASSWORD: null, DSN: null, OWNER: null },
+    },
+  });
+  expect(readStack({ main: 'copy', files: { ...files, copy: text } }).kind).toBe('plan');
 });

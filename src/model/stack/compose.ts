@@ -1,11 +1,11 @@
 /** Conversion of a file for `docker compose` into one that `docker stack deploy` accepts. */
-import { isDict, labelsOf, strings, type Dict } from '../../docker/cli/stack/loader.ts';
+import { isDict, labelsOf, pairs, strings, type Dict } from '../../docker/cli/stack/loader.ts';
 import type { ComposeChange } from './compose-words.ts';
 import { editStack, toYaml } from './edit.ts';
-import { parseStack } from './load.ts';
+import { nodePath, parseStack } from './load.ts';
 import type { Conversion, EditValue, StackEdit } from './plan.ts';
 import { unique } from './service.ts';
-import { dict } from './variables.ts';
+import { dict, environmentOf } from './variables.ts';
 
 /** Settings of a service that Swarm refuses or ignores, and has no equivalent for. */
 // untranslated: Compose's keys
@@ -109,13 +109,26 @@ function* serviceSteps(name: string, service: Dict, isJob: boolean): Iterable<St
     yield ['host-address', 'ports', RESPELLED['ports']!(ports)];
 }
 
+type Files = ReadonlyMap<string, string>;
+
+/** The copy is one file, so the variables of env files that only Compose reads move into it. */
+function* envFileSteps(service: Dict, files: Files): Iterable<Step> {
+  const paths = strings(RESPELLED['env_file']!(service['env_file']));
+  const texts = paths.flatMap((path) => files.get(nodePath(path)) ?? []);
+  if (!texts.some((text) => /^\s*export[ \t]/m.test(text))) return;
+  const missing = paths.filter((path) => !files.has(nodePath(path)));
+  yield ['env-file', 'env_file', missing.length > 0 ? missing : undefined];
+  const sections = [...texts.map(environmentOf), pairs(withoutBooleans(service['environment']))];
+  yield ['env-file', 'environment', Object.assign({}, ...sections)];
+}
+
 /** Swarm takes a driver and subnets, but no gateways, ranges or options. */
 function isSwarmIpam(ipam: Dict): boolean {
   const config = mapList(ipam['config'], (pool) => only(pool, ['subnet']));
   return JSON.stringify({ ...only(ipam, ['driver', 'config']), config }) === JSON.stringify(ipam);
 }
 
-function convert(config: Dict) {
+function convert(config: Dict, files: Files) {
   const edits: StackEdit[] = [];
   const found = new Map<ComposeChange['kind'], string[]>();
   const add = (kind: ComposeChange['kind'], name: string, path: string[], value?: unknown) => {
@@ -133,11 +146,9 @@ function convert(config: Dict) {
       add('profiles', name, ['services', name]);
       continue;
     }
-    for (const [kind, path, value] of serviceSteps(
-      name,
-      service,
-      jobs.some(([job]) => job === name),
-    )) {
+    const isJob = jobs.some(([job]) => job === name);
+    const steps = [...serviceSteps(name, service, isJob), ...envFileSteps(service, files)];
+    for (const [kind, path, value] of steps) {
       const isByKey = kind === 'dropped' || kind === 'respelled' || kind === 'moved';
       add(kind, isByKey ? path : name, ['services', name, ...path.split('.')], value);
     }
@@ -160,13 +171,13 @@ function convert(config: Dict) {
   return { edits, changes };
 }
 
-/** Throws `StackRefusal` if the text isn't YAML. */
-export function convertCompose(text: string): Conversion {
+/** Throws `StackRefusal` if the text isn't YAML. `files` are by their paths on a node. */
+export function convertCompose(text: string, files: Files = new Map()): Conversion {
   const config = parseStack(text);
   const merged = Object.values(dict(config['services'])).some((each) => dict(each)['extends']);
   if (merged || config['include'])
     return { changes: [{ kind: 'merge', names: [] }], text: undefined };
-  const { edits, changes } = convert(config);
+  const { edits, changes } = convert(config, files);
   // A setting that a service inherits through an anchor can't be changed for that service alone.
   const plain = /[:-] +\*[\w-]+|<<\s*:/.test(text) ? toYaml(config) : text;
   return { changes, text: editStack(plain, edits) };

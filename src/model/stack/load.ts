@@ -139,7 +139,7 @@ function culprit(value: unknown, fails: (value: unknown) => boolean): KeyPath {
   ];
 }
 
-function suppliedFiles({ files, main }: StackInput): Map<string, string> {
+export function suppliedFiles({ files, main }: StackInput): Map<string, string> {
   const folders = dirOf(main)
     .split('/')
     .filter((name) => name !== '.');

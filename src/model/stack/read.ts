@@ -10,7 +10,7 @@ import { lineFinder } from './edit.ts';
 import { serviceFacts, STACK_NAME, stackFacts } from './facts.ts';
 import { isMonitor, shortImage } from './images.ts';
 import { inspectToStack, stackFileOf } from './inspect.ts';
-import { loadStack, parseStack, type LoadedStack } from './load.ts';
+import { loadStack, parseStack, suppliedFiles, type LoadedStack } from './load.ts';
 import { isLocalName } from './official.ts';
 import { needsPlaceholder, proxyQuestions } from './placeholders.ts';
 import type { Conversion, PlannedService, StackInput, StackPlan, StackReading } from './plan.ts';
@@ -182,7 +182,9 @@ function readAsWritten(given: StackInput): StackReading {
 /** The copy of a Compose file for Swarm. Undefined if the file can't be parsed, or needs no change. */
 export function conversionOf(input: StackInput): Conversion | undefined {
   try {
-    const conversion = asStackFile(input) === input && convertCompose(input.files[input.main]!);
+    const conversion =
+      asStackFile(input) === input &&
+      convertCompose(input.files[input.main]!, suppliedFiles(input));
     return conversion && conversion.changes.length > 0 ? conversion : undefined;
   } catch (error) {
     if (error instanceof StackRefusal) return undefined;

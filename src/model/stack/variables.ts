@@ -117,6 +117,19 @@ export function readDotenv(text: string, given: Readonly<Record<string, string>>
   return new Map(found);
 }
 
+/** An env file as a service's `environment`. A secret, or a value that needs the shell, is left to the shell. */
+export function environmentOf(text: string): Record<string, string | null> {
+  const masked = readDotenv(text, {});
+  const withShell = new MaskedValues();
+  readDotEnv(text, withShell, { get: (name) => (masked.has(name) ? undefined : DUMMY), warn() {} });
+  return Object.fromEntries(
+    [...withShell].map(([name, value]) => [
+      name,
+      value.includes(DUMMY) ? null : value.replaceAll('$', '$$$$'),
+    ]),
+  );
+}
+
 class MaskedValues extends Map<string, string> {
   private length = 0;
 

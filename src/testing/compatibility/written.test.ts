@@ -74,6 +74,7 @@ test.each(['teacher.json', 'student.json'])(
     const output = await outputOf(() => runGrade(files), 1);
     expect(output).toMatch(/Ann +-\/2 +\+ +w\nBo +-\/2 +\+ +w\nCy +1\/2 +\+ +x/);
     expect(output).toContain('Ann (Volumes): a written answer has no points yet.');
+    expect(output).toMatch(/\n1 graded, 2 without a total yet, 0 refused$/);
   },
 );
 

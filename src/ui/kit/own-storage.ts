@@ -2,6 +2,7 @@
  * Separate storage for each student of a shared computer. The keys and databases that hold someone's work
  * start with that student's prefix. The first student's is empty, so a browser with one user has none.
  */
+import { urlWithoutHash } from './address.ts';
 
 export const STUDENT_KEY = 'drydock.student';
 
@@ -25,7 +26,7 @@ export function followStudent(): void {
   const look = () => {
     if (currentPrefix() === OWN_PREFIX) return;
     // The history entry and the fragment can hold the previous student's run.
-    history.replaceState(null, '', location.pathname + location.search);
+    history.replaceState(null, '', urlWithoutHash());
     location.reload();
   };
   addEventListener('storage', look);

@@ -4,6 +4,7 @@ import type { Flight } from '../../host/index.ts';
 import type { ViewName } from './view-names.ts';
 import { firstShells, frontShell, showShell, type Shells } from './shells.ts';
 import { ownKey } from '../kit/own-storage.ts';
+import { urlWithoutHash } from '../kit/address.ts';
 
 export type View = ViewName;
 export type Theme = 'dark' | 'light';
@@ -232,7 +233,7 @@ export const setSizes = (sizesOpen: boolean): void => usePage.setState({ sizesOp
 export function setCatalog(catalogOpen: boolean): void {
   // Otherwise a reload would open the catalog again.
   if (!catalogOpen && location.hash === CATALOG_HASH)
-    history.replaceState(history.state, '', location.pathname + location.search);
+    history.replaceState(history.state, '', urlWithoutHash());
   usePage.setState({ catalogOpen });
 }
 export const setStage = (stageOpen: boolean): void => usePage.setState({ stageOpen });

@@ -151,6 +151,16 @@ describe('chaos list and help', () => {
     expect(text).toBe('node1: the clock is off by 30s\nnode3 is down\nnode1 -> node2: loss 10%\n');
   });
 
+  it('sorts the faults of links', () => {
+    const links = ['node3 to node1', 'node1 to node4', 'node1 to node2'];
+    const { text } = check(...links.map((link) => `delay ${link} 1s`), 'list');
+    expect(text.match(/^[^:\n]+/gm)).toEqual([
+      'node1 -> node2',
+      'node1 -> node4',
+      'node3 -> node1',
+    ]);
+  });
+
   it('helps', () => {
     expect(check('help').text).toContain('  crash NODE...');
     expect(check('').text.match(/^ {2}\w/gm)).toHaveLength(9);

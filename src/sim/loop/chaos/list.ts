@@ -14,7 +14,7 @@ export function listFaults(state: FaultState): string {
   const faults = state.active();
   const lines = [
     ...nodeLines(state, faults),
-    ...faults.flatMap(otherLine),
+    ...faults.flatMap(otherLine).toSorted(),
     ...state.shared.placeholderFaults.map(describeFault),
     ...linkLines(state.network),
   ];
@@ -53,6 +53,13 @@ function otherLine({ detail, place }: ActiveFault): string[] {
   return [`${place.kind} ${workloadLabel(place)}: delay ${detail.time}${jitter}`];
 }
 
+type Ends = Readonly<Record<'from' | 'to', string>>;
+
+/** node9 comes before node10. */
+const byName = (a: string, b: string) => a.length - b.length || Number(a > b) - Number(a < b);
+const byEnds = (a: Ends, b: Ends) => byName(a.from, b.from) || byName(a.to, b.to);
+
+/** Rules keep their order, because a later one overrides an earlier one. */
 function linkLines(network: Network): string[] {
   const lines: string[] = [];
   const { defaults, rules } = network;
@@ -61,13 +68,13 @@ function linkLines(network: Network): string[] {
     const text = describeLink({ ...DEFAULT_LINK, ...change }) || 'restored';
     lines.push(`${listNodes([...from])} -> ${listNodes([...to])}: ${text}`);
   }
-  for (const { from, to, settings } of network.changed()) {
+  for (const { from, to, settings } of network.changed().toSorted(byEnds)) {
     lines.push(`${from} -> ${to}: ${describeLink(settings)}`);
   }
   const { dropFirst } = network;
   if (dropFirst > 0)
     lines.push(`all links: each drops ${dropFirst} of its messages, unless it already has`);
-  for (const { from, to, dropNext: count } of network.dropping()) {
+  for (const { from, to, dropNext: count } of network.dropping().toSorted(byEnds)) {
     lines.push(`${from} -> ${to}: drops the next ${count === 1 ? 'message' : `${count} messages`}`);
   }
   return lines;

@@ -11,6 +11,7 @@ import type { CourseWork } from './assignments.ts';
 import { CourseText } from './CourseText.tsx';
 import { standingIn, tally, useProgress, type Progress, type Standing } from './progress.ts';
 import { WorkButton } from './WorkButton.tsx';
+import { pageUrl } from '../../kit/address.ts';
 
 const STANDINGS: Wording<Standing> = {
   new: () => t`Not started`,
@@ -56,7 +57,7 @@ export function Syllabus({
 function openAssignment(assignment: Assignment): void {
   const hash = assignmentHash(studentCopy(assignment), OLD_LINK_MAX_LENGTH);
   if (!hash) throw new Error(t`it is too large for a link. Ask your teacher for its file`);
-  location.assign(location.pathname + hash);
+  location.assign(pageUrl() + hash);
 }
 
 function Materials({ work, progress }: { readonly work: CourseWork; readonly progress: Progress }) {

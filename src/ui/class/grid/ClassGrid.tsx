@@ -16,6 +16,7 @@ import { useLanguage } from '../../kit/language.ts';
 import { useSize } from '../../kit/use-size.ts';
 import { t } from '../../../i18n/index.ts';
 import {
+  isDone,
   NO_CELL,
   numberedTitle,
   STATE_LABELS,
@@ -156,6 +157,10 @@ const MARKS: Readonly<Partial<Record<Look, ReactNode>>> = {
   unconfirmed: '?',
 };
 
+/** Like the student's own count, this includes written answers. */
+const doneIn = (cells: Row['cells']) =>
+  scoreOf(cells) === undefined ? '–' : cells.filter(isDone).length;
+
 const reveal = (button: HTMLElement | null) => button?.scrollIntoView({ block: 'nearest' });
 
 /** A row has one tab stop. The student's panel offers the steps to the keyboard. */
@@ -190,7 +195,7 @@ const Line = memo(function Line({ row, isNearTop, titles, detail, column, onSele
             <span title={step}>{step}</span>{' '}
             {place?.stuckSeconds !== undefined && <b>{stuckFor(place.stuckSeconds)}</b>}
           </span>{' '}
-          <small>{row.score ?? `${scoreOf(cells) ?? '–'}/${titles.length}`}</small>
+          <small>{row.score ?? `${doneIn(cells)}/${titles.length}`}</small>
         </button>
       </th>
       {(wasSeen ? titles : []).map((title, i) => {

@@ -22,6 +22,7 @@ import {
   ownAssignment,
 } from './records.ts';
 import { followBrowserLanguage } from '../../kit/translation/choice.ts';
+import { urlWithoutHash } from '../../kit/address.ts';
 
 interface Desk {
   readonly assignment: Assignment | undefined;
@@ -72,8 +73,7 @@ export const takeAssignmentFile = async (file: File): Promise<void> =>
 /** Takes the assignment out of the URL, so that a reload continues the lab. */
 export async function takeAssignmentLink(): Promise<void> {
   const { hash } = location;
-  if (/^#(assignment|join)/.test(hash))
-    history.replaceState(history.state, '', location.pathname + location.search);
+  if (/^#(assignment|join)/.test(hash)) history.replaceState(history.state, '', urlWithoutHash());
   // A SCORM package brings its own assignment.
   if (hash.startsWith(ASSIGNMENT_HASH) && !window.drydockPackage) await takeAssignmentText(hash);
 }

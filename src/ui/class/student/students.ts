@@ -4,6 +4,7 @@ import { Fingerprint } from '../../../lib/base/index.ts';
 import { OWN_PREFIX, STUDENT_KEY } from '../../kit/own-storage.ts';
 import { localEntries, restoreLocal } from './record-storage.ts';
 import { NAME, WORK } from './records.ts';
+import { urlWithoutHash } from '../../kit/address.ts';
 
 /** A name that a student has entered, for an assignment or to join a class. */
 export type Entry = { readonly name: string } & (
@@ -50,7 +51,7 @@ export function handOver(entry: Entry): void {
   restoreLocal(NAME);
   localStorage.setItem(STUDENT_KEY, prefixOf(entry.name) ?? newPrefix(entry.name));
   // The fragment loads the student's dialog, which takes the entry.
-  history.replaceState({ entry }, '', location.pathname + location.search + JOIN_HASH);
+  history.replaceState({ entry }, '', urlWithoutHash() + JOIN_HASH);
   location.reload();
 }
 

@@ -10,7 +10,7 @@ import {
   type Assignment,
 } from '../../../labs/class/index.ts';
 import { download } from '../../kit/download.ts';
-
+import { Button } from '../gradebook/controls.tsx';
 import { ScormExport } from '../scorm/ScormExport.tsx';
 import { startInClass, useClass } from './class-store.ts';
 import { changeSettings, useAssignDraft } from './draft-store.ts';
@@ -34,9 +34,19 @@ export function HandOut({ assignment }: Props) {
       writeAssignment(studentCopy(assignment)),
       'application/json',
     );
+  const another = (
+    <Button onClick={() => changeSettings()}>
+      {hasDraft ? t`Continue your draft` : t`Make another assignment`}
+    </Button>
+  );
   return (
     <section className="teach-page">
       <h1>{title}</h1>
+      {assignment.exam === 'student' ? (
+        <div className="class-row">{another}</div>
+      ) : (
+        <Revise assignment={assignment}>{another}</Revise>
+      )}
       <LabList assignment={assignment} />
       <p>
         {allowsHints ? t`Hints are allowed.` : t`Hints are off.`}{' '}
@@ -60,10 +70,6 @@ export function HandOut({ assignment }: Props) {
       </div>
       <ScormExport key={assignment.id} assignment={assignment} />
       {!assignment.exam && <p>{t`Keep the file, because you need it for grading.`}</p>}
-      {assignment.exam !== 'student' && <Revise assignment={assignment} />}
-      <button type="button" className="class-link" onClick={() => changeSettings()}>
-        {hasDraft ? t`Continue your draft` : t`Make another assignment`}
-      </button>
     </section>
   );
 }

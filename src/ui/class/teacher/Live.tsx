@@ -1,5 +1,5 @@
 /** A live class: the grid, and the teacher's actions. */
-import { useMemo, useState, type FormEvent } from 'react';
+import { useMemo, useState, type FormEvent, type KeyboardEvent } from 'react';
 import { rich } from '../../kit/language.ts';
 import { t } from '../../../i18n/index.ts';
 import {
@@ -142,6 +142,13 @@ interface MessageProps {
   readonly to?: string;
 }
 
+/** A message is one paragraph. An input method uses Enter to confirm a word. */
+function sendAtEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+  event.preventDefault();
+  event.currentTarget.form?.requestSubmit();
+}
+
 function MessageForm({ label, action, to }: MessageProps) {
   const [text, setText] = useState('');
   const [isSent, setSent] = useState(false);
@@ -153,7 +160,8 @@ function MessageForm({ label, action, to }: MessageProps) {
   };
   return (
     <form className="class-row teach-message" onSubmit={send}>
-      <input
+      <textarea
+        rows={to === undefined ? 1 : 3}
         aria-label={label}
         placeholder={label}
         autoFocus={to === undefined}
@@ -161,6 +169,7 @@ function MessageForm({ label, action, to }: MessageProps) {
         maxLength={LIMITS.noticeLength}
         value={text}
         onChange={({ target }) => setText(target.value)}
+        onKeyDown={sendAtEnter}
       />
       <button type="submit" className="class-button">
         {action}

@@ -1,5 +1,5 @@
 /** Forms that correct a lab of an assignment, and that reuse the assignment in a new term. */
-import { useState, type FormEvent } from 'react';
+import { useState, type FormEvent, type PropsWithChildren } from 'react';
 import { formatList, LANGUAGES, localized, t, translated } from '../../../i18n/index.ts';
 import { translationsOf } from '../../../labs/index.ts';
 import {
@@ -49,7 +49,8 @@ async function warningsFor(old: Assignment, next: Assignment, part: number): Pro
 
 const reveal = (form: HTMLElement | null) => void form?.scrollIntoView({ block: 'nearest' });
 
-export function Revise({ assignment }: Props) {
+/** `children` are further buttons for the same row. */
+export function Revise({ assignment, children }: PropsWithChildren<Props>) {
   const [form, setForm] = useState<keyof typeof DONE>();
   const [status, setStatus] = useState('');
   const [trouble, setTrouble] = useState('');
@@ -87,6 +88,7 @@ export function Revise({ assignment }: Props) {
       <div className="class-row">
         <Button onClick={() => show('correct')}>{t`Correct a lab`}</Button>
         <Button onClick={() => show('term')}>{t`Reuse in a new term`}</Button>
+        {children}
         {status !== '' && <p role="status">{status}</p>}
       </div>
     );

@@ -11,6 +11,7 @@ import type {
 } from '../../../labs/class/index.ts';
 import { openSocket } from '../open-socket.ts';
 import { setAssignment, useTeach } from './teach-store.ts';
+import { urlWithoutHash } from '../../kit/address.ts';
 
 const TABS = ['assign', 'live', 'grade'] as const;
 type TeachTab = (typeof TABS)[number];
@@ -63,7 +64,7 @@ function takeSecret(): string {
   const secret = location.hash.slice(1);
   try {
     if (secret !== '') sessionStorage.setItem(SECRET, secret);
-    history.replaceState(null, '', location.pathname + location.search);
+    history.replaceState(null, '', urlWithoutHash());
     return sessionStorage.getItem(SECRET) ?? '';
   } catch {
     return secret;

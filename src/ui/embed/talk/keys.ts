@@ -3,6 +3,7 @@
  * Untranslated: key names.
  */
 import type { Deck } from './deck.ts';
+import { pageUrl } from '../../kit/address.ts';
 
 const SIZES = ['0.8', '1', '1.25', '1.5'];
 
@@ -31,7 +32,7 @@ const KEYS: ReadonlyMap<string, Action> = new Map<string, Action>([
   ['-', () => resize(-1)],
   ['p', stopTime],
   ['r', (deck) => deck.restartSlide()],
-  ['o', () => location.assign(location.pathname)],
+  ['o', () => location.assign(pageUrl())],
   ['?', () => root.toggleAttribute('data-help')],
 ]);
 

@@ -1,6 +1,7 @@
 /** A list of external labs, as links under their headings. */
 import './collection.css';
 import type { FetchedCollection } from './fetch-lab.ts';
+import { pageUrl } from '../../kit/address.ts';
 
 export function Collection({ collection, base }: FetchedCollection) {
   return collection.groups.map(({ title, labs }) => (
@@ -19,7 +20,7 @@ export function Collection({ collection, base }: FetchedCollection) {
 export function addressOf(lab: string): string {
   const folder = new URL('.', location.href).href;
   const isBelow = lab.startsWith(folder) && /^[\w-]+\//.test(lab.slice(folder.length));
-  const address = new URL(location.pathname, location.href);
+  const address = new URL(pageUrl());
   address.searchParams.set('lab', isBelow ? lab.slice(folder.length) : lab);
   return address.href;
 }

@@ -35,6 +35,7 @@ import { Findings } from './Findings.tsx';
 import { endStep, record, stopRecording, useRecorder } from './recorder.ts';
 import { readObjects } from './snapshot.ts';
 import './workshop.css';
+import { pageUrl } from '../../kit/address.ts';
 
 const PARSE_MS = 250;
 
@@ -121,7 +122,7 @@ function LinkButtons({ textOf, tell }: LinkProps) {
     }
   };
   const copyLink = async (hash: string) => {
-    const address = new URL(location.pathname, location.href);
+    const address = new URL(pageUrl());
     address.hash = hash;
     const isCopied = await copyText(address.href);
     tell(isCopied ? t`Link copied. It contains the whole lab.` : t`The browser blocked copying.`);

@@ -17,6 +17,7 @@ import { isPacked } from './unpack.ts';
 import { linkOf } from './lab-files.ts';
 import { noteLeftOut } from './left-out.ts';
 import { readLabOrDemo } from './read-text.ts';
+import { pageUrl } from '../../kit/address.ts';
 
 const NAMES = [LAB_FILE, CATALOG_FILE];
 const LISTED_MAX = 5;
@@ -62,7 +63,7 @@ export function openDropped(given: LabFiles): void {
 
 /** Reloads the page with that lab's saved run, or a new cluster. */
 export function openWithHash(hash: string): void {
-  const address = new URL(location.pathname, location.href);
+  const address = new URL(pageUrl());
   address.hash = hash;
   history.pushState(null, '', address);
   location.reload();
