@@ -5,6 +5,7 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
+import { isWithin } from '../backend/user-paths.ts';
 import { compactFile, compactPaths } from '../host/node/compact-files.ts';
 import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, snapshotFiles } from '../host/node/snapshots.ts';
 import { replaceFileSync } from '../host/node/write-file.ts';
@@ -94,9 +95,7 @@ async function writeFolder(
   snapshots: readonly SourceSnapshot[],
 ): Promise<void> {
   const folder = resolve(path);
-  const inside = [...courses, ...articles].find((each) =>
-    (resolve(each) + sep).startsWith(folder + sep),
-  );
+  const inside = [...courses, ...articles].find((each) => isWithin(folder, each));
   if (inside)
     throw new Error(
       `${inside} is inside the site, where anyone could read all its files. Move it.`,

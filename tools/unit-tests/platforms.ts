@@ -3,8 +3,8 @@ const LINUX_ONLY = [
   {
     reason: 'The tests of real mode, which requires Linux',
     files: [
-      // `npm start` and the `drydock` command use the three exceptions on every system.
-      'src/backend/!(page-build|reachable-name|static-files).test.ts',
+      // `npm start` and the `drydock` command use the four exceptions on every system.
+      'src/backend/!(page-build|reachable-name|static-files|user-paths).test.ts',
       'src/backend/*/**/*.test.ts',
       'tools/{real,roundtrip}/**/*.test.ts',
     ],

@@ -1,6 +1,6 @@
 /** The files that a folder or a commit supplies to a snapshot, before their secrets are removed. */
 import { existsSync, lstatSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import native, { join } from 'node:path';
 import {
   listingProblem,
   SOURCE_FILES_MAX,
@@ -16,6 +16,7 @@ import {
   TooManyFiles,
 } from '../../labs/folders/index.ts';
 import type { Choice, ChoiceOptions, Folder } from '../../labs/folders/index.ts';
+import { modeOnNode, withSlashes } from '../user-paths.ts';
 import { askingGit, diskFolder, isOfClass, isTeacherOnly, rulesAbove } from './disk-folder.ts';
 import { branchOf, committedFiles, readCommitted } from './git.ts';
 
@@ -49,15 +50,20 @@ function chooseOnDisk(path: string, options: Partial<ChoiceOptions>) {
   return choose(diskFolder(top, askingGit(top)), { above: rulesAbove(top), ...options });
 }
 
+export const gitModeOf = (mode: number, paths = native): string =>
+  modeOnNode('file', mode, paths) & 0o100 ? '100755' : '100644';
+
 /** Symbolic links are stored, never followed. */
 function readFromDisk(top: string, paths: readonly string[]) {
   const listed = paths.map((path) => {
     const stat = lstatSync(join(top, path));
-    const mode = stat.isSymbolicLink() ? LINK_MODE : stat.mode & 0o100 ? '100755' : '100644';
+    const mode = stat.isSymbolicLink() ? LINK_MODE : gitModeOf(stat.mode);
     return { path, mode, size: stat.size };
   });
   const read = ({ path, mode }: ListedFile) =>
-    mode === LINK_MODE ? readlinkSync(join(top, path), 'buffer') : readFileSync(join(top, path));
+    mode === LINK_MODE
+      ? Buffer.from(withSlashes(readlinkSync(join(top, path))))
+      : readFileSync(join(top, path));
   return checked(listed).map((file) => ({ ...file, data: read(file) }));
 }
 

@@ -1,6 +1,7 @@
 /** The files with which `drydock site` publishes a teacher's articles. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, resolve, sep } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
+import { isWithin } from '../../backend/user-paths.ts';
 import { htmlWithTables, Problems } from '../../labs/markdown.ts';
 import { articleHtml } from '../../ui/embed/article/article-html.ts';
 import { figuresOf, readTalk, type Talk } from '../../ui/embed/talk/read-talk.ts';
@@ -32,11 +33,7 @@ function picturesOf(path: string, { slides }: Talk): [string, string | Uint8Arra
     const name = decodeURIComponent(address!.replaceAll('&amp;', '&'));
     const file = resolve(folder, name);
     const isFile = statSync(file, { throwIfNoEntry: false })?.isFile();
-    if (
-      !isFile ||
-      name.split(/[\\/]/).includes('..') ||
-      !realpathSync(file).startsWith(folder + sep)
-    )
+    if (!isFile || name.split(/[\\/]/).includes('..') || !isWithin(folder, realpathSync(file)))
       throw new Error(`${path}: the picture ${name} isn't in the article's folder.`);
     if (!isInertPicture(name))
       throw new Error(

@@ -8,6 +8,7 @@ import { inlinePool } from '../../testing/stack-trials.ts';
 import { put } from '../../testing/writing-commands.ts';
 import { readRun } from '../../ui/state/run/read-run.ts';
 import { runBreak } from './main.ts';
+import { parseOptions, splitArguments } from './options.ts';
 import type { Outcome } from './output.ts';
 import { decoded } from '../../testing/leaks/decode.ts';
 import { expectNoTokens } from '../../testing/leaks/random-project.ts';
@@ -52,6 +53,30 @@ it('gives each folder a row, and the reason why it has no verdict', async () => 
   expect(text).toMatch(/gone +no verdict .* it doesn't exist/);
   expect(text).toMatch(/The image didn't build\.\n\n[^]*oops/);
   expect(exitCode).toBe(2);
+});
+
+it('takes patterns and arguments as Windows shells pass them', async () => {
+  const folders = ['class/ada', 'class/ben'].map((name) => folderWith(name, { 'a.txt': '' }));
+  const words = [join(root, 'class', '*'), '--arg', '-id={node}', '--arg', '-h', '--', 'last'];
+  expect(parseOptions(...splitArguments(words))).toMatchObject({
+    folders,
+    settings: { args: ['-id={node}', '-h', 'last'] },
+  });
+  await run(folders[0]!, '-id=1');
+  expect(console.error).toHaveBeenCalledWith(expect.stringContaining('put --arg before it'));
+});
+
+it.each([
+  ['SIGINT', 130],
+  ['SIGTERM', 143],
+] as const)('prints the verdicts so far at %s', async (signal, code) => {
+  const others = process.listeners(signal);
+  vi.spyOn(Progress.prototype, 'finish').mockImplementationOnce(() =>
+    process.listeners(signal).find((each) => !others.includes(each))!(signal),
+  );
+  const { text, exitCode } = await run(join(root, 'gone'), 'docs/store');
+  expect(text).toMatch(/gone .* it doesn't exist[^]*docs\/store .* interrupted/);
+  expect(exitCode).toBe(code);
 });
 
 it('names what a store lacks, and refuses a misspelled --include before any search', async () => {

@@ -12,24 +12,27 @@ import { StandIns } from '../../labs/folders/index.ts';
 import { workerPool, type Pool } from '../../model/try/index.ts';
 import { print, printError, printJson } from '../labs/print.ts';
 import { tuneCompiler } from '../v8-tuning.ts';
-import { parseOptions, USAGE, type Options } from './options.ts';
+import { parseOptions, splitArguments, USAGE, type Options } from './options.ts';
 import { needsFile, outcomeOf, progressText, reportText, type Outcome } from './output.ts';
 import { Progress } from './progress.ts';
 import { filesOfVariables, variablesFrom } from './variables.ts';
 
-const EXIT = { passed: 0, failed: 1, noVerdict: 2, interrupted: 130 };
+const EXIT = { passed: 0, failed: 1, noVerdict: 2 };
+const SIGNALS = { SIGINT: 130, SIGTERM: 143 };
+const ARG_HINT = 'To pass it to the store, put --arg before it.';
 const WORKER_BYTES = 600 * 2 ** 20;
 
 export async function runBreak(all: readonly string[], pool?: Pool): Promise<void> {
-  const end = all.includes('--') ? all.indexOf('--') : all.length;
-  const own = all.slice(0, end);
+  const [own, args] = splitArguments(all);
   if (own.includes('--help') || own.includes('-h')) return print(USAGE);
   try {
-    const options = parseOptions(own, all.slice(end + 1));
+    const options = parseOptions(own, args);
     process.exitCode = await breakAll(options, pool ?? threadPool(options));
   } catch (error) {
-    const { message } = error as Error;
-    printError(message);
+    const { message, code } = error as NodeJS.ErrnoException;
+    printError(
+      code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION' ? `${message.split('. ')[0]}. ${ARG_HINT}` : message,
+    );
     if (own.includes('--json')) printJson({ error: message });
     process.exitCode = EXIT.noVerdict;
   }
@@ -135,17 +138,21 @@ async function breakAll(options: Options, pool: Pool): Promise<number> {
     }
   }
 
-  const stop = () => stopper.abort();
-  process.once('SIGINT', stop);
+  const stop = (name: keyof typeof SIGNALS) => {
+    stoppedBy = name;
+    stopper.abort();
+  };
+  let stoppedBy: keyof typeof SIGNALS | undefined;
+  for (const name of Object.keys(SIGNALS)) process.once(name, stop);
   const outcomes: Outcome[] = [];
   const waiting = folders.entries();
   const work = async () => {
     for (const [i, folder] of waiting) outcomes[i] = await test(folder);
   };
   await Promise.all(Array.from({ length: pool.size }, work));
-  process.off('SIGINT', stop);
+  for (const name of Object.keys(SIGNALS)) process.off(name, stop);
   const exitCode = report(outcomes, options, withFile);
-  return signal.aborted ? EXIT.interrupted : exitCode;
+  return stoppedBy ? SIGNALS[stoppedBy] : exitCode;
 }
 
 /** A run that can't be saved doesn't cost the verdicts. Returns the exit code. */

@@ -1,5 +1,6 @@
 /** The options of `drydock break`. */
 import { parseArgs } from 'node:util';
+import { expandPatterns } from '../../backend/user-paths.ts';
 import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../api/index.ts';
 import { USUAL_ADDRESS } from '../../backend/page-port.ts';
 import {
@@ -28,6 +29,8 @@ Options:
       --replicas N        Number of replicas, ${minReplicas} to ${maxReplicas} (default ${minReplicas})
       --port PORT         The store's port (default: from EXPOSE, or 8000)
   -e, --env NAME=VALUE    Set a variable. NODE={node} is set by default
+      --arg ARG           Add an argument (repeatable). Use it in PowerShell, which
+                          removes "--"
       --include PATH      Add an ignored or secret file or folder as it is (repeatable)
       --trials N          Number of trials (default ${SEARCH_TRIALS})
       --seed N            Play other trials (default 0)
@@ -52,7 +55,7 @@ Placeholders in --env and ARG, with their values for the second replica:
   {peers:http://{node}:{port}} http://node1:8000,http://node3:8000
 
 The exit code is 1 if a store broke its promise, otherwise 2 if one got no
-verdict, and 130 after Ctrl-C.`;
+verdict. Ctrl-C (130) and SIGTERM (143) print the verdicts so far.`;
 
 const NAMES = [...SETTING_NAMES, 'trials', 'seed', 'jobs', 'save', 'site'] as const;
 const TEXTS = Object.fromEntries(NAMES.map((name) => [name, { type: 'string' }])) as Record<
@@ -65,6 +68,15 @@ function siteOf(text = USUAL_ADDRESS): string {
   throw new BadSetting('site', text, `Use an address such as ${USUAL_ADDRESS}.`);
 }
 
+/** Drydock's own arguments, and those after `--`. The value of `--arg` usually looks like an option. */
+export function splitArguments(all: readonly string[]): [own: string[], args: string[]] {
+  const own: string[] = [];
+  const rest = [...all];
+  for (let word = rest.shift(); word !== undefined && word !== '--'; word = rest.shift())
+    own.push(word === '--arg' && rest.length > 0 ? `--arg=${rest.shift()}` : word);
+  return [own, rest];
+}
+
 /** `own` are the arguments before `--`, and `args` those after it. */
 export function parseOptions(own: readonly string[], args: readonly string[]) {
   const { values, positionals } = parseArgs({
@@ -73,6 +85,7 @@ export function parseOptions(own: readonly string[], args: readonly string[]) {
     options: {
       ...TEXTS,
       env: { type: 'string', short: 'e', multiple: true, default: [] },
+      arg: { type: 'string', multiple: true, default: [] },
       include: { type: 'string', multiple: true, default: [] },
       json: { type: 'boolean', default: false },
     },
@@ -80,9 +93,9 @@ export function parseOptions(own: readonly string[], args: readonly string[]) {
   if (positionals.length === 0) throw new Error(`expected a FOLDER\n\n${USAGE}`);
   try {
     return {
-      folders: [...new Set(positionals)],
+      folders: [...new Set(expandPatterns(positionals))],
       include: values.include,
-      settings: readSettings({ ...values, args }),
+      settings: readSettings({ ...values, args: [...values.arg, ...args] }),
       trialCount: numberIn('trials', values.trials, 1, MAX_TRIALS) ?? SEARCH_TRIALS,
       seed: numberIn('seed', values.seed, 0, MAX_SEED) ?? 0,
       jobs: numberIn('jobs', values.jobs, 1, MAX_JOBS),

@@ -1,6 +1,7 @@
 /** The parts that `drydock class` and `drydock grade` share: help, errors, and reading the assignment. */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { isSamePath } from '../../backend/user-paths.ts';
 import {
   ASSIGNMENT_HASH,
   ASSIGNMENT_MAX_BYTES,
@@ -53,7 +54,9 @@ export function checkOutput(
 ): void {
   const placeOf = (path: string) => (existsSync(path) ? realpathSync.native(path) : resolve(path));
   if (output === undefined || (existsSync(output) && !statSync(output).isFile())) return;
-  const same = others.find((path) => path !== undefined && placeOf(path) === placeOf(output));
+  const same = others.find(
+    (path) => path !== undefined && isSamePath(placeOf(path), placeOf(output)),
+  );
   if (same !== undefined) throw new Error(`This would overwrite ${same}. Choose another file.`);
 }
 

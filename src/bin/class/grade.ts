@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { expandPatterns } from '../../backend/user-paths.ts';
 import { installWorkers } from '../../host/node/worker-threads.ts';
 import { replaceFileSync } from '../../host/node/write-file.ts';
 import * as grading from '../../labs/class/index.ts';
@@ -74,14 +75,15 @@ export async function runGrade(args: readonly string[]): Promise<void> {
         limit: { type: 'string', default: String(grading.REPLAY_LIMIT_SECONDS) },
       },
     });
-    const [where, ...paths] = positionals;
+    const [where] = positionals;
+    const paths = expandPatterns(positionals.slice(1));
     if (paths.length === 0) throw new UsageError('expected an ASSIGNMENT and at least one file');
     if (!/^[1-9]\d{0,4}$/.test(values.limit))
       throw new UsageError(`invalid limit "${values.limit}": expected a number of seconds`);
     const given = await assignmentAt(where!);
     if (values.term !== undefined && values.book === undefined)
       throw new UsageError('--term needs --book');
-    checkOutput(values.csv, [values.book, ...positionals]);
+    checkOutput(values.csv, [values.book, where, ...paths]);
     const file = values.book === undefined ? undefined : await openBook(values.book);
     release = file?.release;
     const book = file?.book ?? new gradebook.Gradebook();
@@ -146,6 +148,12 @@ async function addPath(intake: grading.Intake, path: string, isNamed = true): Pr
   } catch (error) {
     intake.refused.push({ file: path, cause: causeOf(error) });
   }
+}
+
+function summaryOf(rows: readonly gradebook.BookRow[], refused: number): string {
+  const graded = rows.filter(({ points }) => points !== undefined).length;
+  const open = rows.filter(isUnfinished).length;
+  return `${graded} graded, ${open > 0 ? `${open} without a total yet, ` : ''}${refused} refused`;
 }
 
 function notesOn(rows: readonly gradebook.BookRow[]): string[] {
@@ -220,7 +228,7 @@ function report(
     ...section('Refused:', refusals),
     ...section('No total:', lackLines(lacks)),
     '',
-    `${rows.filter(({ points }) => points !== undefined).length} graded, ${refused.length} refused`,
+    summaryOf(rows, refused.length),
   ]
     .map(oneLine)
     .join('\n');

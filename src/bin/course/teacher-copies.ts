@@ -1,6 +1,7 @@
 /** The writing of the teacher's copies of a course's exams, which have the answers. */
 import { existsSync, lstatSync, readFileSync, realpathSync } from 'node:fs';
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import { isSamePath, isWithin } from '../../backend/user-paths.ts';
 import { PRIVATE, replaceFileSync } from '../../host/node/write-file.ts';
 import { decodeTextFile } from '../../labs/files/index.ts';
 
@@ -26,7 +27,7 @@ export function writeTeacherCopies(
   const served = realPath(site);
   for (const [file] of copies) {
     const folder = realPath(dirname(file));
-    if (folder === dirname(served) || (folder + sep).startsWith(served + sep))
+    if (isSamePath(folder, dirname(served)) || isWithin(served, folder))
       throw new Error(
         `${file} has an exam's answers, and would be in or beside the site. Write the site to another folder.`,
       );

@@ -1,6 +1,7 @@
 /** Joins Markdown pages into lessons that run on one cluster each, because a page builds on those before it. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { isWithin } from '../../backend/user-paths.ts';
 import { readLab } from '../../labs/format/read-lab.ts';
 import {
   CATEGORY_FILES,
@@ -36,7 +37,7 @@ export function withPagesJoined(
   // Without other pages, each chapter is a README.
   const chapters = labs.length === 0 ? readmes.filter((file) => dirname(file) !== folders[0]) : [];
   const courses = chapters.length > 0 ? folders.slice(0, 1) : folders.filter(isCourseTop);
-  const topOf = (file: string) => courses.find((top) => isBelow(top, file)) ?? dirname(file);
+  const topOf = (file: string) => courses.find((top) => isWithin(top, file)) ?? dirname(file);
   const named = readmes.filter((file) => courses.includes(topOf(file)) && hasNav(topOf(file)));
   const files = [...new Set([...pages.map((page) => page.path), ...chapters, ...named])];
   const lessons = new Map(
@@ -58,7 +59,7 @@ export function withoutBarePages(path: string, labs: readonly FoundLab[]): Found
   const isBare = (lab: FoundLab) =>
     NAV_FILES.includes(basename(lab.path)) ||
     (!lab.left && lab.fault === undefined && isPage(lab) && !readLab(lab.id, lab.text).lab);
-  return labs.filter((lab) => !(courses.some((top) => isBelow(top, lab.path)) && isBare(lab)));
+  return labs.filter((lab) => !(courses.some((top) => isWithin(top, lab.path)) && isBare(lab)));
 }
 
 function isPage({ path, id, text, left }: FoundLab): boolean {
@@ -67,9 +68,6 @@ function isPage({ path, id, text, left }: FoundLab): boolean {
 }
 
 const isLessonFile = (path: string): boolean => isLesson(new Map([[basename(path), textOf(path)]]));
-
-const isBelow = (folder: string, path: string): boolean =>
-  (resolve(path) + sep).startsWith(join(resolve(folder), sep));
 
 /** The folder and all below it, outermost first. */
 function foldersIn(path: string, depth: number): string[] {
@@ -107,7 +105,7 @@ function lessonOf(top: string, files: readonly string[], checkouts: readonly Che
   const pages = files.map(
     (file) => [relative(folder, file).replaceAll(sep, '/'), textOf(file)] as const,
   );
-  const checkout = checkouts.find((each) => isBelow(each.top, folder));
+  const checkout = checkouts.find((each) => isWithin(each.top, folder));
   const path = files.length > 1 ? top : files[0]!;
   const all = withFilesWanted(folder, new Map(pages), checkout?.top);
   return foundLab(path, idOf(resolve(path)), all, checkout && homeIn(checkout, folder));

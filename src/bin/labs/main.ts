@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { expandPatterns } from '../../backend/user-paths.ts';
 import { parseRun, type Demo } from '../../host/index.ts';
 import { readDemo } from '../../labs/demos/read-demo.ts';
 import { readRun } from '../../ui/state/run/read-run.ts';
@@ -186,7 +187,7 @@ function optionsOf(args: readonly string[]): Options | string {
     return positionals.length === 0
       ? 'at least one PATH is required'
       : {
-          paths: positionals,
+          paths: expandPatterns(positionals),
           checkouts: checkoutsOf(values),
           engine,
           json,

@@ -11,7 +11,8 @@ import { NO_BYTES, singleQuote } from '../../lib/base/index.ts';
 import type { SimulatedHost } from '../../host/index.ts';
 import { InTurn } from './in-turn.ts';
 import { LIMIT, resolvePath } from './local-files.ts';
-import { isWithin, nodePathOf, readMounts } from './mount-paths.ts';
+import { isWithin } from '../../backend/user-paths.ts';
+import { nodePathOf, readMounts } from './mount-paths.ts';
 import { MountedFolder, type Lending } from './mounted-folder.ts';
 import { namedPaths } from './named-paths.ts';
 
@@ -129,7 +130,7 @@ export class Folders {
   }
 
   private isWritable(place: string): boolean {
-    return this.writable.some((folder) => isWithin(place, folder));
+    return this.writable.some((folder) => isWithin(folder, place));
   }
 
   private lendingOf(place: string): Lending {
@@ -146,11 +147,11 @@ export class Folders {
    */
   private folderOf(source: string, place: string, lending: Lending): MountedFolder {
     const alike = this.folders.filter((folder) => folder.lending === lending);
-    const known = alike.find((folder) => isWithin(source, folder.source, posix));
+    const known = alike.find((folder) => isWithin(folder.source, source, posix));
     if (known) return known;
     const made = new MountedFolder(this.host, source, place, lending, this.say);
     this.folders = this.folders.filter(
-      (folder) => !alike.includes(folder) || !isWithin(folder.source, source, posix),
+      (folder) => !alike.includes(folder) || !isWithin(source, folder.source, posix),
     );
     this.folders.push(made);
     if (made.isWritable && !this.timer) this.rest(PAUSE_MS);
@@ -182,7 +183,7 @@ export class Folders {
       if (status !== 200) continue;
       const containers = JSON.parse(Buffer.from(body).toString('utf8')) as ContainerSummary[];
       const sources = containers.flatMap(({ Mounts }) => Mounts ?? []).map(({ Source }) => Source);
-      if (sources.some((source) => source && isWithin(source, folder.source, posix))) return true;
+      if (sources.some((source) => source && isWithin(folder.source, source, posix))) return true;
     }
     return false;
   }

@@ -3,8 +3,9 @@
  * never follow symbolic links, so whatever a container puts there stays inside that folder.
  */
 import * as fs from 'node:fs';
-import native, { dirname, join, sep, win32 } from 'node:path';
+import native, { dirname, join, win32 } from 'node:path';
 import { isOfClass, isTeacherOnly } from '../../backend/snapshots/disk-folder.ts';
+import { modeOnNode, withSlashes } from '../../backend/user-paths.ts';
 import { replaceFileSync } from '../../host/node/write-file.ts';
 
 export const LIMIT = 'it contains more than 64 MiB or 5000 files';
@@ -29,12 +30,6 @@ function typeOf(stat: fs.Stats): LocalFile['type'] | undefined {
   return stat.isSymbolicLink() ? 'symlink' : undefined;
 }
 
-/** Windows has no execute bits, and ignores a folder's read-only attribute. */
-export function modeOnNode(type: LocalFile['type'], mode: number, paths = native): number {
-  if (paths !== win32) return mode & 0o7777;
-  return type === 'dir' ? 0o777 : (mode & 0o777) | 0o111;
-}
-
 function localFile(stat: fs.Stats, target = ''): LocalFile | undefined {
   const type = typeOf(stat);
   if (!type) return undefined;
@@ -49,7 +44,7 @@ function localFile(stat: fs.Stats, target = ''): LocalFile | undefined {
 function localFileAt(path: string): LocalFile | undefined {
   try {
     const stat = fs.lstatSync(path, { throwIfNoEntry: false });
-    const target = stat?.isSymbolicLink() ? fs.readlinkSync(path).replaceAll(sep, '/') : '';
+    const target = stat?.isSymbolicLink() ? withSlashes(fs.readlinkSync(path)) : '';
     return stat && localFile(stat, target);
   } catch {
     return undefined;

@@ -1,8 +1,9 @@
 import { posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
-import { modeOnNode, placeOf } from './local-files.ts';
-import { isWithin, readMounts } from './mount-paths.ts';
+import { isWithin, modeOnNode } from '../../backend/user-paths.ts';
+import { placeOf } from './local-files.ts';
+import { readMounts } from './mount-paths.ts';
 
 function read(body: unknown, paths: typeof posix = win32) {
   const mounts = readMounts(encodeUtf8(JSON.stringify(body)), paths);
@@ -79,7 +80,7 @@ test.each([
   ['C:\\Users\\ab', 'C:\\Users\\a', false],
   ['D:\\Users\\a', 'C:\\Users\\a', false],
 ])('on Windows, %s is within %s: %s', (path, folder, expected) => {
-  expect(isWithin(path, folder, win32)).toBe(expected);
+  expect(isWithin(folder, path, win32)).toBe(expected);
 });
 
 test('files from Windows get execute bits, and a folder is never read-only', () => {

@@ -105,9 +105,3 @@ const withoutDrive = (source: string): ApiError => ({
   status: 501,
   message: `not simulated: ${source} as a bind mount: use a path that starts with a drive letter, such as C:\\`,
 });
-
-/** Whether a path is a folder or is inside it. On Windows, letter case doesn't matter. */
-export function isWithin(path: string, folder: string, paths: typeof posix = native): boolean {
-  const rest = paths.relative(folder, path);
-  return rest.split(paths.sep)[0] !== '..' && !paths.isAbsolute(rest);
-}

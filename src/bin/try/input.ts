@@ -1,7 +1,8 @@
 /** The files of `drydock try`: finding and reading the stack, and writing a Compose file's converted copy. */
 import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { isSamePath, withSlashes } from '../../backend/user-paths.ts';
 import { replaceFileSync } from '../../host/node/write-file.ts';
 import {
   composeIntro,
@@ -59,7 +60,9 @@ function filesOf(file: string) {
     },
     (folder) =>
       statOf(beside(folder))?.isDirectory()
-        ? readdirSync(beside(folder), { recursive: true, encoding: 'utf8' })
+        ? readdirSync(beside(folder), { recursive: true, encoding: 'utf8' }).map((name) =>
+            withSlashes(name),
+          )
         : [],
   );
 }
@@ -82,7 +85,7 @@ export function refusal(error: string, conversion: Conversion | undefined, path:
 
 /** Never overwrites a file with other contents. */
 async function writeCopy(file: string, copy: string): Promise<void> {
-  if (resolve(dirname(copy)) !== resolve(dirname(file)))
+  if (!isSamePath(dirname(copy), dirname(file)))
     throw new Error(
       `${copy} must be in the same folder as ${file}, so that relative paths stay valid`,
     );

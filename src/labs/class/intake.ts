@@ -14,9 +14,9 @@ export const TOTAL_MAX_BYTES = 500_000_000;
  */
 const ZIP_ENTRIES = [3 * MAX_FILES, 50];
 /** Folders, and the metadata that macOS and Windows add to a zip file. */
-const CLUTTER = /\/$|(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/i;
+const CLUTTER = /\/$|(^|[\\/])(__MACOSX[\\/]|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/i;
 /** The unfinished copies of students' work that a killed class server of any release leaves. */
-const UNFINISHED = /(^|\/)student-[\w-]+\/([\w-]+\.json\.new|\.drydock-[\w-]+\.tmp)$/;
+const UNFINISHED = /(^|[\\/])student-[\w-]+[\\/]([\w-]+\.json\.new|\.drydock-[\w-]+\.tmp)$/;
 
 export interface GivenFile {
   readonly name: string;

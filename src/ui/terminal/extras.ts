@@ -14,6 +14,8 @@ export async function loadExtras(
   terminal: Terminal,
   openLink: (address: string) => void,
 ): Promise<SearchAddon> {
+  let isClosed = false;
+  terminal.loadAddon({ activate() {}, dispose: () => (isClosed = true) });
   const [graphemes, links, search] = await Promise.all([
     import('@xterm/addon-unicode-graphemes'),
     import('@xterm/addon-web-links'),
@@ -23,7 +25,7 @@ export async function loadExtras(
   terminal.loadAddon(new links.WebLinksAddon((_event, address) => openLink(address)));
   const finder = new search.SearchAddon();
   terminal.loadAddon(finder);
-  void useWebgl(terminal);
+  if (!isClosed) void useWebgl(terminal);
   return finder;
 }
 
@@ -31,17 +33,24 @@ export async function loadExtras(
 async function useWebgl(terminal: Terminal): Promise<void> {
   if (webglInUse >= MAX_WEBGL || !webglWanted()) return;
   webglInUse++;
+  let isHeld = true;
+  const release = () => {
+    if (isHeld) webglInUse--;
+    isHeld = false;
+  };
+  // A terminal that is closed disposes its add-ons.
+  terminal.loadAddon({ activate() {}, dispose: release });
   try {
     const { WebglAddon } = await import('@xterm/addon-webgl');
-    if (!terminal.element) return;
+    if (!isHeld || !terminal.element) return release();
     const addon = new WebglAddon();
     addon.onContextLoss(() => {
       addon.dispose();
-      webglInUse--;
+      release();
     });
     terminal.loadAddon(addon);
   } catch {
-    webglInUse--;
+    release();
   }
 }
 
