@@ -130,6 +130,13 @@ const registryOf = (reference: string) =>
   // untranslated: a name
   registryHost(reference) ?? 'Docker Hub';
 
+/** Compose pulls some images and builds others in one command. An event may name only the repository. */
+const wasPulled = ({ tags }: HostImage, { events }: Details) =>
+  events.some(
+    ({ key, action }) =>
+      action === 'pull' && tags.some((tag) => [key, `${key}:latest`].includes(`image:${tag}`)),
+  );
+
 function imageEffect(old: HostImage | undefined, now: HostImage, isBuild: boolean) {
   const hasNewDigest = missing(now.digests, old?.digests ?? []) !== undefined;
   // In the containerd image store, a built image has a digest like a pulled one.
@@ -223,7 +230,7 @@ export function withChanges(
   const images = now.images.map((image) => {
     const old = before.images.find(({ key }) => key === image.key);
     if (pushedAs(image, details)) return { ...image, effect: effect('push', 'pushed') };
-    return { ...image, effect: imageEffect(old, image, isBuild) };
+    return { ...image, effect: imageEffect(old, image, isBuild && !wasPulled(image, details)) };
   });
   const oneOff = isBuild ? undefined : oneOffIn(before, now, details);
   const mounts = markMounts(before, now, details);

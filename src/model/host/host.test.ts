@@ -66,6 +66,21 @@ test('pulls, pushes and builds are told apart', () => {
   });
 });
 
+test('an image that was pulled beside a build isn’t called built', () => {
+  const images = ['db', 'app'].map((name) => image(name, { RepoDigests: [`${name}@sha256:1`] }));
+  const events = [{ key: 'image:db:latest', action: 'pull', attributes: {} }];
+  const host = withChanges(
+    model({ images: [] }),
+    model({ images }),
+    { ...NO_DETAILS, events },
+    true,
+  );
+  expect(host.images.map(({ name, effect }) => `${name} ${effect?.kind}`).sort()).toEqual([
+    'app:latest built',
+    'db:latest pulled',
+  ]);
+});
+
 const EXITED = { State: 'exited', Status: 'Exited (137)' };
 
 test.each([
