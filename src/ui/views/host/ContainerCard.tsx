@@ -199,7 +199,7 @@ interface FaceProps extends Props {
 function Face({ context: { layout, isPlain }, card, isHung, hasMarks }: FaceProps) {
   const { detail, model, boxes, faces } = layout;
   const { key, effect, imageId, command, exposed = '' } = card;
-  const { title, image, state, notes } = faces.get(key)!;
+  const { title, image, state, notes, isFlat } = faces.get(key)!;
   const { padding, text } = METRICS[detail];
   const room = boxes.get(key)!.width - 2 * padding - 2;
   const isGone = isRemoved(card);
@@ -214,7 +214,9 @@ function Face({ context: { layout, isPlain }, card, isHung, hasMarks }: FaceProp
   const hasPort = isLarge(detail) && !isGone && codeWidth(`${image} ${exposed}`, text) <= room;
   const gauge = gaugeOf(card, detail);
   const beside =
-    hasProblem(card) || hasMarks ? 0 : room - textWidth(title, METRICS[detail].title) - 20;
+    hasProblem(card) || hasMarks || isFlat
+      ? 0
+      : room - textWidth(title, METRICS[detail].title) - 20;
   const hasLayer = isLarge(detail) && !gauge && imageId !== undefined && !isGone && !card.pile;
   const timers = useTimers(card.taskId ?? card.id);
   const isTimed = timers.length > 0 && !isGone && !card.pile && detail !== 'chip';
@@ -227,8 +229,8 @@ function Face({ context: { layout, isPlain }, card, isHung, hasMarks }: FaceProp
         {detail === 'chip' && dot}
         <strong translate="no">{title}</strong>
       </span>
-      {image && (
-        <span className="host-image">
+      {image && !(isFlat && hasMarks) && (
+        <span className="host-image" data-flat={isFlat}>
           <code>{image}</code> {hasPort && <code>{exposed}</code>}
         </span>
       )}

@@ -65,8 +65,16 @@ function partsOf(
   const { model, counts } = layout;
   const box = layout.boxes.get('header')!;
   const isTwoLines = box.height > LINE;
-  const group = layout.isTitled ? model.groups[0] : undefined;
-  let room = box.width - textWidth(name, 18) - (group ? titleSize(group).width + GAP : 0);
+  const own = noteOf(layout);
+  let room = box.width - textWidth(name, 18);
+  const [first] = model.groups;
+  // In a narrow host, the network's label names the project too.
+  const isCrowded =
+    layout.isStacked &&
+    first &&
+    ((own && own.tone !== 'changed') || titleSize(first).width + GAP > room);
+  const group = layout.isTitled && !isCrowded ? first : undefined;
+  if (group) room -= titleSize(group).width + GAP;
   /** Parts take their room in the order of their importance. */
   const take = (text: string, measure = textWidth) => {
     if (text === '' || measure(text) + GAP > room) return '';
@@ -79,11 +87,12 @@ function partsOf(
   const hasWords = words.reduce((sum, text) => sum + markWidth(text) + GAP, 0) <= room / 2;
   const marks = faults.map((fault, i) => ({ fault, text: hasWords ? words[i] : undefined }));
   for (const { text } of marks) room -= markWidth(text) + GAP;
-  const own = noteOf(layout);
   const count = () => take(counts.join(' · ')) || take(counts[0] ?? '');
-  const early = own?.hasWhy ? '' : count();
+  const early = own?.hasWhy || (own && layout.isStacked) ? '' : count();
   const button = own?.hasWhy ? whyWidth() + 4 : 0;
-  const note = own && fitText(own.text, (isTwoLines ? box.width : room - GAP) - button);
+  const fitted = own && fitText(own.text, (isTwoLines ? box.width : room - GAP) - button);
+  // The timeline says what changed too, so half of that sentence is of no use.
+  const note = own?.tone === 'changed' && fitted !== own.text ? '' : fitted;
   if (note && !isTwoLines) room -= textWidth(note) + button + GAP;
   const counted = early || count();
   const hasArrows =

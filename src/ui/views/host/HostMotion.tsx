@@ -20,7 +20,7 @@ const MAX_STRIP = 150;
 /** The room at the ends of a way, for a port and for the border of a network. */
 const CLEARANCE = 18;
 /** The length of the clients' way to a port. */
-const APPROACH = { left: 110, top: 16, none: 0 };
+const APPROACH = { left: 110, edge: 0, top: 16, none: 0 };
 const AT_ORIGIN = [0, 0, 1] as const;
 const NO_NODES: readonly string[] = [];
 
@@ -56,7 +56,7 @@ function waysOf({ node, layout, wires }: Props, port: number | undefined): Ways 
   const host = boxes.get('host')!;
   const closed = {
     x: host.x,
-    y: wall === 'left' ? host.height / 2.5 : host.y,
+    y: wall === 'left' || wall === 'edge' ? host.height / 2.5 : host.y,
     width: 0,
     height: 0,
   };

@@ -7,9 +7,11 @@ import type { Card, Shown } from './crowd.ts';
 import { linesBlock } from './lines.ts';
 import { column, flow, moved, row, single, type Block } from './pack.ts';
 import { isOn, regionsBlock, tangleOf, zonesOf, type Zone } from './regions.ts';
+import { flatFace, stackBlock } from './stack.ts';
 import {
   METRICS,
   faceOf,
+  isLarge,
   isSmall,
   networkSize,
   pillSize,
@@ -28,6 +30,7 @@ export interface Socket {
 
 const MAX_OPEN_SOCKETS = 2;
 const MAX_TANGLE = 3;
+const STACK_COLUMNS = [1, 2, 3];
 /** An arrow of this length has room for the label "depends on". */
 export const labeledArrow = (): number => Math.max(88, textWidth(t`depends on`) + 12);
 
@@ -81,6 +84,8 @@ export interface FloorPlan {
   readonly hasArrows: boolean;
   /** Overlapping networks are lines, even if they could be regions. */
   readonly hasLines: boolean;
+  /** The host is narrow, so dependencies point down. */
+  readonly isStacked: boolean;
   /** The keys of the ports that are on their containers instead of on the host's wall. */
   readonly attachedPorts: readonly string[];
   /** The only project's title is in the host's header. */
@@ -133,6 +138,56 @@ function cellsOf({ model, sockets, attachedPorts }: FloorPlan, faces: Floor['fac
   };
 }
 
+const emptyRegions = ({ model, detail }: FloorPlan): Block[] =>
+  model.networks
+    .filter((network) => !model.containers.some((card) => isOn(card, network)))
+    .map((network) => emptyRegion(network, detail));
+
+function withTitles(
+  { model, isTitled }: FloorPlan,
+  island: Island,
+  body: Block,
+  width: number,
+): Block {
+  const groups = model.groups.filter(
+    ({ key }) => !isTitled && island.cards.some(({ group }) => group === key),
+  );
+  const titles = groups.map((group) => single(group.key, titleSize(group)));
+  return column([flow(titles, width, 4), body], 4, 0);
+}
+
+/** The islands below each other, each with at most `columns` cards in a row. */
+function stackedFloor(
+  plan: FloorPlan,
+  natural: Floor['faces'],
+  width: number,
+  columns: number,
+): Floor {
+  const { islands, detail, hasArrows, hasRequests } = plan;
+  const faces = new Map(natural);
+  const { inColumn } = cellsOf(plan, faces);
+  // The cards stretch, so that each has room for its image beside its name.
+  const cell = (card: Card, room: number): Block => {
+    faces.set(card.key, natural.get(card.key)!);
+    const spare = Math.max(0, room - inColumn([card])[0]!.width);
+    faces.set(card.key, flatFace(card, natural.get(card.key)!, detail, spare));
+    return inColumn([card])[0]!;
+  };
+  const blocks = islands.map((island) => {
+    const options = { width, columns, hasArrows, isWired: hasRequests };
+    return withTitles(
+      plan,
+      island,
+      stackBlock(island.zones!, island.networks, cell, options),
+      width,
+    );
+  });
+  return {
+    ...column([...blocks, flow(emptyRegions(plan), width, 12)], plan.hasBarrier ? 32 : 12),
+    faces,
+  };
+}
+
 /** The arrangements that are at most `width` wide, best first. Columns are at most about `height` high. */
 export function floorsOf(plan: FloorPlan, width: number, height: number): Floor[] {
   const { model, islands, detail, hasArrows } = plan;
@@ -152,10 +207,16 @@ export function floorsOf(plan: FloorPlan, width: number, height: number): Floor[
       return named.map((card) => [card.key, faceOf(card, detail, !hasArrows)] as const);
     }),
   );
+  if (plan.isStacked) {
+    // A chip has no state, and the services of a project are easier to compare as flat cards.
+    const isUnfit =
+      detail === 'chip' || (isLarge(detail) && model.groups.length > 0 && all.length > 1);
+    if (isUnfit || islands.some(isLined)) return [];
+    const floors = STACK_COLUMNS.map((columns) => stackedFloor(plan, faces, width, columns));
+    return floors.filter((floor) => floor.width <= width && floor.height <= height);
+  }
   const cells = cellsOf(plan, faces);
-  const empty = model.networks
-    .filter((n) => !all.some((card) => isOn(card, n)))
-    .map((n) => emptyRegion(n, detail));
+  const empty = emptyRegions(plan);
   const lined = islands.map((island) =>
     isLined(island)
       ? linesBlock(island.cards, island.networks, cells.onLine, width, gap - 4)
@@ -173,11 +234,7 @@ export function floorsOf(plan: FloorPlan, width: number, height: number): Floor[
       const spacing = { rows, gap, across, entries, hasArrows: hasNeeds(island) };
       const body =
         lined[i] ?? regionsBlock(island.zones!, island.networks, cells.inColumn, spacing);
-      const groups = plan.isTitled
-        ? []
-        : model.groups.filter(({ key }) => island.cards.some(({ group }) => group === key));
-      const titles = groups.map((group) => single(group.key, titleSize(group)));
-      return column([flow(titles, width, 4), body], 4, 0);
+      return withTitles(plan, island, body, width);
     });
     return flow([...blocks, ...empty], width, plan.hasBarrier ? wide : gap, 0.5, 1);
   };

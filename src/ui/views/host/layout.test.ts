@@ -124,6 +124,37 @@ test.each(sample(SEEDS, 7))('the project of seed %i can be read on a laptop', (s
   expect(layout.model.containers).toHaveLength(project.containers.length);
 });
 
+/** The pane beside the editor, in a lab. */
+const PANE = { width: 357, height: 366 };
+
+test.each(sample(SEEDS.slice(0, 150), 7))(
+  'the project of seed %i can be read beside the editor',
+  (seed) => {
+    const project = projectOf(seed);
+    const layout = place(model(project), PANE);
+    expect(problemsOf(layout, { ...PANE, height: layout.height })).toEqual([]);
+    if (project.containers.length < 8)
+      expect(layout.model.containers).toHaveLength(project.containers.length);
+  },
+);
+
+test('a narrow host stacks three tiers, with their names and states', () => {
+  const containers = [
+    service('db', '', on('back')),
+    service('api', 'db', on('front', 'back')),
+    service('proxy', 'api', { ...on('front'), Ports: [{ PublicPort: 80, Type: 'tcp' }] }),
+  ];
+  const layout = place(model({ containers, networks: ['back', 'front'].map(network) }), PANE);
+  const [db, api, proxy] = containers.map(({ Id }) => layout.boxes.get(`container:${Id}`)!);
+  expect(problemsOf(layout, PANE)).toEqual([]);
+  expect(layout.hasArrows && proxy!.y < api!.y && api!.y < db!.y && db!.x === proxy!.x).toBe(true);
+  expect([...layout.faces.values()].map(({ title, state }) => `${title} ${state}`).sort()).toEqual([
+    'api running',
+    'db running',
+    'proxy running',
+  ]);
+});
+
 test('three tiers are large cards in overlapping regions, from left to right', () => {
   const containers = [
     service('db', '', on('back')),

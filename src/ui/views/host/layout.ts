@@ -46,8 +46,8 @@ export interface Scene {
 
 export interface Layout extends FloorPlan, Pick<Floor, 'faces'> {
   readonly requests: readonly HostRequest[];
-  /** The side of the host that has the published ports. Only on the left is there room for the client. */
-  readonly wall: 'left' | 'top' | 'none';
+  /** The side of the host that has the published ports. `edge` is `left` without room for the client. */
+  readonly wall: 'left' | 'edge' | 'top' | 'none';
   /** By image key. Undefined if images are one line high. */
   readonly stacks: ReadonlyMap<string, Stack> | undefined;
   /** The objects that are only counted. */
@@ -65,6 +65,7 @@ interface Level {
   readonly hasArrows: boolean;
   readonly hasLines: boolean;
   readonly hasWall: boolean;
+  readonly isStacked: boolean;
 }
 
 const BROWSER: Size = { width: 250, height: 200 };
@@ -79,15 +80,17 @@ const NARROW = 560;
 const PADDING = 12;
 /** The Overview's toolbar covers this much of the top right corner, except on an upright canvas. */
 const TOOLBAR: Size = { width: 212, height: 34 };
+/** A narrow host stacks its containers, unless it is lower than this. The toolbar has only icons there. */
+const STACK_FROM = 240;
+const NARROW_TOOLBAR = 92;
 const FEW_CARDS = 4;
 const MAX_WALL_PORTS = 5;
 
 /** Every way to save space, by how much a reader loses with it. */
-function levelsFor({
-  model: { groups, containers, ports },
-  requests,
-  browsedPort,
-}: Scene): Level[] {
+function levelsFor(
+  { model: { groups, containers, ports }, requests, browsedPort }: Scene,
+  size: Size,
+): Level[] {
   // The networks and dependencies of a project say more than its images.
   const isProject = groups.length > 0;
   const hasNeeds = containers.some(({ needs }) => needs.length > 0);
@@ -112,6 +115,11 @@ function levelsFor({
   vary('hasArrows', hasNeeds ? [true, false] : [true], [0, 7]);
   vary('hasLines', [false, true], [0, 10]);
   vary('hasWall', [true, false], [0, hasClient ? 8 : ports.length > 0 ? 3 : 1.5]);
+  vary(
+    'isStacked',
+    size.width < NARROW && size.height >= STACK_FROM ? [true, false] : [false],
+    [0, 9],
+  );
   return levels.sort((a, b) => a.loss - b.loss).map(({ level }) => level);
 }
 
@@ -157,16 +165,19 @@ function frameOf(
   pills: readonly Block[],
   { width, height }: Size,
   { toolbar, scene }: Search,
+  isStacked: boolean,
 ) {
   if (wall !== 'none' && pills.length > MAX_WALL_PORTS) return undefined;
-  if (wall !== 'top' && width >= NARROW) {
-    const x = wall === 'left' ? sideOf(scene) : 0;
-    const ports = column(wall === 'left' ? pills : [], 8);
-    const left = x + (wall === 'left' ? Math.max(38, ports.width / 2) + 16 : PADDING);
+  if (wall !== 'top' && (width >= NARROW || isStacked)) {
+    const ports = column(wall === 'none' ? [] : pills, 8);
+    const x = wall === 'left' ? sideOf(scene) : Math.ceil(ports.width / 2);
+    const left =
+      x + (ports.width > 0 || wall === 'left' ? Math.max(38, ports.width / 2) + 16 : PADDING);
+    const tools = Math.min(toolbar.width, isStacked ? NARROW_TOOLBAR : Infinity);
     if (ports.height > height - 100) return undefined;
     return {
       host: { x, y: 0, width: width - x, height },
-      header: { x: x + 16, y: 6, width: width - x - 28 - toolbar.width, height: LINE },
+      header: { x: x + 16, y: 6, width: width - x - 28 - tools, height: LINE },
       inside: { x: left, y: 36, width: width - left - PADDING, height: height - 44 },
     };
   }
@@ -195,7 +206,7 @@ function isBehind(container: string, boxes: ReadonlyMap<string, Box>): boolean {
   );
 }
 
-/** Puts each port level with its container, and the client level with the port that it asked for. */
+/** Puts each port level with its container. */
 function placeOnLeftWall(
   boxes: Map<string, Box>,
   pills: readonly Block[],
@@ -203,7 +214,7 @@ function placeOnLeftWall(
   height: number,
   lane: number,
 ): void {
-  const { model, requests, browsedPort } = scene;
+  const { model, requests } = scene;
   const wanted = (pill: Block) => {
     const port = model.ports.find(({ key }) => pill.boxes.has(key));
     const member = (port ? port.members[0] : requests[0]?.from) ?? '';
@@ -220,9 +231,15 @@ function placeOnLeftWall(
         y,
         Math.min(wanted(pill) - pill.height / 2, height - 56 - 36 * (pills.length - i)),
       );
-      for (const [key, box] of moved(pill, sideOf(scene) - pill.width / 2, y)) boxes.set(key, box);
+      for (const [key, box] of moved(pill, boxes.get('host')!.x - pill.width / 2, y))
+        boxes.set(key, box);
       y += 36;
     });
+}
+
+/** Puts the client or the browser level with the port that it asked for. */
+function placeClient(boxes: Map<string, Box>, scene: Scene, height: number): void {
+  const { requests, browsedPort } = scene;
   if (browsedPort) return placeBrowser(boxes, scene, height);
   const request = requests.find(({ from }) => from === undefined);
   if (!request) return;
@@ -308,6 +325,29 @@ function placeInside(inside: Box, floor: Floor, items: readonly ShelfItem[], det
   return { placed, lane: (inside.height - all.height + gap) / 2 + inside.y + floor.height };
 }
 
+interface Outside {
+  readonly wall: Layout['wall'];
+  readonly pills: readonly Block[];
+  readonly lane: number;
+  /** The height of the browser's row below the host, or 0. */
+  readonly below: number;
+  readonly hasRegistry: boolean | undefined;
+}
+
+/** Adds what is on the host's wall and outside it. */
+function placeOutside(boxes: Map<string, Box>, scene: Scene, size: Size, outside: Outside): void {
+  const { wall, pills, lane, below, hasRegistry } = outside;
+  const { y } = boxes.get('host')!;
+  if (wall === 'top')
+    for (const [key, box] of moved(row(pills, 6), PADDING, y - 14)) boxes.set(key, box);
+  if (wall === 'left' || wall === 'edge')
+    placeOnLeftWall(boxes, pills, scene, size.height - below, lane);
+  if (wall === 'left') placeClient(boxes, scene, size.height);
+  if (wall === 'left' && hasRegistry)
+    boxes.set('registry', { x: 0, y: size.height - 54, width: 124, height: 46 });
+  if (below) boxes.set('browser', { ...size, x: 0, y: size.height - below + 6, height: below - 6 });
+}
+
 const wiresWanted = (requests: readonly HostRequest[]) => ({
   hasRequests: requests.some(
     ({ from, to, refusal, barrier }) => to && !barrier && (from ?? refusal),
@@ -318,7 +358,8 @@ const wiresWanted = (requests: readonly HostRequest[]) => ({
 function attempt(search: Search, contents: Contents, level: Level, size: Size): Layout | undefined {
   const { scene, kept, floors } = search;
   const { requests } = scene;
-  const wall = !level.hasWall ? 'none' : size.width < SIDE_FROM ? 'top' : 'left';
+  const side = level.isStacked ? 'edge' : size.width < SIDE_FROM ? 'top' : 'left';
+  const wall = level.hasWall ? side : 'none';
   const isCounted = level.shelf === 'few' || level.shelf === 'shared';
   const model = isCounted
     ? withFewStored(contents.model, kept, level.shelf === 'shared')
@@ -330,7 +371,13 @@ function attempt(search: Search, contents: Contents, level: Level, size: Size): 
     level.shelf === 'stacks',
   );
   const below = scene.browsedPort && wall !== 'left' ? BROWSER_ROW : 0;
-  const frame = frameOf(wall, pills, { ...size, height: size.height - below }, search);
+  const frame = frameOf(
+    wall,
+    pills,
+    { ...size, height: size.height - below },
+    search,
+    level.isStacked,
+  );
   if (!frame) return undefined;
   const { host, header, inside } = frame;
   const plan: FloorPlan = {
@@ -344,7 +391,7 @@ function attempt(search: Search, contents: Contents, level: Level, size: Size): 
     isTitled:
       model.groups.length === 1 &&
       contents.islands.length === 1 &&
-      titleSize(model.groups[0]!).width < header.width / 2,
+      (level.isStacked || titleSize(model.groups[0]!).width < header.width / 2),
     ...wiresWanted(requests),
   };
   // Among many cards, a port on its container is clearer than a long wire, unless a request takes that wire.
@@ -362,13 +409,7 @@ function attempt(search: Search, contents: Contents, level: Level, size: Size): 
     if (!found) continue;
     const { placed, lane } = found;
     const boxes = new Map<string, Box>([['host', host], ['header', header], ...placed]);
-    if (wall === 'top')
-      for (const [key, box] of moved(row(pills, 6), PADDING, host.y - 14)) boxes.set(key, box);
-    if (wall === 'left') placeOnLeftWall(boxes, pills, scene, size.height, lane);
-    if (wall === 'left' && hasRegistry)
-      boxes.set('registry', { x: 0, y: size.height - 54, width: 124, height: 46 });
-    if (below)
-      boxes.set('browser', { ...size, x: 0, y: size.height - below + 6, height: below - 6 });
+    placeOutside(boxes, scene, size, { wall, pills, lane, below, hasRegistry });
     const counts = countsOf(scene.model, model);
     return {
       ...plan,
@@ -391,6 +432,7 @@ const LAST: Level = {
   hasArrows: false,
   hasLines: true,
   hasWall: false,
+  isStacked: false,
 };
 
 export function layOut(scene: Scene, size: Size): Layout {
@@ -406,7 +448,7 @@ export function layOut(scene: Scene, size: Size): Layout {
     const model = withPiles(whole, piling, kept);
     return (known[piling] = { model, islands: islandsOf(model) });
   };
-  for (const level of levelsFor(scene)) {
+  for (const level of levelsFor(scene, size)) {
     const contents = contentsFor(level.piling);
     if (level.piling !== 'none' && contents.model === whole) continue;
     if (level.hasLines && contents.islands.every(({ zones }) => !zones || zones.length === 1))

@@ -12,8 +12,8 @@ export type Zone = readonly Card[];
 
 const MAX_ZONES = 6;
 /** The space between a region's border and its contents, and that above them, which holds the label. */
-const PADDING = 12;
-const HEAD = 25;
+export const PADDING = 12;
+export const HEAD = 25;
 
 export const isOn = (card: Card, network: HostNetwork): boolean =>
   card.networks.includes(network.name);
@@ -52,7 +52,7 @@ export function zonesOf(
 }
 
 /** Splits a list into the fewest parts of at most `most` items, of about equal length. */
-function split<T>(items: readonly T[], most: number): T[][] {
+export function split<T>(items: readonly T[], most: number): T[][] {
   const count = Math.ceil(items.length / most);
   const length = Math.ceil(items.length / count);
   return Array.from({ length: count }, (_, i) => items.slice(i * length, (i + 1) * length));
@@ -92,6 +92,17 @@ function depthsOf(spans: readonly Span[]): Map<Span, number> {
   return depths;
 }
 
+/** The zones that each network covers, in the orders in which the regions open and close, and their depths. */
+export function spansOf(zones: readonly Zone[], networks: readonly HostNetwork[]) {
+  const spans = networks.map((network): Span => {
+    const covers = zones.map(([card]) => isOn(card!, network));
+    return { network, first: covers.indexOf(true), last: covers.lastIndexOf(true) };
+  });
+  const opening = spans.toSorted((a, b) => a.first - b.first || b.last - a.last);
+  const closing = spans.toSorted((a, b) => b.last - a.last || a.first - b.first);
+  return { spans, opening, closing, tops: depthsOf(opening), bottoms: depthsOf(closing) };
+}
+
 /** The boxes of the cards, of each network's label, and of `region:NETWORK`. `cells` draws one column. */
 export function regionsBlock(
   zones: readonly Zone[],
@@ -109,14 +120,7 @@ export function regionsBlock(
       hasArrows ? 0.5 : 0,
     );
   });
-  const spans = networks.map((network): Span => {
-    const covers = zones.map(([card]) => isOn(card!, network));
-    return { network, first: covers.indexOf(true), last: covers.lastIndexOf(true) };
-  });
-  const opening = spans.toSorted((a, b) => a.first - b.first || b.last - a.last);
-  const closing = spans.toSorted((a, b) => b.last - a.last || a.first - b.first);
-  const tops = depthsOf(opening);
-  const bottoms = depthsOf(closing);
+  const { spans, opening, closing, tops, bottoms } = spansOf(zones, networks);
   const top = HEAD * (Math.max(-1, ...tops.values()) + 1);
   const tallest = Math.max(...blocks.map((block) => block.height));
   const height = top + tallest + PADDING * (Math.max(-1, ...bottoms.values()) + 1);

@@ -104,6 +104,8 @@ export interface Face extends Size {
   readonly state: string;
   /** Lines below the state: its dependencies, and its error. */
   readonly notes: readonly string[];
+  /** The image is beside the title. */
+  readonly isFlat?: boolean;
 }
 
 export function faceOf(card: Card, detail: Detail, listsNeeds: boolean): Face {

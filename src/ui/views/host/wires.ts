@@ -125,7 +125,7 @@ export function wiresOf(layout: Layout, focus: readonly string[]): Wire[] {
     from: boxes.get(from)!,
     to: boxes.get(to)!,
     bundle: `${kind} ${kind === 'needs' ? to : from}`,
-    isAcross: kind === 'needs' || kind === 'failure' || kind === 'transfer',
+    isAcross: (kind === 'needs' && !layout.isStacked) || kind === 'failure' || kind === 'transfer',
   }));
   const those = (areFrames: boolean) =>
     [...boxes].flatMap(([key, box]) => (isFrame(key) === areFrames ? box : []));

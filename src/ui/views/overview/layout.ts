@@ -43,7 +43,7 @@ const MAX_BOX: Size = { width: 480, height: 260 };
 const MIN_FITTED_WIDTH = 150;
 /** Nodes that fit their contents leave up to this much room below them, for advice. */
 const ADVICE = 110;
-const HOST_MIN: Size = { width: 300, height: 160 };
+const HOST_MIN: Size = { width: 200, height: 100 };
 const HOST_MAX: Size = { width: 1280, height: 520 };
 /** The heights of the lane, each with the least height of the area that can spare it. */
 const LANES = [
