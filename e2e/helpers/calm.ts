@@ -98,6 +98,8 @@ const UNCOUNTED = [
   // Glossary terms.
   'dfn',
   '.terminals',
+  // The tree counts as one control: the button that folds it.
+  '.file-tree',
   '.step-card :is(.command, .lab-file, .question)',
 ].join();
 

@@ -8,6 +8,7 @@ import { button } from '../helpers/class-steps.ts';
 import { start, test } from '../helpers/journey.ts';
 import { chooseFromMenu, chooseTool } from '../helpers/menu.ts';
 import { enter, front, prompt, rows, shows, speed, type } from '../helpers/terminal.ts';
+import { openStory } from '../helpers/story.ts';
 import { openView } from '../helpers/views.ts';
 
 /** A gzipped `docker save` archive of the image `dropped:1`, which has one layer with /etc/greeting. */
@@ -75,7 +76,9 @@ test('nodes are operated by mouse and by keyboard', async ({ page, context }) =>
     await page.keyboard.type('power off: node3');
     await page.keyboard.press('Enter');
     await expect(page.locator('.machine[data-power="off"]')).toContainText('node3');
-    await expect(page.locator('.story')).toContainText('chaos crash node3');
+    await expect(page.locator('.story-sentence')).toContainText('node3');
+    await expect(await openStory(page)).toContainText('chaos crash node3');
+    await page.getByRole('button', { name: 'Story' }).click();
     await type(page, 'node1', 'chaos start node3');
     await expect(page.locator('.machine[data-power="off"]')).toHaveCount(0);
     await page.keyboard.press('Control+Shift+K');
@@ -161,7 +164,7 @@ test('nodes are operated by mouse and by keyboard', async ({ page, context }) =>
 test('a host has a terminal, an editor and a web tab', async ({ page }) => {
   await start(page, '/?nodes=1');
 
-  await test.step('a file can be edited next to the terminal', async () => {
+  await test.step('a file can be edited above the terminal', async () => {
     await type(page, 'node1', 'edit app.py');
     await expect(page.locator('.cm-content')).toBeFocused();
     await page.keyboard.type('print("hello World!")');

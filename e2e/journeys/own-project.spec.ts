@@ -76,12 +76,22 @@ test('a dropped project starts, and can be changed and rebuilt', async ({ page }
     await expect(page.locator('.drop-told')).toBeVisible();
     await chooseTool(page, 'Edit a file');
     await expect(page.locator('.drop-told')).toBeHidden();
-    for (const name of ['shop', 'web', 'Dockerfile'])
-      await page.locator('.editor').getByRole('button', { name, exact: true }).click();
+    for (const name of ['web', 'Dockerfile'])
+      await page.getByRole('treeitem', { name, exact: true }).click();
     await expect(page.locator('.cm-line', { hasText: 'COPY' })).toHaveAttribute(
       'data-note',
       /^Cached/,
     );
+  });
+
+  await test.step('Search opens a file of the project', async () => {
+    await page.keyboard.press('Control+Shift+K');
+    await page.keyboard.type('compose.yaml');
+    await page.getByRole('option', { name: /^compose.yaml/, selected: true }).click();
+    await expect(
+      page.getByRole('treeitem', { name: 'compose.yaml', selected: true }),
+    ).toBeVisible();
+    await accessible(page);
   });
 });
 

@@ -87,7 +87,7 @@ test('a step about load has its facts, its chart and its own counts', async ({ p
   await page.locator('[data-object="node:node2"] .node-name').click();
   await expect(page.getByRole('button', { name: /^Power off/ })).toBeInViewport({ ratio: 1 });
   await shot(page, 'inspector');
-  await expect(page.locator('.story [data-folded="true"]')).toHaveCount(0);
+  await expect(page.locator('.story-sentence')).toBeInViewport({ ratio: 1 });
   for (const [i, part] of parts.entries())
     expect((await boxOf(part)).width).toBeGreaterThan(0.9 * (before[i]?.width ?? 0));
   expect(before[1]?.height).toBeGreaterThan(60);

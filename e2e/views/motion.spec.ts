@@ -34,7 +34,7 @@ test('an idle swarm is quiet, and an unseen picture waits while the story goes o
   await setHidden(page, true);
   await type(page, 'node1', 'chaos crash node3');
   await expect(story).toContainText('chaos crash node3');
-  await expect(story.locator('.story-beat').first()).toContainText('node3');
+  await expect(story.locator('.story-sentence')).toContainText('node3');
   await expect(off).toHaveCount(0);
   await setHidden(page, false);
   await expect(off).toHaveCount(1);
@@ -44,7 +44,7 @@ test('an idle swarm is quiet, and an unseen picture waits while the story goes o
   await expect(picture).not.toBeInViewport();
   await type(page, 'node1', 'chaos start node3');
   await expect(story).toContainText('chaos start node3');
-  await expect(story.locator('.story-beat').first()).toContainText('node3');
+  await expect(story.locator('.story-sentence')).toContainText('node3');
   await expect(off).toHaveCount(1);
   await picture.evaluate(({ style }) => (style.translate = ''));
   await expect(off).toHaveCount(0);

@@ -34,10 +34,9 @@ const rowsOf = (page: Page) => page.locator('.xterm-rows > div').count();
 async function expectRoom(page: Page, moment: string): Promise<void> {
   await shot(page, moment);
   expect.soft(await rowsOf(page), moment).toBeGreaterThanOrEqual(12);
-  expect.soft((await page.locator('.timeline').boundingBox())!.height).toBeLessThanOrEqual(56);
+  expect.soft((await page.locator('.timeline').boundingBox())!.height).toBeLessThanOrEqual(33);
   const controls = await page.evaluate(visibleControls);
   expect.soft(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
-  await expect.soft(page.locator('.story [data-folded="true"]')).toHaveCount(0);
   await expectToFit(page, moment, '.timeline');
 }
 
@@ -45,7 +44,7 @@ async function expectRoomThroughMistake(page: Page, name: string): Promise<void>
   const before = await pictureOf(page);
   const terminal = await page.locator('.terminal-screen').boundingBox();
   await type(page, 'node1', 'chaos traffic 80 10');
-  await expect(page.locator('.traffic')).toContainText('nginx');
+  await expect(page.locator('.traffic')).toContainText('answered');
   await expectRoom(page, `${name}-traffic`);
   await type(page, 'node1', 'docker service update --image nginx:1.299 nginx1', 'paused');
   await expect(page.locator('.adviser :is(.command-run, .adviser-link)')).toBeVisible({

@@ -35,7 +35,7 @@ test('sends traffic to a port, and rewinds to a failed request', async ({ page }
     await expectToFit(page, `the request strip ${where}`, '.timeline');
     await style.evaluate((element: Element) => element.remove());
   }
-  expect((await page.locator('.timeline').boundingBox())!.height).toBe(56);
+  expect((await page.locator('.timeline').boundingBox())!.height).toBe(33);
   await chooseOnTimeline(page, 'Stop traffic');
   await chooseOnTimeline(page, 'Clear');
   await expect(strip).toBeHidden();

@@ -104,9 +104,9 @@ export const upload = async (label: Name, name: string, text: string) =>
   user.upload(await field(label), new File([text], name));
 
 /** Clicks a button, and returns the file that it saves. */
-export async function downloaded(name: Name): Promise<Buffer> {
+export async function downloaded(name: Name, role?: string): Promise<Buffer> {
   blobUrls.mockClear();
-  await click(name);
+  await click(name, role);
   await waitFor(() => expect(blobUrls).toHaveBeenCalled());
   return Buffer.from(await blobUrls.mock.lastCall![0].arrayBuffer());
 }

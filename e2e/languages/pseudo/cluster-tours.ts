@@ -1,4 +1,5 @@
 /** Tours of the main page: its views, dialogs and menus. */
+import { openStory } from '../../helpers/story.ts';
 import { drop } from '../../helpers/folder-drop.ts';
 import { chooseFromMenu, chooseOnTimeline, chooseTool, LANGUAGE_MENU } from '../../helpers/menu.ts';
 import { ROLLING_UPDATE, updateAllAtOnce } from '../../helpers/other-outcome.ts';
@@ -149,7 +150,7 @@ export async function limits(tour: Tour): Promise<void> {
   await tour.stop('offer of a placeholder', '.adviser[data-kind="notice"]');
   await run(page, 'chaos placeholder on && docker build -qt job .');
   await tour.stop('notes of an image', '.adviser[data-kind="notice"]:has-text("Image job")');
-  await page.getByTitle('Show all effects').click();
+  await (await openStory(page)).locator('.story-source a').click();
   await tour.stop('inspector of a command', '.inspector');
   await chooseTool(tour.page, 'Edit a file');
   await page.locator('.editor').getByText('Dockerfile').first().click();

@@ -19,5 +19,6 @@ export {
 } from './choose.ts';
 export { isClassFolder, isTeacherCopy } from './class-files.ts';
 export { folderOfFiles, readAsync, readSync, type Folder, type FolderFile } from './folder.ts';
+export { IgnoreRules } from './ignored.ts';
 export { removeSecrets, withoutSecrets } from './secrets.ts';
 export { containsStandIn, StandIns } from './stand-ins.ts';

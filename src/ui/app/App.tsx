@@ -1,5 +1,5 @@
 /** The page's frame: the top bar, notices, the desktop or phone layout, and dialogs. */
-import { useEffect, type ComponentType } from 'react';
+import { useEffect, useState, type ComponentType } from 'react';
 import { t, translated } from '../../i18n/index.ts';
 import { isLarge } from '../../api/index.ts';
 import './App.css';
@@ -18,6 +18,8 @@ import { Desktop } from './panes/Desktop.tsx';
 import { AssignmentBar } from './panes/Guide.tsx';
 import { isAssigned, showsPuzzle, useLab } from '../lab-state/lab-store.ts';
 import { Cards } from './phone/Cards.tsx';
+import { useShownNote } from '../kit/Note.tsx';
+import { useClearance } from '../terminal/use-clearance.ts';
 import { useIsPhone } from '../kit/use-is-phone.ts';
 import { currentMode, host } from '../state/cluster.ts';
 import { changeMode } from '../state/mode.ts';
@@ -28,7 +30,7 @@ import { copyText } from '../kit/clipboard.ts';
 import { useRuns } from '../state/run/runs-state.ts';
 import { useIsCalm } from '../state/screen-store.ts';
 import { useSeek } from '../state/seek.ts';
-import { StallNotice, WaitingNote, WayBack } from '../sharing/StallNotice.tsx';
+import { ReplayProgress, StallNotice, WaitingNote, WayBack } from '../sharing/StallNotice.tsx';
 import { RunLine } from '../runs/RunLine.tsx';
 import { followWork } from '../workspace/follow-work.ts';
 import { usePageKeys } from '../state/page-keys.ts';
@@ -84,7 +86,6 @@ export function App() {
   const helpOpen = usePage((s) => s.helpOpen);
   const shareOpen = usePage((s) => s.shareOpen);
   const classOpen = usePage((s) => s.classOpen);
-  const hasDesk = usePage((s) => s.desk !== undefined);
   const runsOpen = usePage((s) => s.runsOpen);
   const catalogOpen = usePage((s) => s.catalogOpen && host().can.own);
   const stageOpen = usePage((s) => s.stageOpen);
@@ -126,14 +127,7 @@ export function App() {
       {!stageOpen && <Workspace phone={phone} />}
       {stageOpen && <Why isFloating />}
       <BuildNotice />
-      <div className="app-corner">
-        <FaultLine />
-        {failure === undefined && !isStarting && <WaitingNote />}
-        <RunLine />
-        <UpdateLine />
-        <DropTarget />
-        <Overlay name={t`The assignment`} open={hasDesk} Part={Desk} />
-      </div>
+      <Corner isWaitingShown={failure === undefined && !isStarting} />
       <Overlay name={t`The search dialog`} open={paletteOpen} Part={Palette} />
       <Overlay name={t`The help`} open={helpOpen} Part={Help} />
       <Overlay name={t`The Share dialog`} open={shareOpen} Part={Share} />
@@ -142,6 +136,24 @@ export function App() {
       <Overlay name={t`The list of sizes`} open={sizesOpen} Part={Sizes} />
       <Overlay name={t`The progress`} open={isStarting && !stageOpen} Part={Starting} />
       <Overlay name={t`The class list`} open={classOpen} Part={Classroom} />
+    </div>
+  );
+}
+
+/** The place of the page's notes. */
+function Corner({ isWaitingShown }: { readonly isWaitingShown: boolean }) {
+  const hasDesk = usePage((s) => s.desk !== undefined);
+  const isOnStage = usePage((s) => s.stageOpen);
+  const [place, setPlace] = useState<HTMLElement | null>(null);
+  useClearance(useShownNote() === undefined || isOnStage ? null : place);
+  return (
+    <div className="app-corner" ref={setPlace}>
+      <FaultLine />
+      {isWaitingShown && <WaitingNote />}
+      <RunLine progress={<ReplayProgress />} />
+      <UpdateLine />
+      <DropTarget />
+      <Overlay name={t`The assignment`} open={hasDesk} Part={Desk} />
     </div>
   );
 }

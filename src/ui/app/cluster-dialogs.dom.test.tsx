@@ -18,7 +18,6 @@ import { simulated, startSession } from '../state/cluster.ts';
 import { currentModel } from '../state/cluster-store.ts';
 import { readRun } from '../state/run/read-run.ts';
 import { AllowPlaceholders } from '../terminal/AllowPlaceholders.tsx';
-import { FilePicker } from '../terminal/editor/FilePicker.tsx';
 import { NodeFacts } from '../views/inspector/NodeFacts.tsx';
 import { openImage } from '../views/layers/images.ts';
 import { openWhatIf } from '../views/what-if/open.tsx';
@@ -75,15 +74,6 @@ test('the offer of placeholders follows the cluster', async () => {
   await expectText('Allow placeholders');
   await simulated().chaos('placeholder on');
   await expectText('Placeholders allowed');
-});
-
-test('the file picker browses a node’s folders', async () => {
-  render(<FilePicker node="node1" />);
-  expect((await button('Open')).disabled).toBe(true);
-  await click('app');
-  await expectText(/\/root\/app on node1.*main\.py/);
-  await click('..');
-  await expectText('/root on node1');
 });
 
 test('the Layers view loads each image once for all nodes, and retries after a failure', async () => {

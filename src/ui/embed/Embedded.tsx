@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'react';
 import { rich } from '../kit/language.ts';
 import { t, translated } from '../../i18n/index.ts';
 import { Canvas } from '../workspace/Canvas.tsx';
+import { Timeline } from '../workspace/timeline/Timeline.tsx';
 import { Boundary } from '../errors/Boundary.tsx';
 import { lazyPart } from '../errors/lazy-part.tsx';
 import { AdviserPlace } from '../guide/adviser/AdviserPlace.tsx';
@@ -38,7 +39,9 @@ export function Embedded({ options }: { readonly options: EmbedOptions }) {
       <main className="embed-parts" data-parts={view && hasTerminal && !isFolded ? 2 : 1}>
         {view && (
           <div className="embed-view" hidden={isFolded}>
-            <Canvas isFixed first={hasTerminal && isFresh && <First />} />
+            <Canvas>
+              <Timeline first={hasTerminal && isFresh && <First />} isFixed />
+            </Canvas>
             <LazyInspector />
           </div>
         )}

@@ -1,6 +1,7 @@
 /** A status line for contained Drydock bugs that aren't reported anywhere else. */
 import { X } from 'lucide-react';
 import { t } from '../../i18n/index.ts';
+import { useTurn } from '../kit/Note.tsx';
 import { CopyReport } from './CopyReport.tsx';
 import { closeFaults, faultText, useFaults } from '../state/fault-store.ts';
 import './faults.css';
@@ -9,7 +10,8 @@ export function FaultLine() {
   const faults = useFaults((s) => s.faults);
   const closed = useFaults((s) => s.closed);
   const open = faults.filter((fault) => !closed.has(fault));
-  const last = open.at(-1);
+  const hasTurn = useTurn(open.length > 0 ? `${open.length}` : undefined, 'urgent');
+  const last = hasTurn ? open.at(-1) : undefined;
   // Always rendered: screen readers only announce changes to a live region that already exists.
   return (
     <div className="fault-line" role="status" data-open={last !== undefined}>

@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { localized, t } from '../../i18n/index.ts';
 import { startOver } from '../guide/setup/open-lab.ts';
+import { Note } from '../kit/Note.tsx';
 import { DRAFT, isAssigned, useLab } from '../lab-state/lab-store.ts';
 import { linesTyped, useCommands } from '../state/command-store.ts';
 import { usePage } from '../state/page-store.ts';
@@ -21,7 +22,8 @@ const REFUSALS = localized(
     }) as const,
 );
 
-export function RunLine() {
+/** `progress` is that of a replay, whose own note waits behind this one. */
+export function RunLine({ progress }: { readonly progress?: ReactNode }) {
   // A new run would open the same lab outside the assignment, where it doesn't count.
   const isInAssignment = useLab(isAssigned);
   const isInLab = useLab((s) => s.isStarted && !s.isDetached && s.lab.id !== DRAFT);
@@ -33,7 +35,7 @@ export function RunLine() {
   const isUnused = useCommands(() => linesTyped() === 0);
   if (isIdle) {
     return (
-      <Line>
+      <Line rank="urgent">
         <p>{t`Paused after an hour of inactivity. Press a key or click to resume.`}</p>
         <button type="button" onClick={keepRunning}>{t`Keep it running`}</button>
       </Line>
@@ -41,7 +43,7 @@ export function RunLine() {
   }
   if (refusal && !refusalRead) {
     return (
-      <Line close={() => dismissRefusal()}>
+      <Line rank="urgent" close={() => dismissRefusal()}>
         <p>{REFUSALS[refusal]}</p>
       </Line>
     );
@@ -59,6 +61,7 @@ export function RunLine() {
       <p>
         {underway ? t`Restoring your run from ${wentOn}…` : t`Restored your run from ${wentOn}.`}{' '}
         {isCopy && t`It is open in another tab, so your changes here go to a copy.`}
+        {progress}
       </p>
       {isInLab && !isInAssignment && (
         <button type="button" onClick={startOver}>{t`Start over`}</button>
@@ -68,11 +71,18 @@ export function RunLine() {
   );
 }
 
-function Line({ children, close }: { readonly children: ReactNode; readonly close?: () => void }) {
+interface LineProps {
+  readonly children: ReactNode;
+  readonly close?: () => void;
+  readonly rank?: 'urgent' | 'usual';
+}
+
+function Line({ children, close, rank = 'usual' }: LineProps) {
   return (
     // A click must not take focus from the terminal.
-    <div
-      className="run-line corner-note"
+    <Note
+      className="run-line"
+      rank={rank}
       role="status"
       onMouseDown={(event) => event.preventDefault()}
     >
@@ -82,6 +92,6 @@ function Line({ children, close }: { readonly children: ReactNode; readonly clos
           <X size={14} aria-hidden />
         </button>
       )}
-    </div>
+    </Note>
   );
 }

@@ -1,6 +1,7 @@
 /** Notices about what the page is waiting for, and recovery from an unresponsive cluster. */
 import { useEffect } from 'react';
 import { t } from '../../i18n/index.ts';
+import { Note } from '../kit/Note.tsx';
 import { repetitionWords, useWaiting, watchCluster } from './waiting.ts';
 import './waiting.css';
 import { canGoBack, goBack, reopen, watchOver } from '../runs/way-back.ts';
@@ -23,17 +24,27 @@ export function WaitingNote() {
   const waiting = useWaiting();
   return (
     <div className="waiting" role="status">
-      {waiting.for === 'the start' && <p className="corner-note">{t`Starting the nodes…`}</p>}
-      {waiting.for === 'a check' && <p className="corner-note">{t`Running checks on a copy…`}</p>}
+      {waiting.for === 'the start' && <Note rank="minor">{t`Starting the nodes…`}</Note>}
+      {waiting.for === 'a check' && <Note rank="minor">{t`Running checks on a copy…`}</Note>}
       {waiting.for === 'a repetition' && (
-        <p className="corner-note">
-          {repetitionWords(waiting.at, waiting.until)}
-          {waiting.at !== undefined && (
-            <progress value={waiting.at} max={waiting.until} aria-label={t`Replay progress`} />
-          )}
-        </p>
+        <Note rank="minor">
+          <ReplayProgress />
+        </Note>
       )}
     </div>
+  );
+}
+
+export function ReplayProgress() {
+  const waiting = useWaiting();
+  if (waiting.for !== 'a repetition') return null;
+  return (
+    <span className="replay-progress">
+      {repetitionWords(waiting.at, waiting.until)}
+      {waiting.at !== undefined && (
+        <progress value={waiting.at} max={waiting.until} aria-label={t`Replay progress`} />
+      )}
+    </span>
   );
 }
 

@@ -41,6 +41,7 @@ export type Selection =
   | undefined;
 /** The pane that fills a phone's screen. The guide shares it with the other two. */
 export type Card = 'guide' | 'canvas' | 'terminal';
+export type PanePart = 'view' | 'web' | 'inspector';
 
 interface PageState {
   readonly theme: Theme;
@@ -89,6 +90,10 @@ interface PageState {
   readonly brokenRunOpen: boolean;
   /** The URL of the cluster's web page that is open, if any. */
   readonly web: string | undefined;
+  /** The part that was asked for last. Beside the editor, there is room for only one. */
+  readonly front: PanePart;
+  /** Whether the timeline lists all events of the last command. */
+  readonly isStoryOpen: boolean;
 }
 
 /** The URL fragment that opens the lab catalog. */
@@ -163,6 +168,8 @@ export const usePage = create<PageState>(() => ({
   whatIfOpen: false,
   brokenRunOpen: false,
   web: undefined,
+  front: 'view',
+  isStoryOpen: false,
 }));
 
 function readItem(name: string): string | null {
@@ -190,11 +197,18 @@ export function setTheme(theme: Theme): void {
   }
 }
 export const setView = (view: View): void =>
-  usePage.setState({ view, isViewChosen: true, brokenRunOpen: false, isTerminalLarge: false });
+  usePage.setState({
+    view,
+    front: 'view',
+    isViewChosen: true,
+    brokenRunOpen: false,
+    isTerminalLarge: false,
+  });
 export const suggestView = (view: View): void => usePage.setState({ view });
 export const enlargeTerminal = (isTerminalLarge: boolean): void =>
   usePage.setState({ isTerminalLarge });
-export const select = (selection: Selection): void => usePage.setState({ selection });
+export const select = (selection: Selection): void =>
+  usePage.setState(selection ? { selection, front: 'inspector' } : { selection });
 export const lookInside = (openNode: string | undefined): void =>
   usePage.setState({ openNode, view: 'topology', selection: undefined, cutting: false });
 export const setShells = (change: (shells: Shells) => Shells): void =>
@@ -245,8 +259,16 @@ export function takeStage(): void {
 /** A page takes the inspector's place, because the picture has no room beside both. */
 export const openWeb = (web: string | undefined): void =>
   usePage.setState(
-    web === undefined ? { web } : { web, isTerminalLarge: false, selection: undefined },
+    web === undefined
+      ? { web }
+      : { web, front: 'web', brokenRunOpen: false, isTerminalLarge: false, selection: undefined },
   );
+/** The part that the pane beside the editor shows. */
+export function paneOf({ front, web, selection }: PageState): PanePart {
+  const isOpen = front === 'web' ? web !== undefined : selection !== undefined;
+  return isOpen ? front : 'view';
+}
+export const openStory = (isStoryOpen: boolean): void => usePage.setState({ isStoryOpen });
 export const setHelp = (helpOpen: boolean): void => usePage.setState({ helpOpen });
 export function setScreenReader(screenReader: boolean): void {
   try {

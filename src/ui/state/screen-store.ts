@@ -13,6 +13,8 @@ export interface Offer {
   /** Whether to also leave out the details that a beginner has no use for. */
   readonly isPlain?: boolean;
   readonly hasStory?: boolean;
+  /** Whether the step opens the story's list. */
+  readonly listsStory?: boolean;
 }
 
 /** What the Overview must have room for during a step. */

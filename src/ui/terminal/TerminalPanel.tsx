@@ -5,7 +5,7 @@ import { t } from '../../i18n/index.ts';
 import { runShortcut } from '../kit/controls/action.ts';
 import { MenuButton } from '../kit/controls/Menu.tsx';
 import { hostCan, PAGE_ACTIONS } from '../state/page-actions.ts';
-import { hideEditor, showFiles, useEditor } from './editor/editor-store.ts';
+import { hideEditor, useEditor } from './editor/editor-store.ts';
 import { Boundary } from '../errors/Boundary.tsx';
 import { lazyPart } from '../errors/lazy-part.tsx';
 import { useIsPhone } from '../kit/use-is-phone.ts';
@@ -14,7 +14,7 @@ import { setFinding, setShells, usePage } from '../state/page-store.ts';
 import { useSeek } from '../state/seek.ts';
 import { frontShell, shellsOn } from '../state/shells.ts';
 import { hasTouch, useIsBare } from './bars.ts';
-import { Editor, EditorBeside } from './editor/EditorPlace.tsx';
+import { Editor, EditorBeside, useIsEditing } from './editor/EditorPlace.tsx';
 import { FindBar } from './FindBar.tsx';
 import { Panes } from './Panes.tsx';
 import { TerminalTabs } from './TerminalTabs.tsx';
@@ -48,7 +48,7 @@ export function TerminalPanel({ canEnlarge = false, isEditorAbove = false, child
   const shells = useMemo(() => shellsOn(wanted, names), [wanted, names]);
   const isBare = useIsBare();
   const isPast = useSeek((s) => s.present !== undefined);
-  const isMeasured = useEditor((s) => s.lines > 0);
+  const isMeasured = useIsEditing();
 
   useEffect(() => themeTerminals(theme), [theme]);
   useEffect(() => readTerminalsAloud(screenReader), [screenReader]);
@@ -66,7 +66,7 @@ export function TerminalPanel({ canEnlarge = false, isEditorAbove = false, child
     <section className="terminals" aria-label={t`Terminals`} data-bare={isBare}>
       <div className="terminal-bar">
         <TerminalTabs front={front} />
-        <Tools node={front.node} />
+        <Tools />
         <span className="terminal-space" />
         {canEnlarge && <Enlarge />}
       </div>
@@ -85,8 +85,8 @@ export function TerminalPanel({ canEnlarge = false, isEditorAbove = false, child
         <Panes shells={shells} />
         {children}
       </div>
-      {editing && <Editor />}
-      {editing && isMeasured && !isEditorAbove && <EditorBeside />}
+      {editing && <Editor hasRoom={isEditorAbove} />}
+      {isMeasured && !isEditorAbove && <EditorBeside />}
       {hasKeys && (
         <Boundary name={t`The key row`}>
           <KeyRow />
@@ -96,7 +96,7 @@ export function TerminalPanel({ canEnlarge = false, isEditorAbove = false, child
   );
 }
 
-function Tools({ node }: { readonly node: string }) {
+function Tools() {
   const isPhone = useIsPhone();
   const { newTerminal, splitTerminal, find } = PAGE_ACTIONS;
   const items = () => [
@@ -108,7 +108,7 @@ function Tools({ node }: { readonly node: string }) {
           label: t`Edit a file`,
           command: 'edit',
           applies: hostCan('own'),
-          run: () => showFiles(node),
+          run: () => void import('./editor/front-project.ts').then((m) => m.showTerminalProject()),
         },
     { ...find, hint: find.shortcut.text },
   ];

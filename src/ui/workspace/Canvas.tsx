@@ -1,4 +1,4 @@
-/** The picture, which is the current view, and the timeline below it. */
+/** The picture, which is the current view, with the web page and the inspector. */
 import { useRef, type KeyboardEvent, type ReactNode } from 'react';
 import { t } from '../../i18n/index.ts';
 import { Boundary } from '../errors/Boundary.tsx';
@@ -12,9 +12,8 @@ import { useHasChart } from '../views/load/use-load.ts';
 import { LazyMenu } from '../views/menu/LazyMenu.tsx';
 import { ClusterSource } from '../state/cluster-store.ts';
 import { useWhileSeen } from '../state/use-while-seen.ts';
-import { select, usePage } from '../state/page-store.ts';
+import { paneOf, select, usePage } from '../state/page-store.ts';
 import { useViewTitle } from './ViewBar.tsx';
-import { Timeline } from './timeline/Timeline.tsx';
 import './canvas.css';
 
 const WebPage = lazyPart(() => import('../views/browser/WebPage.tsx').then((m) => m.WebPage));
@@ -28,15 +27,16 @@ const BrokenRun = lazyPart(() =>
 const Workshop = lazyPart(() => import('../guide/lab-editor/Workshop.tsx').then((m) => m.Workshop));
 
 interface Props {
-  /** The caption before the first command. */
-  readonly first: ReactNode;
-  /** Leaves out the timeline's controls. */
-  readonly isFixed?: boolean;
-  /** A panel that shares the picture's width, but not the timeline's. */
+  /** A panel that shares the picture's width. */
   readonly beside?: ReactNode;
+  /** Whether the view, the web page and that panel take turns, instead of sharing the width. */
+  readonly isOnePane?: boolean;
+  /** The timeline, in a layout that gives it only the picture's width. */
+  readonly children?: ReactNode;
 }
 
-export function Canvas({ first, isFixed = false, beside }: Props) {
+export function Canvas({ beside, isOnePane = false, children }: Props) {
+  const pane = usePage((s) => (isOnePane ? paneOf(s) : undefined));
   const view = usePage((s) => s.view);
   const web = usePage((s) => s.web);
   const workshop = usePage((s) => s.workshopOpen);
@@ -50,10 +50,10 @@ export function Canvas({ first, isFixed = false, beside }: Props) {
   const brokenRun = usePage((s) => s.brokenRunOpen);
   const whatIf = usePage((s) => s.whatIfOpen);
   const hasChart = useHasChart();
-  const source = useWhileSeen(picture, workshop || whatIf || brokenRun);
+  const source = useWhileSeen(picture, workshop || whatIf || brokenRun || pane === 'web');
   return (
     <section className="canvas" aria-label={t`Cluster`}>
-      <div className="canvas-row">
+      <div className="canvas-row" data-pane={pane}>
         <div
           ref={picture}
           className="canvas-view"
@@ -76,7 +76,7 @@ export function Canvas({ first, isFixed = false, beside }: Props) {
         )}
         {beside}
       </div>
-      {hasChart && (
+      {hasChart && (pane ?? 'view') === 'view' && (
         <Boundary name={t`The chart`} isHidden>
           <div className="canvas-chart">
             <LoadChart />
@@ -94,7 +94,7 @@ export function Canvas({ first, isFixed = false, beside }: Props) {
         </Boundary>
       )}
       {hasTips && <AdviserPlace isFallback />}
-      <Timeline first={first} isFixed={isFixed} />
+      {children}
       <LazyMenu key={view} />
     </section>
   );

@@ -4,10 +4,12 @@ import { localized, t } from '../../i18n/index.ts';
 import { MenuButton, type MenuItem } from '../kit/controls/Menu.tsx';
 import { Tabs } from '../kit/controls/Tabs.tsx';
 import { useHelp } from '../lab-state/allowed-help.ts';
+import { currentMode } from '../state/cluster.ts';
 import { useModel } from '../state/cluster-store.ts';
 import { PAGE_ACTIONS } from '../state/page-actions.ts';
-import { setView, usePage, type View } from '../state/page-store.ts';
+import { openWeb, paneOf, setView, usePage, type View } from '../state/page-store.ts';
 import { useOffer } from '../state/screen-store.ts';
+import { firstAddress } from './first-address.ts';
 import { setPart, useBeyond } from '../views/navigation/beyond-store.ts';
 import { MORE_VIEWS, VIEWS } from '../views/navigation/table.ts';
 
@@ -52,31 +54,54 @@ function moreItems(
   return isLimited ? [...views, { ...PAGE_ACTIONS.showAll, startsGroup: true }] : views;
 }
 
-export function ViewBar() {
+/** The built-in browser's address while it is a tab: that of its page, or else of a published port. */
+function useBrowserTab(isOnePane: boolean): string | undefined {
+  const web = usePage((s) => s.web);
+  const node = usePage((s) => s.terminal);
+  const first = useModel((model) => (isOnePane ? firstAddress(model, node) : undefined));
+  return isOnePane && currentMode() === 'simulated' ? (web ?? first) : undefined;
+}
+
+/** `isOnePane`: the tabs choose the one pane beside the editor. */
+export function ViewBar({ isOnePane }: { readonly isOnePane: boolean }) {
   const view = usePage((s) => s.view);
   const part = useBeyond((s) => s.part);
   const shown = useViewTitle();
   const offer = useOffer();
   const isHidden = !useHelp('views');
   const hasCalls = useModel(({ calls }) => calls.exist);
-  if (isHidden || (offer?.isCalm && view === 'topology' && offer.views.length < 2)) return null;
-  const isOffered = (id: View) => (offer ? offer.views.includes(id) : id !== 'app' || hasCalls);
-  const tabs = TABS.filter(({ id }) => id === view || id === 'topology' || isOffered(id));
+  const hasSwarm = useModel(({ swarms }) => swarms.length > 0);
+  const address = useBrowserTab(isOnePane);
+  const isWeb = usePage((s) => isOnePane && paneOf(s) === 'web');
+  const isBare = offer?.isCalm && view === 'topology' && offer.views.length < 2;
+  if (address === undefined && (isHidden || isBare)) return null;
+  const isUseful = (id: View) =>
+    id === 'app' ? hasCalls : id === 'layers' || hasSwarm || !isOnePane;
+  const isOffered = (id: View) => (offer ? offer.views.includes(id) : isUseful(id));
+  const tabs = isHidden
+    ? [{ id: view, label: t`Monitoring` }]
+    : TABS.filter(({ id }) => id === view || id === 'topology' || isOffered(id));
   const leftOut = TABS.flatMap((tab) => (tabs.includes(tab) ? [] : tab.id));
   const isOther = !tabs.some(({ id }) => id === view);
   // A calm screen needs More only for a view of its step that has no tab.
   const hasMore =
-    !offer?.isCalm || isOther || offer.views.some((one) => !tabs.some(({ id }) => id === one));
+    !isHidden &&
+    (!offer?.isCalm || isOther || offer.views.some((one) => !tabs.some(({ id }) => id === one)));
   return (
     <div className="bar-views">
-      <Tabs<View> label={t`Views`} tabs={tabs} selected={view} onSelect={setView} />
+      <Tabs<View | 'web'>
+        label={t`Views`}
+        tabs={address === undefined ? tabs : [...tabs, { id: 'web', label: t`Browser` }]}
+        selected={isWeb ? 'web' : view}
+        onSelect={(id) => (id === 'web' ? openWeb(address) : setView(id))}
+      />
       {hasMore && (
         <MenuButton
           className="tab-like"
           label={t`More views`}
           title={isOther ? shown : undefined}
           items={moreItems(view, part, [...OTHERS, ...leftOut], offer !== undefined)}
-          aria-current={isOther}
+          aria-current={isOther && !isWeb}
         >
           <span>{isOther ? shown : t`More`}</span> <ChevronDown size={12} aria-hidden />
         </MenuButton>

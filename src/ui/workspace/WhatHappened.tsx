@@ -9,14 +9,17 @@ import { usePastTime, useSeek } from '../state/seek.ts';
 import { leadOf, type TimeRange } from '../state/time-range.ts';
 
 const StoryRow = lazyPart(() => import('./story/StoryRow.tsx').then((m) => m.StoryRow));
+const StoryLine = lazyPart(() => import('./story/StoryLine.tsx').then((m) => m.StoryLine));
 
 interface Props {
   /** Shown before the first action. */
   readonly first: ReactNode;
   readonly range?: TimeRange;
+  /** Shows one sentence instead of a row of them. */
+  readonly isBrief?: boolean;
 }
 
-export function WhatHappened({ first, range }: Props) {
+export function WhatHappened({ first, range, isBrief }: Props) {
   const from = useCountedFrom();
   const live = useCommands((s) => toldCommand(s.commands));
   const present = useKeptPresent();
@@ -32,7 +35,8 @@ export function WhatHappened({ first, range }: Props) {
     );
   // During a replay, the run's commands aren't known yet.
   if (!command) return isSeeking ? null : first;
-  return <StoryRow key={command.id} command={command} range={range} present={present} />;
+  const Story = isBrief ? StoryLine : StoryRow;
+  return <Story key={command.id} command={command} range={range} present={present} />;
 }
 
 /** A rewind keeps the story, unless it goes back so far that earlier commands have their turn. */

@@ -11,6 +11,7 @@ import { hostCan, PAGE_ACTIONS } from '../../state/page-actions.ts';
 import { hasAssignments, setClass, setDesk, setShare, usePage } from '../../state/page-store.ts';
 import { useIsCalm } from '../../state/screen-store.ts';
 import { hasClass } from '../../state/mode.ts';
+import { useIsEditing } from '../../terminal/editor/EditorPlace.tsx';
 import { useHasGuide } from '../panes/Guide.tsx';
 import './bar.css';
 import { ModeSwitch } from './ModeSwitch.tsx';
@@ -20,6 +21,7 @@ import { languageItems, TranslatorNote } from '../../kit/translation/LanguageMen
 export function TopBar({ phone }: { readonly phone: boolean }) {
   const hasLabs = useCluster(() => host().can.own);
   const isCalm = useIsCalm();
+  const isOnePane = useIsEditing() && !phone;
   return (
     <header className="bar">
       <div className="bar-row">
@@ -28,7 +30,7 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
           {hasLabs && <LabTitle />}
           <ModeSwitch />
         </div>
-        <ViewBar />
+        <ViewBar isOnePane={isOnePane} />
         <div className="bar-end">
           {!phone && <TranslatorNote />}
           <AssignmentButton />

@@ -1,6 +1,7 @@
 /** Drag and drop onto the whole page, and the notice with the result. */
 import { X } from 'lucide-react';
 import { Suspense, lazy, useEffect } from 'react';
+import { Note } from '../../kit/Note.tsx';
 import { rich } from '../../kit/language.ts';
 import { t, translated } from '../../../i18n/index.ts';
 import { usePage } from '../../state/page-store.ts';
@@ -69,8 +70,9 @@ export function DropTarget() {
     );
   }
   return (
-    <div
-      className="corner-note drop-told"
+    <Note
+      className="drop-told"
+      subject={drop.kind}
       role={drop.kind === 'loading' || drop.kind === 'loaded' ? 'status' : 'alert'}
     >
       {drop.kind === 'loading' && <p>{t`Loading ${drop.name}…`}</p>}
@@ -108,6 +110,6 @@ export function DropTarget() {
       <button type="button" aria-label={t`Close`} onClick={() => setDrop({ kind: 'none' })}>
         <X size={14} aria-hidden />
       </button>
-    </div>
+    </Note>
   );
 }

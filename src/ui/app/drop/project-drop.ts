@@ -3,9 +3,8 @@
  * holds back never enters the run, until the user adds it.
  */
 import { form, formatList, formatNumber, plural, t, translated } from '../../../i18n/index.ts';
-import { jsonRequest } from '../../../api/index.ts';
 import { removeSecrets, StandIns, type FolderFile } from '../../../labs/folders/index.ts';
-import { decodeUtf8, equalBytes } from '../../../lib/base/index.ts';
+import { equalBytes } from '../../../lib/base/index.ts';
 import { dirOf } from '../../../lib/go-compat/index.ts';
 import {
   bytesOf,
@@ -21,6 +20,7 @@ import { host } from '../../state/cluster.ts';
 import { additionsRecord } from '../../state/run/private-additions.ts';
 import { frontNode, setChosen, setDrop, useDrop, type Held, type Loaded } from './drop-store.ts';
 import { heldBackIn, isPartOf } from './held-back.ts';
+import { terminalFolder } from '../../terminal/editor/project.ts';
 import { checkRunning } from '../../terminal/editor/machine-files.ts';
 import { copyFiles, planCopy, yamlFilesIn, type Planned } from './node-copy.ts';
 import { showOffers } from './project-offers.ts';
@@ -55,11 +55,9 @@ interface Taken {
   readonly publicFiles: readonly FolderFile[];
 }
 
-/** A terminal's working directory, if it is below the home folder. Real nodes don't report it. */
-async function terminalFolder(node: string, terminal: string): Promise<string | undefined> {
-  const address = `/xray/directory?terminal=${terminal}`;
-  const { status, body } = await host().look(node, jsonRequest('GET', address));
-  const folder = status === 200 ? (JSON.parse(decodeUtf8(body)) as string) : '';
+/** A terminal's working directory, if it is below the home folder. */
+async function ownFolder(node: string, terminal: string): Promise<string | undefined> {
+  const folder = await terminalFolder(node, terminal);
   return folder.startsWith(`${HOME}/`) ? folder : undefined;
 }
 
@@ -71,9 +69,7 @@ export async function dropProject(
   const { name, isDirectory } = entries[0]!;
   setDrop({ kind: 'loading', name });
   const isLoose = entries.length > 1 || !isDirectory;
-  const here = entries.some(({ isFile }) => isFile)
-    ? await terminalFolder(node, terminal)
-    : undefined;
+  const here = entries.some(({ isFile }) => isFile) ? await ownFolder(node, terminal) : undefined;
   const folder = isLoose ? (here ?? NO_NAME) : `${HOME}/${name}`;
   const top = isLoose ? entries : await childrenOf(entries[0]!);
   await take({ name, node, folder, isLoose, gather: (include) => gatherProject(top, include) });
@@ -85,8 +81,7 @@ export async function dropFile(file: File, terminal: string): Promise<void> {
   if (file.size > BYTES_MAX) throw new Error(t`it is larger than ${megabytes} MB`);
   const node = frontNode();
   const { name } = file;
-  const folder =
-    (await terminalFolder(node, terminal)) ?? (OF_A_PROJECT.test(name) ? NO_NAME : HOME);
+  const folder = (await ownFolder(node, terminal)) ?? (OF_A_PROJECT.test(name) ? NO_NAME : HOME);
   const gather = (include: readonly string[]) => gatherListed([{ path: name, file }], include);
   await take({ name, node, folder, isLoose: true, gather });
 }

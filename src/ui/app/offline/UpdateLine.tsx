@@ -1,6 +1,7 @@
 /** The notice that a new version is available. */
 import { X } from 'lucide-react';
 import { t } from '../../../i18n/index.ts';
+import { Note } from '../../kit/Note.tsx';
 import { reopen } from '../../runs/way-back.ts';
 import { putOff, takeUpdate, useUpdate } from './updates.ts';
 import './offline.css';
@@ -10,7 +11,7 @@ export function UpdateLine() {
   return (
     <div className="update" role="status">
       {isThere && (
-        <p className="corner-note">
+        <Note rank="minor">
           {t`A new version is available.`}
           <button
             type="button"
@@ -20,7 +21,7 @@ export function UpdateLine() {
           <button type="button" aria-label={t`Later`} title={t`Later`} onClick={putOff}>
             <X size={14} aria-hidden />
           </button>
-        </p>
+        </Note>
       )}
     </div>
   );

@@ -2,6 +2,7 @@
 import { Group, Panel } from 'react-resizable-panels';
 import { t } from '../../../i18n/index.ts';
 import { Canvas } from '../../workspace/Canvas.tsx';
+import { Timeline } from '../../workspace/timeline/Timeline.tsx';
 import { First } from '../../workspace/First.tsx';
 import { Boundary } from '../../errors/Boundary.tsx';
 import { Guide, useHasGuide } from './Guide.tsx';
@@ -10,11 +11,10 @@ import { Why } from '../../guide/why/Why.tsx';
 import { LazyInspector } from '../../views/inspector/LazyInspector.tsx';
 import { PAGE_ACTIONS } from '../../state/page-actions.ts';
 import { usePage } from '../../state/page-store.ts';
-import { EditorColumn, useIsEditorAbove } from '../../terminal/editor/EditorPlace.tsx';
+import { EditorColumn, useIsEditing } from '../../terminal/editor/EditorPlace.tsx';
 import { TerminalPanel } from '../../terminal/TerminalPanel.tsx';
 import { PaneSeparator } from '../../kit/PaneSeparator.tsx';
 import { useSize } from '../../kit/use-size.ts';
-import { terminalsHeight } from './split.ts';
 import { useFrame, useSplit } from './use-split.ts';
 
 const TOP_BAR_PX = 44;
@@ -25,7 +25,7 @@ export function Desktop() {
   const guideOpen = usePage((s) => s.guideOpen) && hasGuide;
   const [center, size = { width: innerWidth, height: innerHeight - TOP_BAR_PX }] = useSize();
   const frame = useFrame(Math.max(1, size.height - SEPARATOR_PX));
-  const isEditorAbove = useIsEditorAbove({ width: size.width, height: terminalsHeight(frame) });
+  const isEditorAbove = useIsEditing();
   const { group, least } = useSplit(frame, isEditorAbove);
   return (
     <main className="app-middle">
@@ -40,8 +40,11 @@ export function Desktop() {
       <div className="app-center" ref={center}>
         <Group orientation="vertical" {...group}>
           <Panel id="picture" className="app-canvas" style={{ overflow: 'clip' }}>
-            {isEditorAbove && <EditorColumn />}
-            <Canvas first={<First />} beside={<LazyInspector />} />
+            <div className="app-work">
+              {isEditorAbove && <EditorColumn />}
+              <Canvas beside={<LazyInspector />} isOnePane={isEditorAbove} />
+            </div>
+            <Timeline first={<First />} isFixed={false} />
           </Panel>
           <PaneSeparator
             onDoubleClick={PAGE_ACTIONS.enlargeTerminal.run}
@@ -55,8 +58,8 @@ export function Desktop() {
             style={{ overflow: 'visible' }}
           >
             <Boundary name={t`The terminals`}>
-              <TerminalPanel canEnlarge isEditorAbove={isEditorAbove}>
-                {!guideOpen && <AdviserPlace />}
+              <TerminalPanel canEnlarge isEditorAbove>
+                {!guideOpen && <AdviserPlace isFloating />}
               </TerminalPanel>
             </Boundary>
           </Panel>

@@ -38,9 +38,11 @@ test('watch grows only while the picture stays readable', () => {
   expect(rows({ needed: 350 }, 'watch')).toBe(10);
 });
 
-test('a file or a diagram above the terminals leaves five rows, or more in a tall window', () => {
-  expect(rows({}, 'above')).toBe(5);
-  expect(rows({ height: 1035 }, 'above')).toBe(14);
+test('a file leaves ten rows and a diagram five, or more in a tall window', () => {
+  expect([rows({}, 'file'), rows({ needed: 900 }, 'file'), rows({}, 'diagram')]).toEqual([
+    10, 10, 5,
+  ]);
+  expect(rows({ height: 1035 }, 'file')).toBe(14);
 });
 
 test('a dragged divider holds, and leaves a useful picture in a smaller window', () => {

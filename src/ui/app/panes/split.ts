@@ -21,9 +21,16 @@ export interface Frame {
 }
 
 /** What the user works in: a program, or a file or a diagram above the terminals. */
-export type Work = ScreenProgram | 'above' | undefined;
+export type Work = ScreenProgram | 'file' | 'diagram' | undefined;
 
-export const ROWS = { least: 3, belowWork: 5, belowView: 7, usual: 12, program: 20 };
+export const ROWS = {
+  least: 3,
+  belowDiagram: 5,
+  belowView: 7,
+  belowFile: 10,
+  usual: 12,
+  program: 20,
+};
 /** A view is useful from this height. */
 const USEFUL_PX = 260;
 /** The picture and the timeline on a laptop. The height beyond them and the usual rows is spare. */
@@ -32,8 +39,8 @@ const SPARE_SHARES = { picture: 0, usual: 0.4, even: 0.6, terminal: 0.8 };
 /** In a window that is lower than a laptop's, both panes shrink. */
 const LOW_WINDOW_SHARE = 0.48;
 /** These match timeline.css and canvas.css. */
-const STORY_PX = 56;
-const CLOCK_PX = 33;
+const TIMELINE_PX = 33;
+const STORY_LIST_PX = 62;
 export const CHART_PX = 100;
 
 export const heightOf = (rows: number, { barsPx, rowPx }: Frame): number => barsPx + rows * rowPx;
@@ -45,7 +52,8 @@ const inWholeRows = (px: number, frame: Frame) =>
 /** The height that a step's Overview and timeline have use for. */
 export function fittedHeight(room: Room, offer: Offer): number {
   const hasClock = room.hasTraffic || offer.controls.some((name) => /clock|rewind/.test(name));
-  const timeline = offer.hasStory ? STORY_PX : hasClock ? CLOCK_PX : 0;
+  const timeline =
+    (offer.hasStory || hasClock ? TIMELINE_PX : 0) + (offer.listsStory ? STORY_LIST_PX : 0);
   return overviewHeight(room, timeline === 0) + (room.hasLoad ? CHART_PX : 0) + timeline;
 }
 
@@ -85,6 +93,12 @@ export function terminalsHeight(frame: Frame, work?: Work): number {
   if (work === undefined) return resting;
   // A tall window has room for both.
   const left = inWholeRows(frame.height - 2 * LAPTOP_PICTURE_PX, frame);
-  if (work === 'above') return Math.min(resting, Math.max(left, heightOf(ROWS.belowWork, frame)));
+  if (work === 'diagram')
+    return Math.min(resting, Math.max(left, heightOf(ROWS.belowDiagram, frame)));
+  if (work === 'file') {
+    // The file needs the height, whatever the view beside it would ask for.
+    const usual = restingHeight({ ...frame, needed: 0, fitted: undefined });
+    return Math.min(usual, Math.max(left, heightOf(ROWS.belowFile, frame)));
+  }
   return Math.max(resting, Math.min(heightOf(ROWS.program, frame), besidePicture(frame)));
 }

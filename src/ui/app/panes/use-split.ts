@@ -66,8 +66,8 @@ export function useSplit(frame: Frame, hasFileAbove: boolean) {
   const groupRef = useRef<GroupImperativeHandle>(null);
   const isLarge = usePage((s) => s.isTerminalLarge);
   const program = useProgram();
-  const isAbove = usePage((s) => s.brokenRunOpen) || hasFileAbove;
-  const work: Work = program !== 'full' && isAbove ? 'above' : program;
+  const above = usePage((s) => (s.brokenRunOpen ? 'diagram' : hasFileAbove ? 'file' : undefined));
+  const work: Work = program === 'full' ? program : (above ?? program);
   useEnlarging(work === 'full' && needsWholeHeight(frame));
   // A file that opens must be seen.
   useLayoutEffect(() => {

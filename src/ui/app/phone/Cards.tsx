@@ -3,6 +3,7 @@ import { BookOpen, Network, SquareTerminal } from 'lucide-react';
 import { useEffect } from 'react';
 import { localized, t } from '../../../i18n/index.ts';
 import { Canvas } from '../../workspace/Canvas.tsx';
+import { Timeline } from '../../workspace/timeline/Timeline.tsx';
 import { First } from '../../workspace/First.tsx';
 import { Boundary } from '../../errors/Boundary.tsx';
 import { Guide } from '../panes/Guide.tsx';
@@ -47,7 +48,9 @@ export function Cards() {
     <>
       <main className="cards" data-card={card}>
         <div className="card card-canvas" onFocus={reveal('canvas')}>
-          <Canvas first={<First />} />
+          <Canvas>
+            <Timeline first={<First />} isFixed={false} />
+          </Canvas>
           <LazyInspector />
         </div>
         <div className="card card-guide" onFocus={reveal('guide')}>

@@ -7,8 +7,16 @@ import { t } from '../../../i18n/index.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { setCatalog, setPalette } from '../../state/page-store.ts';
 import { useFoundPages } from '../../catalog/site-pages.ts';
-import { homeItems, labResults, nodeResults, pageResults, paletteItems } from './commands.ts';
+import {
+  homeItems,
+  labResults,
+  nodeResults,
+  pageResults,
+  paletteItems,
+  type PaletteItem,
+} from './commands.ts';
 import { downloadResults } from './downloads.ts';
+import { fileResults, useProjectFiles } from './files.ts';
 import { findItems } from './find-items.ts';
 
 interface Props {
@@ -19,6 +27,8 @@ interface Props {
   /** The first page has no workspace to act on, so its results are links. */
   readonly isHome: boolean;
 }
+
+const valueOf = ({ label, hint = '', group }: PaletteItem) => `${label} ${hint} ${group}`.trim();
 
 export function PaletteList({ typed, isEntered, isHome }: Props) {
   const language = useLanguage();
@@ -31,8 +41,16 @@ export function PaletteList({ typed, isEntered, isHome }: Props) {
   const pages = pageResults(useFoundPages(text), isHome);
   const nodes = nodeResults(useCluster.getState(), text);
   const downloads = isHome ? [] : downloadResults(text);
+  const project = useProjectFiles(!isHome && text !== '');
   const found = findItems(
-    [...items, ...nodes, ...downloads, ...labResults(text, isHome), ...pages],
+    [
+      ...items,
+      ...fileResults(project, text),
+      ...nodes,
+      ...downloads,
+      ...labResults(text, isHome),
+      ...pages,
+    ],
     text,
   );
   const choose = (item: (typeof items)[number]) => {
@@ -48,9 +66,16 @@ export function PaletteList({ typed, isEntered, isHome }: Props) {
     const item = first.current;
     if (item) queueMicrotask(() => choose(item));
   }, []);
-  const groups = [...new Set(found.map((item) => item.group))];
+  const [selected, setSelected] = useState({ project, value: '' });
   return (
-    <Command label={t`Search`} loop shouldFilter={false}>
+    <Command
+      label={t`Search`}
+      loop
+      shouldFilter={false}
+      // Files arrive late, and may be the best results.
+      value={selected.project === project ? selected.value : found[0] ? valueOf(found[0]) : ''}
+      onValueChange={(value) => setSelected({ project, value })}
+    >
       <Command.Input
         placeholder={
           isHome
@@ -63,26 +88,31 @@ export function PaletteList({ typed, isEntered, isHome }: Props) {
       />
       <Command.List label={t`Suggestions`}>
         <Command.Empty>{t`No results. Try a topic, such as volume or rollback. To run a Docker command, type it in a terminal.`}</Command.Empty>
-        {groups.map((group) => (
-          <Command.Group key={group} heading={group}>
-            {found
-              .filter((item) => item.group === group)
-              .map((item) => (
-                <Command.Item
-                  key={`${item.label} ${item.hint ?? ''}`}
-                  value={`${item.label} ${item.hint ?? ''} ${group}`}
-                  onSelect={() => choose(item)}
-                >
-                  <span>
-                    {item.label}
-                    {item.detail !== undefined && <small>{item.detail}</small>}
-                  </span>
-                  {item.hint !== undefined && <code>{item.hint}</code>}
-                </Command.Item>
-              ))}
-          </Command.Group>
-        ))}
+        <Groups found={found} choose={choose} />
       </Command.List>
     </Command>
   );
+}
+
+interface GroupsProps {
+  readonly found: readonly PaletteItem[];
+  readonly choose: (item: PaletteItem) => void;
+}
+
+function Groups({ found, choose }: GroupsProps) {
+  return [...new Set(found.map((item) => item.group))].map((group) => (
+    <Command.Group key={group} heading={group}>
+      {found
+        .filter((item) => item.group === group)
+        .map((item) => (
+          <Command.Item key={valueOf(item)} value={valueOf(item)} onSelect={() => choose(item)}>
+            <span>
+              {item.label}
+              {item.detail !== undefined && <small>{item.detail}</small>}
+            </span>
+            {item.hint !== undefined && <code>{item.hint}</code>}
+          </Command.Item>
+        ))}
+    </Command.Group>
+  ));
 }

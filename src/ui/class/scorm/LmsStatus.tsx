@@ -1,6 +1,7 @@
 /** The messages that a student sees in a SCORM package, and Finish. */
 import { useState } from 'react';
 import { localized, t } from '../../../i18n/index.ts';
+import { Note } from '../../kit/Note.tsx';
 import { passedIn, passesIn } from '../../../labs/class/index.ts';
 import { confirmLoss, type Loss } from '../../kit/controls/confirm-loss.tsx';
 import { useLab } from '../../lab-state/lab-store.ts';
@@ -120,13 +121,13 @@ export function LmsNote({ bridge }: Pick<Props, 'bridge'>) {
     setDesk('open');
   };
   return (
-    <div className="corner-note class-note class-request" role="alert">
+    <Note rank="urgent" className="class-note class-request" role="alert">
       <p>{warning || t`No lab of your assignment is open.`}</p>
       <button
         type="button"
         className="class-button"
         onClick={open}
       >{t`Open the assignment`}</button>
-    </div>
+    </Note>
   );
 }

@@ -2,6 +2,7 @@
 import { X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { t } from '../../../i18n/index.ts';
+import { Note } from '../../kit/Note.tsx';
 import { Dialog } from '../../kit/controls/Dialog.tsx';
 import { currentMode } from '../../state/cluster.ts';
 import { changeMode } from '../../state/mode.ts';
@@ -91,15 +92,15 @@ function Messages() {
   return (
     <>
       {messages.map(({ id, text }) => (
-        <div key={id} className="corner-note class-note" role="alert">
+        <Note key={id} rank="urgent" className="class-note" role="alert">
           <p>{text}</p>
           <button type="button" aria-label={t`Close`} onClick={() => close(id)}>
             <X size={14} aria-hidden />
           </button>
-        </div>
+        </Note>
       ))}
       {isAsked && (
-        <div className="corner-note class-note class-request" role="alert">
+        <Note rank="urgent" className="class-note class-request" role="alert">
           <p>{t`Your teacher asks to show your cluster to the class, with everything that you typed in this lab.`}</p>
           <button
             type="button"
@@ -111,7 +112,7 @@ function Messages() {
             className="class-button"
             onClick={() => void answerRequest(false)}
           >{t`Decline`}</button>
-        </div>
+        </Note>
       )}
     </>
   );

@@ -7,6 +7,7 @@ import { useEffect, useLayoutEffect, type CSSProperties } from 'react';
 import { t } from '../../../i18n/index.ts';
 import type { Demo } from '../../../host/index.ts';
 import { Canvas } from '../../workspace/Canvas.tsx';
+import { Timeline } from '../../workspace/timeline/Timeline.tsx';
 import { Boundary } from '../../errors/Boundary.tsx';
 import { LazyInspector } from '../../views/inspector/LazyInspector.tsx';
 import { usePreparedWhatIf } from '../../views/what-if/use-prepared.ts';
@@ -76,7 +77,11 @@ export function Stage() {
         <div className="stage-view" inert={isCovered} onPointerDown={stopTyping}>
           {look && isSimple && <BeatPicture look={look} />}
           {hasPuzzle && <LabPuzzle isOnStage />}
-          {!hasPuzzle && !hasScene && <Canvas isFixed first={null} />}
+          {!hasPuzzle && !hasScene && (
+            <Canvas>
+              <Timeline first={null} isFixed />
+            </Canvas>
+          )}
           <LazyInspector />
         </div>
       )}

@@ -5,6 +5,7 @@ import { noticeKind } from '../../../api/index.ts';
 import { t } from '../../../i18n/index.ts';
 import { blameOf, troubleOf } from '../../../labs/guide/index.ts';
 import { lazyPart } from '../../errors/lazy-part.tsx';
+import { useTurn } from '../../kit/Note.tsx';
 import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { observeSize } from '../../kit/use-size.ts';
 import { isBusy, useLab } from '../../lab-state/lab-store.ts';
@@ -12,8 +13,10 @@ import { useWhy } from '../../lab-state/why-store.ts';
 import { currentMode } from '../../state/cluster.ts';
 import { followLines, linesTyped } from '../../state/command-store.ts';
 import { usePage } from '../../state/page-store.ts';
+import { useIsEditing } from '../../terminal/editor/EditorPlace.tsx';
 import { dismissOffer, usePreview } from '../../terminal/editor/preview-store.ts';
 import { frontTerminal } from '../../terminal/terminal-session.ts';
+import { useClearance } from '../../terminal/use-clearance.ts';
 import { useGuide } from '../checks/guide-store.ts';
 import { scrollWithin } from '../steps/scroll-within.ts';
 import { dismissVerdict, useExplainedVerdict } from '../verdicts/verdict-store.ts';
@@ -22,7 +25,6 @@ import './adviser.css';
 import { BuiltInNotice, Notice } from './Notice.tsx';
 import { dismissNotices, isFromLastCommand, noticeKey, useNotices } from './notice-store.ts';
 import { useCallout } from './use-callout.ts';
-import { useClearance } from './use-clearance.ts';
 
 const Diagnosis = lazyPart(() => import('./Diagnosis.tsx').then((m) => m.Diagnosis));
 const BuildOffer = lazyPart(() => import('./BuildOffer.tsx').then((m) => m.BuildOffer));
@@ -160,19 +162,13 @@ function useIsPassed(messages: readonly Message[], shown: Message | undefined): 
   return shown !== undefined && typed > current.get(shown.key)!;
 }
 
-export function Adviser() {
-  const messages = useWithVerdict(useMessages());
-  const isExplaining = useWhy((s) => s.question !== undefined);
-  const isTrying = useAdvice((s) => s.spoken?.fix === 'trying');
-  const [paging, setPaging] = useState({ keys: '', at: 0 });
-  const keys = messages.map(({ key }) => key).join();
-  const count = messages.length;
-  const at = paging.keys === keys ? paging.at : 0;
-  const shown = messages[at];
-  const isPassed = useIsPassed(messages, shown);
+function useIsPictureCovered(): boolean {
   const isPhone = useIsPhone();
-  const isCovered = usePage(
+  // A message beside an object would be wider than the pane.
+  const isEditing = useIsEditing();
+  return usePage(
     (s) =>
+      isEditing ||
       s.web !== undefined ||
       s.selection !== undefined ||
       s.isTerminalLarge ||
@@ -180,11 +176,26 @@ export function Adviser() {
       s.brokenRunOpen ||
       (isPhone && s.card === 'terminal'),
   );
+}
+
+/** `isFloating`: it lies over the terminal, and takes turns with the page's other notes. */
+export function Adviser({ isFloating = false }: { readonly isFloating?: boolean }) {
+  const messages = useWithVerdict(useMessages());
+  const isExplaining = useWhy((s) => s.question !== undefined);
+  const isTrying = useAdvice((s) => s.spoken?.fix === 'trying');
+  const [paging, setPaging] = useState({ keys: '', at: 0 });
+  const keys = messages.map(({ key }) => key).join();
+  const count = messages.length;
+  const at = paging.keys === keys ? paging.at : 0;
+  const hasTurn = useTurn(isFloating && count > 0 && !isExplaining ? messages[0]!.key : undefined);
+  const shown = hasTurn || !isFloating || isExplaining ? messages[at] : undefined;
+  const isPassed = useIsPassed(messages, shown);
+  const isCovered = useIsPictureCovered();
   const { message, setMessage, setPointer, place } = useCallout(
     (!isCovered && shown?.objects) || [],
   );
   useInView(place || shown?.kind === 'verdict' ? null : message, shown?.key);
-  useClearance(place || isPassed ? null : message);
+  useClearance(isFloating && !place && !isPassed ? message?.parentElement : null);
   // Screen readers announce changes only in a live region that already exists.
   return (
     <div className="adviser-place" aria-live="polite" data-covered={isExplaining}>

@@ -13,7 +13,12 @@ const Adviser = lazyPart(() =>
 const useMainPlaces = create(() => 0);
 const count = (change: number) => useMainPlaces.setState((places) => places + change, true);
 
-export function AdviserPlace({ isFallback = false }: { readonly isFallback?: boolean }) {
+interface Props {
+  readonly isFallback?: boolean;
+  readonly isFloating?: boolean;
+}
+
+export function AdviserPlace({ isFallback = false, isFloating = false }: Props) {
   const isElsewhere = useMainPlaces((places) => isFallback && places > 0);
   useLayoutEffect(() => {
     if (isFallback) return undefined;
@@ -23,7 +28,7 @@ export function AdviserPlace({ isFallback = false }: { readonly isFallback?: boo
   if (isElsewhere) return null;
   return (
     <Boundary name={t`The hint`} isHidden>
-      <Adviser />
+      <Adviser isFloating={isFloating} />
     </Boundary>
   );
 }

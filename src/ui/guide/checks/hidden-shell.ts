@@ -4,11 +4,11 @@
  */
 import { t } from '../../../i18n/index.ts';
 import { CHECK_LABEL, MAX_COPIED_NODES } from '../../../api/index.ts';
-import type { HostTerminal, TerminalPurpose } from '../../../host/index.ts';
 import { scriptCommand, type LabScript, type ScriptAnswer } from '../../../labs/index.ts';
-import { currentMode, host, simulated } from '../../state/cluster.ts';
+import { currentMode, simulated } from '../../state/cluster.ts';
 import { currentModel } from '../../state/cluster-store.ts';
 import { showError } from '../../state/page-store.ts';
+import { askRealShell } from '../../terminal/real-shell.ts';
 
 /** The timeout for a script on a real node. */
 const PATIENCE_MS = 20_000;
@@ -42,56 +42,4 @@ export async function tryScript(
     command: scriptCommand(text),
     ...(timeoutUs && { timeoutUs }),
   });
-}
-
-interface Shell {
-  readonly line: HostTerminal;
-  printed: string;
-  /** Serializes the commands. */
-  busy: Promise<unknown>;
-}
-const shells = new Map<string, Shell>();
-let asked = 0;
-
-function askRealShell(
-  node: string,
-  purpose: TerminalPurpose,
-  text: string,
-  patienceMs: number,
-): Promise<ScriptAnswer> {
-  const shell = shells.get(`${node} ${purpose}`) ?? openShell(node, purpose);
-  const answer = shell.busy.then(() => ask(shell, text, patienceMs));
-  shell.busy = answer;
-  return answer;
-}
-
-function openShell(node: string, purpose: TerminalPurpose): Shell {
-  const key = `${node} ${purpose}`;
-  const line = host().openTerminal(node, 200, 50, {
-    purpose,
-    data: (text) => void (shell.printed += text),
-    closed: () => void shells.delete(key),
-  });
-  const shell: Shell = { line, printed: '', busy: Promise.resolve() };
-  shells.set(key, shell);
-  // The guide's scripts must not show up in the learner's shell history.
-  // untranslated: a command
-  line.write('unset HISTFILE; stty -echo\r');
-  return shell;
-}
-
-async function ask(shell: Shell, text: string, patienceMs: number): Promise<ScriptAnswer> {
-  const mark = `drydock-${++asked}`;
-  shell.printed = '';
-  // The markers are split by quotes, so that an echo of the command itself doesn't match.
-  shell.line.write(`echo ${mark}'-begins'; (${scriptCommand(text)}); echo ${mark}'-ended' $?\r`);
-  const end = performance.now() + patienceMs;
-  while (performance.now() < end) {
-    const [, stdout = '', code] =
-      new RegExp(`${mark}-begins\\s*([^]*)${mark}-ended (\\d+)`).exec(shell.printed) ?? [];
-    if (code !== undefined) return { exitCode: Number(code), stdout };
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-  shell.line.write('\x03');
-  return { exitCode: undefined, stdout: '', isCutShort: true };
 }

@@ -1,7 +1,7 @@
 /** Applies a step's view, split and highlights to the page. */
 import { useEffect } from 'react';
 import type { Lab, LabStep } from '../../../labs/index.ts';
-import { setOpenNode, uncoverPicture } from '../../state/page-store.ts';
+import { openStory, setOpenNode, uncoverPicture } from '../../state/page-store.ts';
 import {
   drawChart,
   drawTopics,
@@ -31,6 +31,7 @@ export function directScreen(lab: Lab, step: LabStep): void {
   drawChart(step.show?.chart);
   if (directedBy === step) return;
   setOpenNode(nodeToOpen(lab, step));
+  openStory(step.show?.story === true);
   // The highlights choose what these views show, unless the user has picked something else.
   lookAtNode(inside);
   chooseContainer(inside);

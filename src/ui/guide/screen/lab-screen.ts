@@ -69,7 +69,10 @@ function defaultView(lab: Lab, step: LabStep): string | undefined {
   // A lab with a `view` setting stays in that view until its text names another.
   if (lab.view !== undefined) return step === lab.steps[0] ? lab.view : named;
   const called = new Set(dockerCallsOf(step).flatMap(({ noun, name }) => [noun, name]));
-  return named ?? COMMAND_VIEWS.find(([names]) => names.some((name) => called.has(name)))?.[1];
+  const view = COMMAND_VIEWS.find(([names]) => names.some((name) => called.has(name)))?.[1];
+  // Beside the editor, the Compose panel would take the picture's place.
+  // untranslated: lab syntax
+  return named ?? (step.show?.edit && view === 'Compose' ? 'Overview' : view);
 }
 
 /** The object that a check is about. A statement's kind is an example, which starts with its subject. */

@@ -11,6 +11,7 @@ export interface StepOffer {
   readonly isCalm: boolean;
   readonly isPlain: boolean;
   readonly hasStory: boolean;
+  readonly listsStory?: true;
 }
 
 // untranslated: commands
@@ -47,6 +48,11 @@ export const chaosOf = (step: LabStep): string[][] =>
     ...step.setup.flatMap((act) => (act.kind === 'chaos' ? `chaos ${act.line}` : [])),
   ].flatMap(chaosCallsIn);
 
+/** Whether a step opens a file for work on a project. A store's program has Break it instead of a timeline. */
+const editsProject = (lab: Lab, steps: readonly LabStep[]): boolean =>
+  steps.some(({ show }) => show?.edit) &&
+  !lab.steps.some(({ checks }) => checks.some(({ store }) => store));
+
 /** Whether a step is about something that unfolds over time: a fault, traffic, an update or a rewind. */
 function usesTime(lab: Lab, step: LabStep): boolean {
   if (step.show?.story || TIMED_VIEWS.has(stepScreen(lab, step).view ?? '')) return true;
@@ -73,9 +79,10 @@ function controlsOf(lab: Lab, steps: readonly LabStep[], hasTime: boolean): read
   const uses = (...verbs: string[]) => faults.some(([verb = '']) => verbs.includes(verb));
   // In a swarm, timeouts take a while, and elections and updates are worth watching twice.
   const isCluster = lab.nodes > 1;
+  const canRewind = (isCluster && hasTime) || editsProject(lab, steps);
   const needs = {
-    clock: (isCluster && hasTime) || SPEED.test(text),
-    rewind: (isCluster && hasTime) || /\brewind/i.test(text),
+    clock: canRewind || SPEED.test(text),
+    rewind: canRewind || /\brewind/i.test(text),
     faults:
       isCluster &&
       (uses('cut', 'partition') || /\bcut links\b|\bchaos (cut|partition)\b/i.test(text)),
@@ -95,7 +102,10 @@ export function stepOffer(lab: Lab, step: LabStep | undefined): StepOffer {
     controls: lab.controls ?? controlsOf(lab, steps, hasTime),
     isCalm,
     isPlain,
-    hasStory: step?.show?.story ?? (hasTime && !isPlain && lab.path !== 'containers'),
+    hasStory:
+      step?.show?.story ??
+      ((hasTime && !isPlain && lab.path !== 'containers') || editsProject(lab, steps)),
+    ...(step?.show?.story && { listsStory: true }),
   };
 }
 
@@ -106,6 +116,9 @@ export function stepOffer(lab: Lab, step: LabStep | undefined): StepOffer {
 export function nodeToOpen(lab: Lab, { show }: LabStep): string | undefined {
   const isForOneNode =
     lab.nodes === 1 && !(lab.controls ?? controlsOf(lab, lab.steps, false)).includes('nodes');
+  // A Compose project runs on one node.
+  const project =
+    show?.edit && /(^|\/|-)compose\b[^/]*$/.test(show.edit.path) ? show.edit.node : undefined;
   // untranslated: a node's name
-  return show?.inside ?? (isForOneNode || show?.browser ? 'node1' : undefined);
+  return show?.inside ?? project ?? (isForOneNode || show?.browser ? 'node1' : undefined);
 }

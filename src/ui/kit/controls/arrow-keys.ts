@@ -23,11 +23,15 @@ export function indexAfterKey(
 }
 
 /** The key handler of a row whose items share one tab stop. */
-export function moveFocus(event: React.KeyboardEvent<HTMLElement>, selector = 'button'): void {
+export function moveFocus(
+  event: React.KeyboardEvent<HTMLElement>,
+  selector = 'button',
+  direction: keyof typeof ARROWS = 'horizontal',
+): void {
   const items = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)];
   const to = indexAfterKey(
     event,
-    'horizontal',
+    direction,
     items.indexOf(event.target as HTMLElement),
     items.length,
   );

@@ -1,10 +1,9 @@
-/** The editor's two places: beside the terminals, or in a column above them for a file that doesn't fit there. */
+/** The editor's two places: a column above the terminals, or beside them on a phone, on the stage and in embeds. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { t } from '../../../i18n/index.ts';
 import { Boundary } from '../../errors/Boundary.tsx';
 import { lazyPart } from '../../errors/lazy-part.tsx';
-import type { Size } from '../../kit/use-size.ts';
 import { hasTouch } from '../bars.ts';
 import { frontTerminal } from '../terminal-session.ts';
 import { followKeyboard, mayTakeKeyboard } from './editor-focus.ts';
@@ -12,20 +11,14 @@ import { useEditor } from './editor-store.ts';
 
 const EditorPane = lazyPart(() => import('./EditorPane.tsx').then((m) => m.EditorPane));
 
-const LINE_PX = 19.5;
-/** The editor's tabs, status line and padding, and a line for a build's summary. */
-const BARS_PX = 88;
-/** Half of a narrower window holds too little of a line. */
-const LEAST_WIDTH_PX = 900;
-
 /** The editor moves with this element, so it keeps its cursor and its undo history. */
 const holder = Object.assign(document.createElement('div'), { className: 'editor-holder' });
 
-/** `beside` is the size of the terminals' pane. */
-export function useIsEditorAbove(beside: Size): boolean {
-  const fitting = beside.width < LEAST_WIDTH_PX ? 0 : (beside.height - BARS_PX) / LINE_PX;
-  return useEditor(({ shown, lines }) => shown && lines > fitting);
-}
+/** A file of at most this many lines leaves the picture more of the width. */
+const SHORT_FILE = 12;
+
+/** Whether the editor is open, and knows what it shows. */
+export const useIsEditing = (): boolean => useEditor(({ shown, lines }) => shown && lines > 0);
 
 /** Closing the editor would otherwise leave the keyboard with nothing. */
 function backToTerminal(): void {
@@ -33,12 +26,13 @@ function backToTerminal(): void {
   if (isLost && !hasTouch()) frontTerminal().terminal.focus();
 }
 
-export function Editor() {
+/** `hasRoom`: it is wide enough to open a project's tree unasked. */
+export function Editor({ hasRoom = false }: { readonly hasRoom?: boolean }) {
   useEffect(() => backToTerminal, []);
   useEffect(followKeyboard, []);
   return createPortal(
     <Boundary name={t`The editor`}>
-      <EditorPane />
+      <EditorPane hasRoom={hasRoom} />
     </Boundary>,
     holder,
   );
@@ -51,7 +45,8 @@ function Place({ className }: { readonly className: string }) {
     if (mayTakeKeyboard())
       holder.querySelector<HTMLElement>('.editor-file:not([hidden]) .cm-content')?.focus();
   }, []);
-  return <div ref={place} className={className} />;
+  const isShort = useEditor((s) => s.lines <= SHORT_FILE);
+  return <div ref={place} className={className} data-short={isShort} />;
 }
 
 export const EditorColumn = () => <Place className="editor-column" />;

@@ -1,20 +1,17 @@
 /** One open file in the editor, with its status and actions. */
-import { Download } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../i18n/index.ts';
 import { Boundary } from '../../errors/Boundary.tsx';
 import { lazyPart } from '../../errors/lazy-part.tsx';
-import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
 import { currentMode, host } from '../../state/cluster.ts';
 import { useCluster, useModel } from '../../state/cluster-store.ts';
 import { canType } from '../../state/page-keys.ts';
 import { BuildLimits } from './BuildLimits.tsx';
+import { closeSafely } from './close-file.ts';
 import { fileLanguage, makeEditor, type CodeEditor } from './code-mirror.ts';
-import { downloadFrom } from './downloads.ts';
 import { mayTakeKeyboard } from './editor-focus.ts';
 import {
-  closeFile,
   draftKey,
   isDockerfile,
   isYaml,
@@ -100,23 +97,11 @@ function useDirections(own: OpenFile, editor: CodeEditor | undefined): void {
 
 function Actions({ file, session }: { readonly file: OpenFile; readonly session: FileSession }) {
   const state = useStore(session.state);
-  const { file: stepFile, note } = useAsStepFile(file);
+  const { note } = useAsStepFile(file);
   const unsaved = isUnsaved(state);
-  const close = async () => {
-    const loss = {
-      question: t`Close ${file.path} without saving?`,
-      loss: t`Your unsaved changes will be lost.`,
-      action: t`Discard changes`,
-    };
-    if (!unsaved || (await confirmLoss(loss))) closeFile(file);
-  };
-  const download = async () => {
-    const result = await downloadFrom(file);
-    session.tell(result || (unsaved ? t`The download lacks your unsaved changes.` : file.path));
-  };
   return (
     <>
-      <span role="status" data-conflict={hasConflict(state)}>
+      <span className="editor-status" role="status" data-conflict={hasConflict(state)}>
         {statusOf(state, file)}
       </span>
       {note && <em role="status">{note}</em>}
@@ -137,26 +122,19 @@ function Actions({ file, session }: { readonly file: OpenFile; readonly session:
         <button
           type="button"
           className="editor-save"
-          disabled={isReadOnly(state)}
+          hidden={!unsaved && !state.disk?.isNew}
           onClick={() => void session.save()}
           data-due={unsaved}
         >
           {t`Save`} <kbd>Ctrl S</kbd>
         </button>
       )}
-      <button
-        type="button"
-        aria-label={t`Download this file`}
-        title={t`Download this file`}
-        hidden={state.disk?.isNew}
-        onClick={() => void download()}
-      >
-        <Download size={14} aria-hidden />
-      </button>
-      {/* A step's file needs only the editor's own Close, unless there are changes to discard. */}
-      <button type="button" hidden={stepFile && !unsaved} onClick={() => void close()}>
-        {unsaved ? t`Close without saving` : t`Close`}
-      </button>
+      {unsaved && (
+        <button
+          type="button"
+          onClick={() => void closeSafely(file)}
+        >{t`Close without saving`}</button>
+      )}
     </>
   );
 }
@@ -176,7 +154,7 @@ function statusOf(state: FileState, { node, path }: OpenFile): string {
   if (hasConflict(state))
     return t`This file has changed on ${node} too. Choose a version. The other one is saved beside it.`;
   if (disk?.isNew) return t`New file. Save to create it.`;
-  return disk?.readOnly ?? (disk?.isCrlf ? t`${path}, with Windows line endings (CRLF)` : path);
+  return disk?.readOnly ?? (disk?.isCrlf ? t`${path}, with Windows line endings (CRLF)` : '');
 }
 
 /** CodeMirror, in step with the session once that has a text. */

@@ -1,4 +1,4 @@
-/** CodeMirror setup: the page's colors, the languages used in labs, and Ctrl-S to save. */
+/** CodeMirror setup: the page's colors, the languages of labs and web projects, and Ctrl-S to save. */
 import { t, onLanguageChange } from '../../../i18n/index.ts';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import {
@@ -10,7 +10,6 @@ import {
   syntaxHighlighting,
 } from '@codemirror/language';
 import { dockerFile } from '@codemirror/legacy-modes/mode/dockerfile';
-import { javascript } from '@codemirror/legacy-modes/mode/javascript';
 import { nginx } from '@codemirror/legacy-modes/mode/nginx';
 import { python } from '@codemirror/legacy-modes/mode/python';
 import { shell } from '@codemirror/legacy-modes/mode/shell';
@@ -18,6 +17,7 @@ import { yaml } from '@codemirror/legacy-modes/mode/yaml';
 import { Compartment, EditorState, type Extension } from '@codemirror/state';
 import {
   EditorView,
+  ViewPlugin,
   drawSelection,
   highlightActiveLine,
   highlightSpecialChars,
@@ -62,7 +62,7 @@ const THEME = EditorView.theme({
   '&': { height: '100%', fontSize: '13px', backgroundColor: 'transparent', color: 'var(--ink)' },
   '.cm-scroller': {
     fontFamily: 'var(--font-code)',
-    lineHeight: '1.5',
+    lineHeight: '19px',
     fontVariantLigatures: 'none',
   },
   '&.cm-focused': { outline: 'none' },
@@ -77,15 +77,16 @@ const THEME = EditorView.theme({
 
 // untranslated: CSS
 const COLOURS = HighlightStyle.define([
-  { tag: [tags.keyword, tags.operatorKeyword], color: 'var(--accent)' },
+  { tag: [tags.keyword, tags.operatorKeyword, tags.tagName], color: 'var(--accent)' },
   { tag: [tags.string, tags.special(tags.string)], color: 'var(--teal)' },
   { tag: [tags.comment], color: 'var(--ink-faint)', fontStyle: 'italic' },
   { tag: [tags.number, tags.bool, tags.atom], color: 'var(--violet)' },
   { tag: [tags.meta, tags.propertyName], color: 'var(--indigo)' },
   {
-    tag: [tags.definition(tags.variableName), tags.function(tags.variableName)],
+    tag: [tags.function(tags.variableName), tags.typeName, tags.className],
     color: 'var(--indigo)',
   },
+  { tag: tags.definition(tags.variableName), color: 'var(--indigo)' },
   { tag: tags.heading, fontWeight: '700' },
   { tag: tags.invalid, textDecoration: 'underline wavy var(--vermilion)' },
 ]);
@@ -199,7 +200,41 @@ function languageOf(path: string): Extension[] {
   if (name.endsWith('.py')) return [StreamLanguage.define(python), errorMarks];
   if (/\.(sh|bash)$|^\.(bashrc|profile)$/.test(name)) return [StreamLanguage.define(shell)];
   if (/\.ya?ml$/.test(name)) return [StreamLanguage.define(yaml), yamlIndent, errorMarks];
-  if (/\.m?js$|\.json$/.test(name)) return [StreamLanguage.define(javascript), errorMarks];
-  if (name.endsWith('.conf')) return [StreamLanguage.define(nginx)];
-  return [];
+  if (/\.conf(\.template)?$/.test(name)) return [StreamLanguage.define(nginx)];
+  const load = PARSERS.find(([pattern]) => pattern.test(name))?.[1];
+  return load ? [onceLoaded(() => load(name)), errorMarks] : [];
+}
+
+/** These parsers are large, so each loads with its first file. */
+const PARSERS: readonly (readonly [RegExp, (name: string) => Promise<Extension>])[] = [
+  [
+    /\.[cm]?[jt]sx?$/,
+    async (name) =>
+      (await import('@codemirror/lang-javascript')).javascript({
+        typescript: /tsx?$/.test(name),
+        // In a .ts file, `<T>` is a type.
+        jsx: !name.endsWith('ts'),
+      }),
+  ],
+  [/\.json$/, async () => (await import('@codemirror/lang-json')).json()],
+  [/\.html?$/, async () => (await import('@codemirror/lang-html')).html()],
+  [/\.css$/, async () => (await import('@codemirror/lang-css')).css()],
+  [
+    /\.sql$/,
+    () =>
+      import('@codemirror/lang-sql').then(({ sql, PostgreSQL }) => sql({ dialect: PostgreSQL })),
+  ],
+];
+
+function onceLoaded(load: () => Promise<Extension>): Extension {
+  const place = new Compartment();
+  const loader = ViewPlugin.define((view) => {
+    load().then(
+      (language) => view.dispatch({ effects: place.reconfigure(language) }),
+      // Without a connection, the text stays plain.
+      () => undefined,
+    );
+    return {};
+  });
+  return [place.of([]), loader];
 }

@@ -10,14 +10,16 @@ export interface OpenFile {
 
 interface EditorState {
   readonly files: readonly OpenFile[];
-  /** The active file. Undefined while the file browser is shown. */
+  /** The active file. Undefined while only the tree is shown. */
   readonly active: OpenFile | undefined;
   /** Whether the editor is visible. */
   readonly shown: boolean;
-  /** The most lines that it has had to show since it opened, or 0 until it knows. They decide its place. */
+  /** The most lines that it has had to show since it opened, or 0 until it knows. They decide its room. */
   readonly lines: number;
-  /** The node shown in the file browser. */
-  readonly node: string;
+  /** The folder that the user chose as the tree's root. Otherwise, the tree shows the active file's project. */
+  readonly folder: OpenFile | undefined;
+  /** The user's choice. Otherwise, the tree is open for a project, and folded for a single file. */
+  readonly isTreeOpen: boolean | undefined;
   /** Unsaved text, by `draftKey`. */
   readonly drafts: Readonly<Record<string, string>>;
   /** The file's text that a draft started from. Without a draft, the text to show until the file is read. */
@@ -36,12 +38,17 @@ export const useEditor = create<EditorState>(() => ({
   active: undefined,
   shown: false,
   lines: 0,
-  node: 'node1',
+  folder: undefined,
+  isTreeOpen: undefined,
   drafts: {},
   bases: {},
 }));
 
 const same = (a: OpenFile, b: OpenFile) => a.node === b.node && a.path === b.path;
+
+/** Whether a file is `folder` itself, or somewhere inside it. */
+export const isWithin = ({ node, path }: OpenFile, folder: OpenFile): boolean =>
+  node === folder.node && `${path}/`.startsWith(folder.path.replace(/\/?$/, '/'));
 
 export function openFile(node: string, path: string, { takesKeyboard = true } = {}): void {
   if (takesKeyboard) claimKeyboard();
@@ -52,22 +59,49 @@ export function openFile(node: string, path: string, { takesKeyboard = true } = 
       files: known ? files : [...files, file],
       active: known ?? file,
       shown: true,
-      node,
     };
   });
 }
 
-/** Opens the file browser for a node. */
-export function showFiles(node: string): void {
+/** Shows a folder in the tree. A file elsewhere goes to the background. */
+export function showFolder(folder: OpenFile): void {
   claimKeyboard();
-  useEditor.setState({ node, active: undefined, shown: true, lines: Infinity });
+  useEditor.setState(({ active }) => ({
+    folder,
+    active: active && isWithin(active, folder) ? active : undefined,
+    isTreeOpen: true,
+    shown: true,
+    lines: Infinity,
+  }));
 }
 
-export function closeFile(file: OpenFile): void {
+export const keepFolder = (folder: OpenFile): void => useEditor.setState({ folder });
+export const openTree = (isTreeOpen: boolean): void => useEditor.setState({ isTreeOpen });
+
+/** Follows a file or folder that was renamed, with its unsaved text. */
+export function moveFiles(from: OpenFile, to: string): void {
+  useEditor.setState(({ files, active, drafts, bases }) => {
+    const moved = files.map((file) =>
+      isWithin(file, from) ? { ...file, path: to + file.path.slice(from.path.length) } : file,
+    );
+    const keys = new Map(files.map((file, i) => [draftKey(file), draftKey(moved[i]!)]));
+    const rekeyed = (texts: EditorState['drafts']) =>
+      Object.fromEntries(Object.entries(texts).map(([key, text]) => [keys.get(key) ?? key, text]));
+    return {
+      files: moved,
+      active: active && moved[files.indexOf(active)],
+      drafts: rekeyed(drafts),
+      bases: rekeyed(bases),
+    };
+  });
+}
+
+/** Closing the last file closes the editor, unless it `keepsTree`. */
+export function closeFile(file: OpenFile, { keepsTree = false } = {}): void {
   useEditor.setState(({ files, active, lines }) => {
     const rest = files.filter((each) => each !== file);
     const next = active === file ? rest.at(-1) : active;
-    const shown = rest.length > 0;
+    const shown = keepsTree || rest.length > 0;
     return { files: rest, active: next, shown, lines: shown ? lines : 0 };
   });
   keepDraft(file, undefined);
@@ -96,15 +130,17 @@ const textsIn = (stored: EditorState['drafts'] | undefined) =>
 
 /** Restores the editor from its saved state. */
 export function restoreEditor(kept: unknown): void {
-  const { files, active, shown, drafts, bases } = (kept ?? {}) as Partial<EditorState>;
+  const { files, active, shown, drafts, bases, folder, isTreeOpen } = (kept ??
+    {}) as Partial<EditorState>;
   if (!Array.isArray(files) || !files.every(isFile) || files.length === 0) return;
-  const front = active && files.find((file) => same(file, active));
+  const front = files.find((file) => active && same(file, active)) ?? files.at(-1);
   useEditor.setState({
     files,
     active: front,
     shown: shown === true,
-    lines: shown === true && !front ? Infinity : 0,
-    node: (front ?? files[0]!).node,
+    lines: 0,
+    folder: isFile(folder) ? folder : undefined,
+    isTreeOpen: typeof isTreeOpen === 'boolean' ? isTreeOpen : undefined,
     drafts: textsIn(drafts),
     bases: textsIn(bases),
   });

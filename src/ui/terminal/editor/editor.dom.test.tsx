@@ -1,15 +1,12 @@
-/** The editor and downloads, on a simulated node. */
+/** The editor, on a simulated node. */
 import { EditorView } from '@codemirror/view';
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
-import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { answer, click, downloaded, expectText } from '../../../testing/dom.ts';
-import { StandIns } from '../../../labs/folders/index.ts';
+import { answer, click, expectText } from '../../../testing/dom.ts';
 import { simulated, startSession } from '../../state/cluster.ts';
 import { syncState } from '../../state/cluster-waits.ts';
 import { followSeeks, seekTo, seekToPresent } from '../../state/seek.ts';
-import { downloadFrom } from './downloads.ts';
-import { openFile, restoreEditor, showFiles, useEditor } from './editor-store.ts';
+import { openFile, restoreEditor, useEditor } from './editor-store.ts';
 import { EditorPane } from './EditorPane.tsx';
 import { Editor, EditorBeside } from './EditorPlace.tsx';
 
@@ -143,27 +140,27 @@ test.each([
   expect(document.activeElement).toBe(takes ? view().contentDOM : terminal);
 });
 
-test('a file that isn’t UTF-8 is read-only, and is downloaded unchanged', async () => {
+test('a file that isn’t UTF-8 is read-only', async () => {
   await run(String.raw`printf 'caf\351' >e`);
   await open('e', 'caf\ufffd');
   await expectText('this file isn’t UTF-8');
   expect(view().state.readOnly).toBe(true);
-  expect((await downloaded('Download this file')).toString('latin1')).toBe('café');
 });
 
-test('a folder is downloaded whole, and its files with stand-ins are named', async () => {
-  const standIn = new StandIns().of('hunter2', 'DB_PASSWORD');
-  await run(`mkdir -p shop/empty; cd shop; echo DB_PASSWORD=${standIn} >.env; ln -s .. up`);
-  await run('head -c 5000000 /dev/zero >shop/large');
-  showFiles('node1');
-  render(<EditorPane />);
-  const files = unzipSync(await downloaded('Download /root/shop'));
-  expect(Object.keys(files).sort().join(' ')).toBe(
-    'shop/ shop/.env shop/empty/ shop/large shop/up',
-  );
-  expect([files['shop/large']!.length, strFromU8(files['shop/up']!)]).toEqual([5_000_000, '..']);
-  await expectText(/stand-ins instead of your secrets.*: shop\/\.env\./);
-  expect(await downloadFrom({ node: 'node1', path: '/gone' })).toMatch(/node1 has no \/gone/);
+test.each([
+  ['App.jsx', '<main id="a" />', 'main'],
+  ['a.ts', 'interface A {}', 'interface'],
+  ['a.sql', 'select 1', 'select'],
+  ['a.html', '<p>a</p>', 'p'],
+  ['a.css', 'a { color: red }', 'color'],
+  ['a.json', '{"a": true}', 'true'],
+  ['default.conf.template', 'listen 80;', 'listen'],
+])('%s has colors', async (name, text, word) => {
+  await run(`printf '${text}' >${name}`);
+  await open(name, text);
+  const colored = () =>
+    [...document.querySelectorAll('.cm-line > span[class]')].map((each) => each.textContent);
+  await waitFor(() => expect(colored()).toContain(word));
 });
 
 test('a file that is dropped on the editor goes to the page once, and not into the text', async () => {

@@ -1,12 +1,9 @@
 /** An open file: the editor's text, kept in step with the file on its node. */
 import { createStore } from 'zustand';
 import { t, translated } from '../../../i18n/index.ts';
-import { currentMode } from '../../state/cluster.ts';
-import { useCluster } from '../../state/cluster-store.ts';
-import { newestInput } from '../../state/command-store.ts';
-import { pauseAfter, SOON_MS, startPoll } from '../../state/poll.ts';
 import { draftKey, keepDraft, useEditor, type OpenFile } from './editor-store.ts';
 import { bytesOf } from './file-text.ts';
+import { followFiles } from './follow-files.ts';
 import { onFileWritten, readFile, writeBeside, writeFile, type NodeFile } from './machine-files.ts';
 
 export interface FileState {
@@ -56,19 +53,8 @@ export class FileSession {
   /** Reads the file whenever it may have changed. Returns a function that stops that. */
   follow(): () => void {
     const { node, path } = this.file;
-    const poll = startPoll(
-      () => this.refresh(),
-      () => undefined,
-    );
-    let input = newestInput();
     const stops = [
-      poll.stop,
-      useCluster.subscribe((now, before) => {
-        // A drop changes files even while time is paused.
-        if (input !== newestInput()) poll.request(SOON_MS);
-        else poll.request(pauseAfter(now, before, EVERY_MS, currentMode() === 'real'));
-        input = newestInput();
-      }),
+      followFiles(() => this.refresh(), EVERY_MS).stop,
       // The adviser saves files too.
       onFileWritten((on, written) => {
         if (on !== node || written !== path) return;

@@ -67,14 +67,21 @@ export async function readTree(node: string, path: string): Promise<readonly Tre
   return JSON.parse(decodeUtf8(answer.body)) as TreeEntry[];
 }
 
-/** A missing folder is empty. Throws if the node can't list it. */
+/** A missing folder is empty, and so is one that a file has replaced. Throws if the node can't list it. */
 export async function readFolder(node: string, path: string): Promise<readonly FolderEntry[]> {
-  const { status, body } = await ask(node, path);
-  if (status === 404) return [];
+  const { status, body, headers } = await ask(node, path);
+  if (status === 404 || (status === 200 && 'X-File-Mode' in headers)) return [];
   if (status === 0) throw new Error(t`${node} isn't responding`);
   if (status !== 200) throw new Error(JSON.parse(decodeUtf8(body)).message as string);
-  const entries = JSON.parse(decodeUtf8(body)) as FolderEntry[];
-  return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
+  return JSON.parse(decodeUtf8(body)) as FolderEntry[];
+}
+
+/** What is at a path, or undefined if nothing is. */
+export async function kindAt(node: string, path: string): Promise<'folder' | 'file' | undefined> {
+  const answer = await ask(node, path);
+  if (answer.status === 0) check(node, answer);
+  if (answer.status === 404) return undefined;
+  return answer.status === 200 && answer.headers['X-File-Mode'] === undefined ? 'folder' : 'file';
 }
 
 type FileListener = (node: string, path: string, text: string) => void;

@@ -49,7 +49,11 @@ interface Props {
 const instantAfter = ({ at }: RequestFailure) => at + 1;
 const canRewind = () => currentMode() === 'simulated';
 
-export function RequestStrip({ range }: Pick<Props, 'range'>) {
+/** `isBrief`: the strip shares one line with the story, so it has one count and a legend only if it needs one. */
+export function RequestStrip({
+  range,
+  isBrief,
+}: Pick<Props, 'range'> & { readonly isBrief: boolean }) {
   const live = useModel(({ requests }) => requests?.report);
   const [selection, setSelection] = useState<RequestFailure>();
   const target = selection && instantAfter(selection);
@@ -82,7 +86,7 @@ export function RequestStrip({ range }: Pick<Props, 'range'>) {
       aria-label={report.targets ? t`Requests to all targets` : t`Requests to port ${report.port}`}
     >
       {hasTimes && <TimeToAnswer report={report} range={range} />}
-      <Summary report={shown} counted={countedSince(report, countedFrom)} />
+      <Summary report={shown} counted={countedSince(report, countedFrom)} isBrief={isBrief} />
       <Chart report={shown} range={range} selected={selected} select={select} />
       <p className="traffic-failure" role="status">
         {selected && (
@@ -105,13 +109,20 @@ function countText({ failed, total, span }: Counted, isFlowing: boolean): string
     : t`${failed} of the last ${total} failed`;
 }
 
-function Summary({ report, counted }: Pick<Props, 'report'> & { readonly counted: Counted }) {
+interface SummaryProps extends Pick<Props, 'report'> {
+  readonly counted: Counted;
+  readonly isBrief: boolean;
+}
+
+function Summary({ report, counted, isBrief }: SummaryProps) {
+  const name = report.targets ? t`All requests` : t`Requests :${report.port}`;
+  const images = legendOf(Object.keys(report.answered), report.seconds);
   return (
-    <header className="traffic-summary">
-      <b>{report.targets ? t`All requests` : t`Requests :${report.port}`}</b>{' '}
+    <header className="traffic-summary" title={name}>
+      <b className={isBrief ? 'visually-hidden' : undefined}>{name}</b>{' '}
       <span data-failed={counted.failed > 0}>{countText(counted, report.rate > 0)}</span>
       <ul className="traffic-legend" aria-label={t`Images that answered`}>
-        {legendOf(Object.keys(report.answered), report.seconds).map((image) => (
+        {(isBrief && images.length < 2 ? [] : images).map((image) => (
           <li key={image} title={t`${report.answered[image]} answered by ${translated(image)}`}>
             <i style={{ background: imageColor(image) }} />
             {imageLabel(translated(image), LEGEND_CHARS)}

@@ -34,7 +34,7 @@ const RequestStrip = lazyPart(() =>
 interface Props {
   /** The caption before the first command. */
   readonly first: ReactNode;
-  /** Leaves out the controls, because the stage and embeds have their own. */
+  /** The layout of the stage and of embeds: all beats in a row, and no controls, because they have their own. */
   readonly isFixed: boolean;
 }
 
@@ -76,6 +76,7 @@ export function Timeline({ first, isFixed }: Props) {
       ref={reportHeight}
       className="timeline"
       data-words={hasWords}
+      data-whole={isWhole}
       role="group"
       aria-label={t`Timeline`}
       data-fixed={isFixed}
@@ -88,7 +89,7 @@ export function Timeline({ first, isFixed }: Props) {
       {canRewind && <Scrubber range={range} />}
       {hasStrip && !isHidden && (
         <Boundary name={t`The request strip`} isHidden>
-          <RequestStrip range={range} />
+          <RequestStrip range={range} isBrief={!isFixed} />
         </Boundary>
       )}
       {canRewind && (
@@ -105,7 +106,7 @@ export function Timeline({ first, isFixed }: Props) {
       {!isWhole && hasWords && (
         <div className="timeline-story">
           <Boundary name={t`The story`} isHidden>
-            <WhatHappened first={first} range={range} />
+            <WhatHappened first={first} range={range} isBrief={!isFixed} />
           </Boundary>
         </div>
       )}

@@ -1,7 +1,7 @@
 /** The timeline and My runs after a rewind and a branch, on a simulated swarm. */
 import { render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { click, expectText, textsOf } from '../../../testing/dom.ts';
+import { click, expectText, textsOf, user } from '../../../testing/dom.ts';
 import { SECOND_US } from '../../../lib/base/index.ts';
 import { currentRun, goOn, keepRun } from '../../runs/go-on.ts';
 import { openRunStore } from '../../runs/open-store.ts';
@@ -18,10 +18,12 @@ import { followSeeks, seekTo, seekToPresent } from '../../state/seek.ts';
 import { Timeline } from './Timeline.tsx';
 
 const now = () => useCluster.getState().clock.now;
-const beats = () => [...document.querySelectorAll<HTMLElement>('.story-beats li')];
+const beats = () => [...document.querySelectorAll<HTMLElement>('.story-list li')];
 const story = () => beats().map((beat) => beat.textContent.replace(/Why\?$/, ''));
-const dots = () => [...document.querySelectorAll<HTMLElement>('.story-dots i, .traffic-bars > *')];
-const marks = () => dots().map((dot) => dot.style.left);
+const dots = () => [
+  ...document.querySelectorAll<HTMLElement>('.story-marks > *, .traffic-bars > *'),
+];
+const marks = () => dots().map((dot) => dot.getAttribute('style'));
 
 async function pass(seconds: number): Promise<void> {
   for (let i = 0; i < seconds; i++) {
@@ -90,6 +92,29 @@ test('a rewind keeps the story and the scale, dims the future, and says that thi
   await waitFor(() => expect(document.body.textContent).not.toContain('in the past'));
   expect(useCluster.getState().clock).toMatchObject({ now: end, paused: true });
   expect(story()).toEqual(original);
+});
+
+test('the line has one sentence, a mark shows its own and rewinds, and Story lists them all', async () => {
+  render(<Timeline first="" isFixed={false} />);
+  const [mark] = await screen.findAllByRole('button', { name: /node3 powers off$/ });
+  const sentence = () => document.querySelector('.story-sentence')!.textContent;
+  const outcome = sentence();
+  expect(story().join()).toContain(outcome.replace(/Why\?$/, '').trim());
+  await user.hover(mark!);
+  expect(sentence()).toMatch(/node3 powers off$/);
+  await user.unhover(mark!);
+  expect(sentence()).toBe(outcome);
+  await user.click(mark!);
+  await expectText('in the past');
+  await waitFor(() => expect(now() - crashedAt).toBeLessThan(SECOND_US));
+  await seekToPresent();
+  await syncState();
+
+  const listed = () => screen.queryAllByRole('listitem', { hidden: false });
+  expect(listed()).toEqual([]);
+  await click('Story');
+  expect(listed()).toHaveLength(original.length);
+  await click('Story');
 });
 
 test('a return skips to the state that was left, and the page knows all that it knew there', async () => {
