@@ -10,12 +10,18 @@ export const isMac = /^(Mac|iP)/.test(navigator.platform);
 /** The element that takes the focus in each region, in the order that F6 visits them. */
 const PARTS = [
   '.bar-views [role="tab"][tabindex="0"], .bar-end > button',
+  '.file-tree [role="treeitem"][tabindex="0"]',
+  '.editor-file:not([hidden]) .cm-content',
   '[data-picture]',
+  '.web input',
   '.inspector',
   '.timeline :is(button:enabled, [tabindex="0"])',
   '.terminal-screen textarea',
   '.guide-body',
 ];
+
+const REGIONS =
+  '.guide, .file-tree, .editor, [data-picture], .web, .timeline, .inspector, .terminals, .bar';
 
 export function usePageKeys(actions: Readonly<Record<string, Action>>): void {
   useEffect(() => {
@@ -49,12 +55,17 @@ function startsCommand({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent)
 /** Whether the focus is in a terminal or a text field. */
 export const canType = (): boolean => !!document.activeElement?.closest(TAKES_TEXT);
 
+/** The pane beside the editor hides all of its parts but one. */
+const isShown = (part: Element) =>
+  part.getClientRects().length > 0 && getComputedStyle(part).visibility !== 'hidden';
+
 export function focusNextRegion(step: 1 | -1): void {
-  const parts = PARTS.flatMap((part) => document.querySelector<HTMLElement>(part) ?? []);
-  const here = parts.findIndex((part) => {
-    const region = part.closest('.guide, [data-picture], .timeline, .inspector, .terminals, .bar');
-    return region?.contains(document.activeElement);
-  });
+  const parts = PARTS.flatMap((part) => document.querySelector<HTMLElement>(part) ?? []).filter(
+    isShown,
+  );
+  const here = parts.findIndex(
+    (part) => part.closest(REGIONS) === document.activeElement?.closest(REGIONS),
+  );
   const start = here < 0 && step < 0 ? 0 : here;
   parts[(start + step + parts.length) % parts.length]?.focus();
 }

@@ -52,7 +52,7 @@ function topFor({ x, y, height }: DOMRect, usual: number): number {
   const beside = [bottom + GAP_PX, top - GAP_PX - height].filter(
     (at) => at >= screen.y && at + height <= screen.bottom,
   );
-  const floor = boxOf('.timeline')?.y ?? boxOf('.canvas')?.bottom ?? top;
+  const floor = (boxOf('.time-note') ?? boxOf('.timeline'))?.y ?? boxOf('.canvas')?.bottom ?? top;
   return [y, usual, ...beside].find(isClear) ?? Math.max(GAP_PX, floor - 2 * GAP_PX - height);
 }
 

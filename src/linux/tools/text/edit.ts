@@ -1,5 +1,5 @@
 /**
- * `edit FILE`: asks the page hosting the terminal to open a file in its editor. This is a Drydock command and
+ * `edit PATH`: asks the page hosting the terminal to open a file or folder in its editor. This Drydock command
  * leaves the node unchanged. The request is not sent as a terminal escape sequence, because then any printed
  * text could open the editor.
  */
@@ -7,9 +7,9 @@ import { sys, type Sys } from '../../kernel/index.ts';
 import type { Context, Tool } from '../tool.ts';
 
 function* runEdit(tool: Context): Sys<number> {
-  const [name] = tool.args;
-  if (name === undefined || tool.args.length > 1) {
-    yield* sys.write(2, 'usage: edit FILE\n');
+  const [name = '.'] = tool.args;
+  if (tool.args.length > 1) {
+    yield* sys.write(2, 'usage: edit [FILE|DIRECTORY]\n');
     return 2;
   }
   const cwd = yield* sys.getcwd();

@@ -1,5 +1,6 @@
 /** Editor state: the open files and their unsaved text. */
 import { create } from 'zustand';
+import { cleanPath } from '../../../lib/go-compat/index.ts';
 import { claimKeyboard } from './editor-focus.ts';
 
 export interface OpenFile {
@@ -52,7 +53,7 @@ export const isWithin = ({ node, path }: OpenFile, folder: OpenFile): boolean =>
 
 export function openFile(node: string, path: string, { takesKeyboard = true } = {}): void {
   if (takesKeyboard) claimKeyboard();
-  const file = { node, path };
+  const file = { node, path: cleanPath(path) };
   useEditor.setState(({ files }) => {
     const known = files.find((each) => same(each, file));
     return {
@@ -65,7 +66,6 @@ export function openFile(node: string, path: string, { takesKeyboard = true } = 
 
 /** Shows a folder in the tree. A file elsewhere goes to the background. */
 export function showFolder(folder: OpenFile): void {
-  claimKeyboard();
   useEditor.setState(({ active }) => ({
     folder,
     active: active && isWithin(active, folder) ? active : undefined,

@@ -1,10 +1,24 @@
 /** An open file: the editor's text, kept in step with the file on its node. */
 import { createStore } from 'zustand';
 import { t, translated } from '../../../i18n/index.ts';
-import { draftKey, keepDraft, useEditor, type OpenFile } from './editor-store.ts';
+import {
+  closeFile,
+  draftKey,
+  keepDraft,
+  showFolder,
+  useEditor,
+  type OpenFile,
+} from './editor-store.ts';
 import { bytesOf } from './file-text.ts';
 import { followFiles } from './follow-files.ts';
-import { onFileWritten, readFile, writeBeside, writeFile, type NodeFile } from './machine-files.ts';
+import {
+  IsFolder,
+  onFileWritten,
+  readFile,
+  writeBeside,
+  writeFile,
+  type NodeFile,
+} from './machine-files.ts';
 
 export interface FileState {
   /** Undefined until the file has been read, unless the editor has kept a text. */
@@ -122,6 +136,11 @@ export class FileSession {
       const known = this.state.getState().disk;
       this.take(await readFile(this.file.node, this.file.path, known));
     } catch (error) {
+      // What was opened turns out to be a folder.
+      if (error instanceof IsFolder && this.state.getState().text === undefined) {
+        closeFile(this.file, { keepsTree: true });
+        return showFolder(this.file);
+      }
       const problem = translated((error as Error).message);
       if (problem !== this.state.getState().problem) this.set({ problem, note: undefined });
     }

@@ -1,5 +1,6 @@
 /** The project that the user is working on. */
 import { frontTerminal } from '../terminal-session.ts';
+import { claimKeyboard } from './editor-focus.ts';
 import { isWithin, showFolder, useEditor, type OpenFile } from './editor-store.ts';
 import { parentOf, projectAround, terminalFolder } from './project.ts';
 
@@ -15,4 +16,7 @@ export function frontProject(): Promise<OpenFile> {
   return shown && active ? projectAround(active.node, parentOf(active.path)) : terminalProject();
 }
 
-export const showTerminalProject = (): Promise<void> => terminalProject().then(showFolder);
+export async function showTerminalProject(): Promise<void> {
+  claimKeyboard();
+  showFolder(await terminalProject());
+}

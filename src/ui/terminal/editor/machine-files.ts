@@ -19,6 +19,8 @@ export interface NodeFile extends FileText {
   readonly isNew: boolean;
 }
 
+export class IsFolder extends Error {}
+
 export const NEW_MODE = 0o644;
 const NEW_FILE: NodeFile = { ...textOf(NO_BYTES), data: NO_BYTES, mode: NEW_MODE, isNew: true };
 
@@ -40,7 +42,8 @@ export async function readFile(node: string, path: string, known?: NodeFile): Pr
   if (answer.status === 404) return NEW_FILE;
   check(node, answer);
   const { body: data, headers } = answer;
-  if (headers['Content-Type'] === 'application/json') throw new Error(t`${path} is a directory.`);
+  if (headers['Content-Type'] === 'application/json')
+    throw new IsFolder(t`${path} is a directory.`);
   const mode = Number.parseInt(headers['X-File-Mode'] ?? NEW_MODE.toString(8), 8);
   if (known && !known.isNew && known.mode === mode && equalBytes(known.data, data)) return known;
   return { ...textOf(data), data, mode, isNew: false };

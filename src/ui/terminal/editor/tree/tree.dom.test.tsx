@@ -140,6 +140,13 @@ test('a file is created, opened by its path, and deleted once that is confirmed'
   await row('hosts');
 });
 
+test('a folder that is opened like a file becomes the tree', async () => {
+  openFile('node1', '/root/shop/web/src/../.');
+  render(<EditorPane />);
+  await expectRows('dist src Dockerfile');
+  expect(textsOf('tab')).toEqual([]);
+});
+
 test('downloads are unchanged and whole, and name their files with stand-ins', async () => {
   const standIn = new StandIns().of('hunter2', 'DB_PASSWORD');
   await run(`mkdir -p all/empty; cd all; echo DB_PASSWORD=${standIn} >.env; ln -s .. up`);
