@@ -13,7 +13,8 @@ export type Balance = Readonly<Record<string, readonly PeerState[]>>;
 const FRESH: PeerState = { current: 0, fails: 0, failedUs: 0 };
 
 function statesOf(balance: Balance, { name, peers }: Upstream): readonly PeerState[] {
-  return balance[name] ?? peers.map(() => FRESH);
+  // A name that is looked up again may have more addresses than before.
+  return peers.map((_, i) => balance[name]?.[i] ?? FRESH);
 }
 
 function isAlive(peer: Peer, state: PeerState, nowUs: number): boolean {

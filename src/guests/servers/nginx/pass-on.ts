@@ -20,7 +20,7 @@ export function* passOn(
     response: errorPage(visit, config, status),
     isOwn: true,
   });
-  const target = yield* targetOf(visit, proxy);
+  const target = yield* targetOf(visit, proxy, kept);
   if (typeof target === 'string') {
     const status = target.startsWith('invalid') ? 500 : 502;
     yield* log(target);

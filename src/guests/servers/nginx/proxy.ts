@@ -10,8 +10,9 @@ import { READING, UpstreamFault, ask, type Answered } from '../upstream.ts';
 import { choosePeer, notePeer, type Balance } from './balance.ts';
 import { fastcgiRequest } from './fastcgi.ts';
 import { uwsgiRequest } from './uwsgi.ts';
-import { hostAndPort, placesOf, upstreamOf } from './read-upstream.ts';
-import type { Proxy, Upstream } from './settings.ts';
+import { hostAndPort, upstreamOf } from './read-upstream.ts';
+import { lookUp, type Names } from './resolver.ts';
+import type { Peer, Proxy, Upstream } from './settings.ts';
 import { fillIn, type Visit } from './visit.ts';
 
 export interface Proxied {
@@ -37,12 +38,30 @@ export interface Target {
   readonly isSecure: boolean;
 }
 
+type Resolved = Memory<{ readonly names: Names }>;
+
+/** Looks up the servers that have `resolve`. */
+function* withAddresses(target: Target, proxy: Proxy, kept: Resolved): Sys<Target | string> {
+  const { upstream } = target;
+  if (!upstream.peers.some(({ resolves }) => resolves)) return target;
+  const validUs = upstream.validUs ?? proxy.validUs;
+  if (validUs === undefined)
+    return `no resolver defined to resolve names at run time in upstream "${upstream.name}"`;
+  const peers: Peer[] = [];
+  for (const peer of upstream.peers) {
+    const addresses = peer.resolves ? yield* lookUp(peer.address, validUs, kept) : [peer.address];
+    peers.push(...addresses.map((address) => ({ ...peer, address })));
+  }
+  return { ...target, upstream: { ...upstream, peers } };
+}
+
 /** Of a URL with variables the name is looked up now, by the `resolver`; a text says why it cannot be. */
-export function* targetOf(visit: Visit, proxy: Proxy): Sys<Target | string> {
+export function* targetOf(visit: Visit, proxy: Proxy, kept: Resolved): Sys<Target | string> {
   if (proxy.upstream) {
     const { upstream, host } = proxy;
     const isSecure = proxy.url.startsWith('https:');
-    return { upstream, host, path: pathAt(visit, proxy.path), isSecure };
+    const target = { upstream, host, path: pathAt(visit, proxy.path), isSecure };
+    return yield* withAddresses(target, proxy, kept);
   }
   const url = fillIn(proxy.url, visit);
   const [, host, own] = /^https?:\/\/([^/?]+)([/?].*)?$/s.exec(url) ?? [];
@@ -53,11 +72,12 @@ export function* targetOf(visit: Visit, proxy: Proxy): Sys<Target | string> {
   const known = Object.hasOwn(visit.settings.upstreams, host)
     ? visit.settings.upstreams[host]
     : undefined;
-  if (known) return { upstream: known, host, path, isSecure };
+  if (known) return yield* withAddresses({ upstream: known, host, path, isSecure }, proxy, kept);
   const { host: name, port } = hostAndPort(host, isSecure ? 443 : 80);
-  if (!proxy.hasResolver && !/^\d+(\.\d+){3}$/.test(name))
+  if (proxy.validUs === undefined && !/^\d+(\.\d+){3}$/.test(name))
     return `no resolver defined to resolve ${name}`;
-  const places = yield* placesOf(name, port);
+  const addresses = yield* lookUp(name, proxy.validUs ?? 0, kept);
+  const places = addresses.map((address) => ({ address, port }));
   if (places.length === 0) return `${name} could not be resolved (3: Host not found)`;
   return { upstream: upstreamOf(host, places), host, path, isSecure };
 }

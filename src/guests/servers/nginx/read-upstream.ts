@@ -18,6 +18,8 @@ import { faultAt, type Directive } from './syntax.ts';
 
 /** `proxy_connect_timeout` and its kin. */
 const TIMEOUT_US = 60_000_000;
+/** The time to live of the answers of Docker's DNS server. */
+const TTL_US = 600_000_000;
 const PRESET = {
   weight: 1,
   maxFails: 1,
@@ -25,6 +27,12 @@ const PRESET = {
   down: false,
   backup: false,
 };
+
+function validTime(scopes: Scopes): number | undefined {
+  const [resolver] = nearest(scopes, 'resolver');
+  const valid = resolver?.args.find((arg) => arg.startsWith('valid='))?.slice('valid='.length);
+  return resolver && (timeUs(valid ?? '') ?? TTL_US);
+}
 
 export function* readUpstream(directive: Directive): Sys<Upstream> {
   const name = directive.args[0]!;
@@ -37,7 +45,13 @@ export function* readUpstream(directive: Directive): Sys<Upstream> {
   if (kept && !/^0*[1-9]\d*$/.test(kept.args[0]!))
     throw faultAt(`invalid value "${kept.args[0]}" in "keepalive" directive`, kept);
   const idleUs = timeUs(valueIn([block], 'keepalive_timeout') ?? '') ?? TIMEOUT_US;
-  return { name, method, peers, keepalive: Number(kept?.args[0] ?? 0), idleUs };
+  if (peers.some(({ resolves }) => resolves) && all(block, 'zone').length === 0)
+    throw faultAt(
+      `resolving names at run time requires upstream "${name}" to be in shared memory`,
+      directive,
+    );
+  const keepalive = Number(kept?.args[0] ?? 0);
+  return { name, method, peers, keepalive, idleUs, validUs: validTime([block]) };
 }
 
 function* peersOf(directive: Directive): Sys<Peer[]> {
@@ -55,6 +69,8 @@ function* peersOf(directive: Directive): Sys<Peer[]> {
     else if (key !== 'max_conns' && option !== 'resolve')
       throw faultAt(`invalid parameter "${option}"`, directive);
   }
+  const { host, port } = hostAndPort(name, 80);
+  if (options.includes('resolve')) return [{ name, address: host, port, resolves: true, ...peer }];
   const places = yield* resolveAtStart(name, 80, directive);
   return places.map((place) => ({ name, ...place, ...peer }));
 }
@@ -144,7 +160,7 @@ export function* readProxy(
     host: host ?? '',
     path,
     url,
-    hasResolver: nearest(scopes, 'resolver').length > 0,
+    validUs: validTime(scopes),
     headers: pairs('proxy_set_header'),
     params: nearest(scopes, `${family}_param`).map(
       ({ args }) => args as unknown as Proxy['params'][number],

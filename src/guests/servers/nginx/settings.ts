@@ -10,7 +10,9 @@ import type { Startup } from './startup.ts';
 export interface Peer {
   /** As it was written: "web:80". */
   readonly name: string;
+  /** With `resolve`, this is the name to look up. */
   readonly address: string;
+  readonly resolves?: boolean;
   readonly port: number;
   readonly weight: number;
   readonly maxFails: number;
@@ -25,6 +27,8 @@ export interface Upstream {
   /** How many unused connections are kept, and for how long. */
   readonly keepalive: number;
   readonly idleUs: number;
+  /** The `valid` time of its own `resolver`. */
+  readonly validUs?: number | undefined;
 }
 /** `proxy_cache` and what belongs to it. */
 export interface CacheRules {
@@ -56,8 +60,8 @@ export interface Proxy {
   /** Replaces the location's prefix, where the URL had a path. */
   readonly path: string | undefined;
   readonly url: string;
-  /** Names in it can be looked up with each request. */
-  readonly hasResolver: boolean;
+  /** How long the `resolver` keeps an answer. Undefined without one. */
+  readonly validUs: number | undefined;
   readonly headers: readonly (readonly [string, string])[];
   /** `fastcgi_param` or `uwsgi_param`, `fastcgi_index` and `fastcgi_split_path_info`. */
   readonly params: readonly (readonly [string, string, string?])[];

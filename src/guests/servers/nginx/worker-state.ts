@@ -3,6 +3,7 @@ import { deepFreeze } from '../../../lib/base/index.ts';
 import type { HttpResponse } from '../http-server.ts';
 import type { Buckets } from './access.ts';
 import type { Balance } from './balance.ts';
+import type { Names } from './resolver.ts';
 import type { Cache } from './cache.ts';
 import type { Settings } from './settings.ts';
 
@@ -17,12 +18,19 @@ export interface Worker {
 }
 export interface Kept {
   readonly balance: Balance;
+  readonly names: Names;
   readonly cache: Cache;
   readonly buckets: Buckets;
   /** How many requests wait for an upstream. */
   readonly passing: number;
 }
-export const EMPTY: Kept = deepFreeze({ balance: {}, cache: {}, buckets: {}, passing: 0 });
+export const EMPTY: Kept = deepFreeze({
+  balance: {},
+  names: {},
+  cache: {},
+  buckets: {},
+  passing: 0,
+});
 
 export interface Made {
   readonly response: HttpResponse;

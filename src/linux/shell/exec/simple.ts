@@ -253,7 +253,9 @@ function* runBuiltin(
   };
   sh.keepRedirects = false;
   try {
-    const lasting = builtin.special === true && !sh.isBash;
+    // `exec` passes them on to its program.
+    const isExec = builtin.name === 'exec' && argv.length > 1;
+    const lasting = builtin.special === true && !sh.isBash && !isExec;
     if (lasting || node.assigns.length === 0) {
       const shown: string[] = [];
       for (const item of node.assigns) shown.push(yield* assign(sh, item));
