@@ -302,6 +302,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/model/why/index.ts',
   'src/model/why/mistakes/index.ts',
   'src/model/why/saved.ts',
+  'src/model/why/subject.ts',
   'src/guests/whole.ts',
   'src/sim/conditions/view.ts',
   'src/sim/experiments/puzzles/catalog.ts',

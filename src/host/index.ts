@@ -22,6 +22,7 @@ export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './protocol/messages.ts';
 export type { FromCluster, RawUpdate, TerminalPurpose, ToCluster } from './protocol/messages.ts';
 export { buildOf, onCurrentBuild } from './older/builds.ts';
 export * from './protocol/fork-data.ts';
+export type * from './protocol/drill-data.ts';
 export type * from './protocol/sandbox-data.ts';
 export { FlowControl } from './updates/flow-control.ts';
 export { UpdateGate } from './updates/update-gate.ts';

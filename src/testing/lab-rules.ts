@@ -2,6 +2,7 @@
 import { cardsOf } from '../labs/progress/cards.ts';
 import { allows } from '../labs/progress/help.ts';
 import {
+  hasDrills,
   isChallenge,
   isExperimentOnly,
   isIncident,
@@ -63,6 +64,7 @@ export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
     wordsIn([lab.intro, ...textsOf(parts)].join(' ')) / WORDS_A_MINUTE +
     actions / ACTIONS_PER_MINUTE;
   const { summary = '', keywords = [], requires, renumbered = [] } = lab;
+  const longest = lab.project ? 25 : 15;
   const rules: Record<string, boolean> = {
     [`has a summary of at most ${SUMMARY_LENGTH} characters`]:
       summary !== '' && summary.length <= SUMMARY_LENGTH,
@@ -75,7 +77,8 @@ export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
       ? incidentRules(lab)
       : {
           'says in its introduction what you will be able to do': /\bable to\b/.test(lab.intro),
-          'has a prediction': isQuiz(lab) || has('prediction'),
+          // A project can be solved in any way, so its drills take the place of predictions.
+          'has a prediction': isQuiz(lab) || has('prediction') || lab.steps.some(hasDrills),
         }),
     'gives its experiment a step of its own':
       !lab.experiment || lab.steps.some((step) => isExperimentOnly(lab, step)),
@@ -84,7 +87,7 @@ export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
     'shows each task of a challenge before its prediction':
       !isChallenge(lab) || !lab.steps.some(predictsBeforeTask),
     'has a recap': isQuiz(lab) || lab.recap !== undefined,
-    'takes 5 to 15 minutes': lab.minutes >= 5 && lab.minutes <= 15,
+    [`takes 5 to ${longest} minutes`]: lab.minutes >= 5 && lab.minutes <= longest,
     [`declares at least its estimated ${Math.ceil(minutes)} minutes`]: minutes <= lab.minutes,
     'renumbers its earlier steps in order': renumbered.every(
       (step, i) => step <= lab.steps.length && step >= (renumbered[i - 1] ?? 1),
@@ -159,7 +162,10 @@ function stepRules(step: LabStep, lab: Lab, labs: readonly Lab[]) {
   );
   return {
     'has something to type or answer':
-      isExperiment || open !== undefined || solution.length + questions.length > 0,
+      isExperiment ||
+      open !== undefined ||
+      hasDrills(step) ||
+      solution.length + questions.length > 0,
     'gives its open question a sample answer': open?.sample !== '',
     'names its view':
       isReview || isExperiment || !allows('views', { lab }) || show?.view !== undefined,
@@ -180,7 +186,7 @@ function stepRules(step: LabStep, lab: Lab, labs: readonly Lab[]) {
     ),
     'gives each task a check, a hint, and a solution that the text does not show':
       !parts.some(({ kind }) => kind === 'task') ||
-      (checks.length > 0 && hints.length > 0 && isLeftToLearner),
+      (checks.length > 0 && (hints.length > 0 || hasDrills(step)) && isLeftToLearner),
     'says what each prediction expects': parts.every(
       (part) => part.kind !== 'prediction' || part.question.expect !== undefined,
     ),

@@ -4,6 +4,7 @@
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeChapters } from './chapters.ts';
 import { writeDemos } from './demos.ts';
 import { writeGuestTexts } from './guest-texts.ts';
 import { writeLabTables } from './lab-tables.ts';
@@ -12,6 +13,7 @@ const PUBLIC = join(import.meta.dirname, '../../public');
 
 export function generateSources(): void {
   writeGuestTexts();
+  writeChapters();
   writeLabTables();
   writeDemos();
   // An updated checkout may still have expanded simulator builds, which Vite would copy into every site.

@@ -11,6 +11,7 @@ import { LAB_FILE } from '../../src/labs/format/problems.ts';
 import { parseLab } from '../../src/labs/format/read-lab.ts';
 import type { LabArchive, LabRelease } from '../../src/labs/released/releases.ts';
 import { poFile } from '../../src/labs/format/po-files.ts';
+import { writeChapters } from '../generate/chapters.ts';
 import { writeArchive, writeJson } from './write-archive.ts';
 
 const LIST = 'labs.json';
@@ -58,6 +59,7 @@ export function draftLabs(checkout: string, name: string, releases: string): boo
 export function releaseLabs(checkout: string, name: string, releases: string): boolean {
   const listed = listedIn(releases);
   const last = listed.at(-1)!;
+  writeChapters(join(checkout, 'src/labs'));
   // A commit with other labs is archived only to replay a run.
   if (!last.isDraft || last.name !== name || !hasLabsOf(checkout, last)) return false;
   write(checkout, { name }, releases, listed.slice(0, -1));

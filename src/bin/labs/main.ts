@@ -348,9 +348,11 @@ async function prove(
   if (lacks !== '') print(`    not available: ${lacks.replaceAll('\n', ', ')}`);
   if (mode.slips) return printSlips(lab, cluster);
   if (mode.ways) return printWays(lab, cluster);
-  for await (const { title, proved, failures } of verifyLab(lab, inlineMachines(cluster))) {
+  for await (const step of verifyLab(lab, inlineMachines(cluster))) {
+    const { title, proved, failures, rejection } = step;
     const checks = `${proved} ${proved === 1 ? 'check' : 'checks'}`;
     print(`    ${failures.length === 0 ? 'ok    ' : 'FAILED'} ${title} (${checks})`);
+    if (rejection) print(`           ${rejection}`);
     for (const failure of failures) print(failureText(failure));
     if (failures.length > 0) return false;
   }

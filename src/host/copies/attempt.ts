@@ -8,15 +8,13 @@ import { ATTEMPT_US, type AttemptRequest, type ExecAnswer } from '../protocol/me
  */
 const MAX_STEPS = 50_000;
 
-const stepsOf = ({ loop }: Copy) => loop.nodes.reduce((sum, { steps }) => sum + steps, 0);
-
 export async function attempt(
   copy: Copy,
   { before = [], timeoutUs = ATTEMPT_US, ...last }: AttemptRequest,
 ): Promise<ExecAnswer> {
   const startedAt = copy.loop.edge();
-  const lastStep = stepsOf(copy) + MAX_STEPS;
-  const limits = { until: startedAt + timeoutUs, stops: () => stepsOf(copy) >= lastStep };
+  const lastStep = copy.steps + MAX_STEPS;
+  const limits = { until: startedAt + timeoutUs, stops: () => copy.steps >= lastStep };
   let answer: ExecAnswer | undefined;
   for (const request of [...before, last]) {
     const lastInput = copy.loop.log.newestId();

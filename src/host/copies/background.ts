@@ -3,6 +3,7 @@ import { SECOND_US } from '../../lib/base/index.ts';
 import type { Copy } from './copy.ts';
 import type { CopySchedule } from './copy-schedule.ts';
 import type { BackgroundResult, BackgroundStep } from '../protocol/sandbox-data.ts';
+import { playDrillLine } from './drill-player.ts';
 import { playTrial } from './trial-player.ts';
 
 /** A command's limits. Wall time may end it, because no run or grade depends on such a command. */
@@ -44,7 +45,9 @@ export class BackgroundCopies {
   }
 }
 
-async function apply(copy: Copy, { node, files = [], command, look, trial }: BackgroundStep) {
+async function apply(copy: Copy, step: BackgroundStep) {
+  const { node, files = [], command, look, trial, drill } = step;
+  if (drill) return { ...NOTHING, drill: await playDrillLine(copy, drill) };
   if (trial) return { ...NOTHING, trial: await playTrial(copy, trial) };
   let result = NOTHING;
   for (const { path, text, mode } of files) copy.write(node, path, text, mode);

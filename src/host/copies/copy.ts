@@ -150,6 +150,18 @@ export class Copy {
     this.loop.give(node, { kind: 'write-file', path, data, mode });
   }
 
+  /** The simulation steps that the nodes have made, which measure work alike on every computer. */
+  get steps(): number {
+    return this.loop.nodes.reduce((sum, { steps }) => sum + steps, 0);
+  }
+
+  async screens() {
+    const results = await this.fleet.run(
+      this.loop.observation().map((work) => ({ ...work, observe: 'with-gossip' as const })),
+    );
+    return Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
+  }
+
   async look(node: string, path: string) {
     return this.fleet.look(this.loop.node(node)!.index, jsonRequest('GET', path), this.loop.now);
   }

@@ -57,17 +57,10 @@ export class ForkDriver {
     return failure?.kind === 'chaos' ? failure.answer.text : failure && failureText(failure);
   }
 
-  async screens() {
-    const results = await this.copy.fleet.run(
-      this.copy.loop.observation().map((work) => ({ ...work, observe: 'with-gossip' as const })),
-    );
-    return Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
-  }
-
   private driverFor(timed: ForkAction, action: Action): ScriptDriver {
     const { copy } = this;
     const { loop } = copy;
-    const leader = async () => leaderOf(await this.screens())?.name;
+    const leader = async () => leaderOf(await this.copy.screens())?.name;
     return {
       timing: { momentUs: 0, keyUs: 0, ...(action.kind !== 'wait' && { patienceUs: 0 }) },
       now: () => loop.now,
@@ -96,7 +89,8 @@ export class ForkDriver {
     const evaluate = parseCondition(sentence)!;
     for (const end = loop.now + TIMING.patienceUs; loop.now < end;) {
       if (
-        evaluate({ screens: await this.screens(), printed, requests: loop.clients.report() }).done
+        evaluate({ screens: await this.copy.screens(), printed, requests: loop.clients.report() })
+          .done
       )
         return true;
       await this.copy.runTo(loop.now + FRAME_US);

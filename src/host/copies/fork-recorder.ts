@@ -53,7 +53,7 @@ export class ForkRecorder {
     const lastId = loop.log.newestId();
     // Only the requested actions should run in the copy.
     loop.giveChaos('demo stop');
-    await driver.screens();
+    await copy.screens();
     const forkMs = performance.now() - startMs;
     const frameTimes = Array.from(
       { length: Math.floor((to - from) / FRAME_US) + 1 },
@@ -75,7 +75,7 @@ export class ForkRecorder {
         if (look) this.looks.push(await copy.look(look.node, look.path));
         // Reports share their unchanged records, which are then copied to the page only once.
         const last = reports.at(-1);
-        const change = diff(last, reportOf(loop, await driver.screens()));
+        const change = diff(last, reportOf(loop, await copy.screens()));
         reports.push((change ? applyPatch(last, change) : last) as ClusterReport);
         this.unsent.push(change);
       }

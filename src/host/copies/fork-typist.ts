@@ -72,7 +72,7 @@ export class ForkTypist {
 }
 
 /** Undefined while the command runs. A text of several lines has ended when each of them has. */
-function outcomeOf({ events, output = '' }: CommandTrace, start: number) {
+export function outcomeOf({ events, output = '' }: CommandTrace, start: number) {
   const starts = events.filter(({ event }) => event.kind === 'line');
   const ends = events.flatMap(({ at, event }) =>
     event.kind === 'line-end' ? { at, ...event } : [],

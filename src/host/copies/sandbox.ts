@@ -7,6 +7,7 @@ import { missingPackIn } from '../packs/missing-pack.ts';
 import { reportOf } from '../updates/node-states.ts';
 import type { Sandbox, SandboxState, SandboxStep } from '../protocol/sandbox-data.ts';
 import { ScreenStore } from '../protocol/screens.ts';
+import { playDrillLine } from './drill-player.ts';
 import { playTrial } from './trial-player.ts';
 
 const COMMAND_US = 120 * SECOND_US;
@@ -28,8 +29,10 @@ export class FleetSandbox implements Sandbox {
     const lastId = copy.loop.log.newestId();
     const outcome = await this.apply(step);
     const trial = step.trial && (await playTrial(copy, step.trial));
+    const drill = step.drill && (await playDrillLine(copy, step.drill));
     const { loop } = copy;
-    await copy.runTo(loop.edge() + (step.forUs ?? 0));
+    // A background copy doesn't run between a drill's lines either.
+    if (!drill) await copy.runTo(loop.edge() + (step.forUs ?? 0));
     if (step.keep !== undefined) kept.set(step.keep, copy.keep(kept.get(step.keep)?.id));
     const { requests, ...report } = reportOf(loop, await this.read(step));
     const first = (loop.now - (step.trafficUs ?? 0)) / SECOND_US;
@@ -42,6 +45,7 @@ export class FleetSandbox implements Sandbox {
     return {
       ...outcome,
       trial,
+      drill,
       now: loop.now,
       lastInput: loop.log.newestId(),
       epochUs: loop.scenario.epochUs,
@@ -62,9 +66,9 @@ export class FleetSandbox implements Sandbox {
     return Promise.resolve();
   }
 
-  private async read({ isQuick, restore, trial }: SandboxStep) {
+  private async read({ isQuick, restore, trial, drill }: SandboxStep) {
     const { loop, fleet } = this.copy;
-    if (restore !== undefined || trial) this.screens = undefined;
+    if (restore !== undefined || trial || drill?.kind === 'begin') this.screens = undefined;
     const depth = !this.screens ? 'whole' : isQuick ? 'quick' : 'exact';
     const indices = loop.nodes.map(({ index }) => index);
     this.screens ??= new ScreenStore();

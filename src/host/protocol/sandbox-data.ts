@@ -9,6 +9,7 @@ import type {
   TrialResult,
 } from '../../api/index.ts';
 import type { ClusterReport, XrayEvent } from './cluster-host.ts';
+import type { DrillAnswer, DrillOrder } from './drill-data.ts';
 import type { Patch } from './patch.ts';
 
 /** The parts of a step take effect in this order. */
@@ -22,6 +23,7 @@ export interface SandboxStep {
   readonly chaos?: readonly string[];
   readonly commands?: readonly { node: string; command: string; limitUs?: number }[];
   readonly trial?: TrialOrder;
+  readonly drill?: DrillOrder;
   readonly forUs?: number;
   /** The number for a new snapshot, which replaces an earlier one with that number. */
   readonly keep?: number;
@@ -53,8 +55,9 @@ export interface SandboxState {
   readonly answers?: readonly LookAnswer[];
   /** Those of the whole run. Older simulator builds give none. */
   readonly notices?: readonly RaisedNotice[];
-  /** Older simulator builds play no trials. */
+  /** Older simulator builds play no trials or drills. */
   readonly trial?: TrialResult | undefined;
+  readonly drill?: DrillAnswer | undefined;
 }
 
 /** A state on its way to the caller. Older simulator builds send the whole report instead of its `change`. */
@@ -76,8 +79,9 @@ export interface BackgroundStep {
   readonly command?: string;
   /** A path to read, as `ClusterHost.look` does. */
   readonly look?: string;
-  /** A step with a trial has no other parts. */
+  /** A step with a trial or a drill's line has no other parts. */
   readonly trial?: TrialOrder;
+  readonly drill?: DrillOrder;
 }
 
 export interface BackgroundResult {
@@ -90,6 +94,7 @@ export interface BackgroundResult {
   readonly builds: readonly XrayEvent[];
   readonly answer?: LookAnswer;
   readonly trial?: TrialResult;
+  readonly drill?: DrillAnswer;
   /** A pack that the command couldn't download. */
   readonly missingPack?: string;
 }

@@ -3,7 +3,7 @@
  * and `reject` blocks.
  * Untranslated: its messages are for lab authors.
  */
-import type { Lab } from '../lab/lab.ts';
+import type { Lab, LabAlternative, LabStep } from '../lab/lab.ts';
 
 export interface LabPlay {
   /**
@@ -35,9 +35,17 @@ export function playsOf(read: (variation: number) => Lab): LabPlay[] {
  */
 function alternativesOf(lab: Lab): LabPlay[] {
   return lab.steps.flatMap((step, i) =>
-    (step.alternatives ?? []).map(({ title, mustFail, solution }) => ({
-      name: `${mustFail ? 'rejects' : 'accepts'}: ${title}`,
-      lab: { ...lab, steps: [...lab.steps.slice(0, i), { ...step, solution, mustFail }] },
+    (step.alternatives ?? []).map((alternative) => ({
+      name: `${alternative.mustFail ? 'rejects' : 'accepts'}: ${alternative.title}`,
+      lab: { ...lab, steps: [...lab.steps.slice(0, i), withAlternative(step, alternative)] },
     })),
   );
+}
+
+/** A `reject` block whose title starts with a drill's title and a colon must fail that drill. */
+export function withAlternative(step: LabStep, { title, mustFail, solution }: LabAlternative) {
+  const named = step.checks.find(
+    ({ drill, sentence }) => drill && title.startsWith(`${sentence}:`),
+  );
+  return { ...step, solution, mustFail, ...(named && mustFail && { rejectedBy: named.sentence }) };
 }

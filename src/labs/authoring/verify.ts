@@ -6,9 +6,10 @@
 import type { CommandTrace, NodeScreen, RequestReport } from '../../api/index.ts';
 import type { ClusterReport, Sandbox } from '../../host/index.ts';
 import { commandFacts } from '../../model/index.ts';
+import { inSandbox, playDrill, resultOf } from '../checks/drills.ts';
 import { playSurvivals } from '../checks/survival-runs.ts';
 import { clickAnswers } from '../lab/click-answers.ts';
-import { isPlayed, fileOf, isIncident, shellName } from '../lab/lab.ts';
+import { hasDrills, isPlayed, fileOf, isIncident, shellName } from '../lab/lab.ts';
 import type {
   Check,
   Lab,
@@ -22,7 +23,7 @@ import type {
 import { hasObject } from '../lab/objects.ts';
 import { isNested, promptIn } from '../lab/place.ts';
 import * as way from '../progress/progress.ts';
-import { reasonText } from '../translation/check-words.ts';
+import { drillText, reasonText } from '../translation/check-words.ts';
 import { scriptCommand, scriptKey, scriptResult, type ScriptAnswer } from '../checks/script.ts';
 import {
   answerWith,
@@ -73,6 +74,7 @@ export interface StepResult {
   /** Number of checks that failed before the step and passed after it. */
   readonly proved: number;
   readonly failures: readonly VerifyFailure[];
+  readonly rejection?: string | undefined;
 }
 export interface VerifyFailure {
   /** Line number in the lab's text. */
@@ -106,7 +108,7 @@ export async function* verifyLab(
   await learner.begin();
   for (const step of lab.steps) {
     const failures = await learner.playStep(step);
-    yield { title: step.title, proved: step.checks.length, failures };
+    yield { title: step.title, proved: step.checks.length, failures, rejection: learner.rejection };
     if (failures.length > 0) return;
     learner.next();
   }
@@ -164,6 +166,8 @@ export class Learner {
   /** Faults scheduled by the lab. */
   protected faults: { readonly at: number; readonly line: string }[] = [];
   protected failures: VerifyFailure[] = [];
+  /** What the drill saw that rejected a wrong solution. */
+  rejection: string | undefined;
   private readonly survivals = {};
   private unproven: Expectation[] = [];
   /** The ID of the last command before this step. */
@@ -273,12 +277,49 @@ export class Learner {
     }
   }
 
-  private async expectRejection({ line }: LabStep): Promise<void> {
+  /** Whether the step's goals are met, apart from any drills. */
+  protected areOnlyDrillsLeft(): boolean {
+    const { step, results } = this.progress;
+    return this.lab.steps[step]!.checks.every(({ drill }, i) => drill ?? results[i]!.done);
+  }
+
+  /** Runs the step's open drills, or only the one with this title. Resolves to the first that doesn't pass. */
+  protected async runDrills(title?: string) {
+    const step = this.lab.steps[this.progress.step]!;
+    for (const [i, check] of step.checks.entries()) {
+      const { results } = this.progress;
+      if (!check.drill || results[i]!.done || check.sentence !== (title ?? check.sentence))
+        continue;
+      const sandbox = await this.machines.sandbox?.();
+      const copy = sandbox ? inSandbox(sandbox) : () => Promise.resolve(undefined);
+      const verdict = await playDrill(check.drill, copy).finally(() => sandbox?.close());
+      this.progress = { ...this.progress, results: results.with(i, resultOf(verdict)) };
+      this.onLook?.(this.progress);
+      if (verdict.kind !== 'passed') return { check, verdict };
+    }
+    return undefined;
+  }
+
+  private async expectDrillToFail({ line, rejectedBy }: LabStep): Promise<void> {
+    const { check, verdict } = (await this.runDrills(rejectedBy)) ?? {};
+    if (!verdict)
+      this.fail(
+        line,
+        `${rejectedBy ? 'the drill passes' : 'the drills pass'}, but should reject this`,
+      );
+    else if (verdict.kind === 'unknown')
+      this.fail(check!.line!, `"${check!.sentence}" has no verdict`, drillText(verdict));
+    else this.rejection = drillText(verdict);
+  }
+
+  private async expectRejection(step: LabStep): Promise<void> {
+    const { line } = step;
     for (const pause of REJECT_PAUSES_US) {
       await this.wait(pause);
       await this.look(true);
-      if (way.areMet(this.progress))
-        return this.fail(line, 'the checks pass, but should reject this');
+      if (!step.rejectedBy && !this.areOnlyDrillsLeft()) continue;
+      if (hasDrills(step)) return this.expectDrillToFail(step);
+      return this.fail(line, 'the checks pass, but should reject this');
     }
   }
 
@@ -351,15 +392,18 @@ export class Learner {
    */
   protected async verifyEnd(step: LabStep): Promise<void> {
     const end = this.machines.now + this.patienceUs;
-    const isDone = () => this.unproven.length === 0 && way.areMet(this.progress);
+    const isDone = () => this.unproven.length === 0 && this.areOnlyDrillsLeft();
     for (;;) {
       await this.look(true);
       if (isDone() || this.machines.now >= end) break;
       await this.wait(isIncident(this.lab) ? SLOW_LOOK_US : LOOK_US);
     }
-    for (const [i, { sentence, store, line = step.line }] of step.checks.entries()) {
+    const { check, verdict } = (this.areOnlyDrillsLeft() && (await this.runDrills())) || {};
+    if (verdict)
+      this.fail(check!.line!, `the drill "${check!.sentence}" doesn't pass`, drillText(verdict));
+    for (const [i, { sentence, store, drill, line = step.line }] of step.checks.entries()) {
       const result = this.progress.results[i]!;
-      if (result.done) continue;
+      if (result.done || drill) continue;
       const shown = store && storeReport(result);
       this.fail(line, `"${sentence}" still fails after the solution has run`, shown);
     }

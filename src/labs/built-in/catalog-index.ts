@@ -29,6 +29,7 @@ const knownPaths = () =>
     ['containers', [t`New to Docker`, t`Containers, images, volumes, Compose`]],
     ['swarm', [t`Know Docker, new to Swarm`, t`Services, updates, stacks, secrets`]],
     ['inside', [t`Here for Raft and gossip`, t`Elections, quorum, failure detection`]],
+    ['ship', [t`Ship it`, t`One app, from source code to a swarm`]],
     ['challenges', [t`Challenges`, t`A goal, and no commands`]],
     ['incidents', [t`Troubleshooting`, t`Real incidents: find the cause`]],
   ]);

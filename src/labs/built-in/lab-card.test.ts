@@ -31,6 +31,7 @@ test('each learning path ends with a project and a review quiz', () => {
     ['inside', 'project', 'review'],
     ['challenges', 'challenge', 'challenge'],
     ['incidents', 'challenge', 'challenge'],
+    ['ship', 'lesson', 'lesson'],
   ]);
 });
 

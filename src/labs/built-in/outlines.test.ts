@@ -28,7 +28,8 @@ async function lasting(lab: Lab, step: number): Promise<string[]> {
 
 test('each exercise in the Overview has a dashed outline, or a reason to have none', async () => {
   const without: string[] = [];
-  for (const lab of allLabs().filter((each) => !isChallenge(each))) {
+  // In a project, the learner chooses the objects' names.
+  for (const lab of allLabs().filter((each) => !isChallenge(each) && !each.project)) {
     for (const [i, { id, parts, show }] of lab.steps.entries()) {
       if (show?.view !== 'Overview' || !parts.some(({ kind }) => kind === 'task')) continue;
       const goals = goalObjects(lab, { ...goToStep(lab, i), answered: [...parts.keys()] });

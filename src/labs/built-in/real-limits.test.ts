@@ -7,10 +7,10 @@ it.each([...REAL_LIMITS])('names a step that exists in %s', (id, { step }) => {
   expect(ids, `${ownLabFolder(id)}/listing.yml`).toContain(step);
 });
 
-/** The search for failures and the App view need the simulator by design. */
+/** The search for failures, drills and the App view need the simulator by design. */
 const needsSimulator = (id: string) =>
   ownLab(id).steps.some(
-    ({ checks, show }) => show?.view === 'App' || checks.some(({ store }) => store),
+    ({ checks, show }) => show?.view === 'App' || checks.some(({ store, drill }) => store ?? drill),
   );
 
 it('announces the limit of each lab that needs the simulator by design', () => {

@@ -12,8 +12,9 @@ import { stripControls } from '../../sim/script/index.ts';
 import type { ScriptResults } from '../../sim/conditions/index.ts';
 import type { SavedRun } from '../../sim/loop/index.ts';
 import { goalOf } from '../translation/check-words.ts';
+import { inSandbox, playDrill } from '../checks/drills.ts';
 import { playSurvivals } from '../checks/survival-runs.ts';
-import { isPlayed, type Check, type LabScript, type LabStep } from '../lab/lab.ts';
+import { isPlayed, isProjectFile, type Check, type LabScript, type LabStep } from '../lab/lab.ts';
 import {
   isAttempt,
   isByLearner,
@@ -42,6 +43,8 @@ import type { StepError, StepWork, WorkByStep } from './work.ts';
  * earlier, because the next step's setup can undo a goal at the instant when it passed, as on a paused cluster.
  */
 const LOOKS = [0, -0.5, -1 / SECOND_US, 0.25, 1, 4, 16, 64, 256];
+/** A drill's time is exact. On a paused cluster, later inputs can share that instant. */
+const DRILL_LOOKS = [0, -1 / SECOND_US];
 /** How many seconds after the student enters a command to look for an error message in its output. */
 const ERROR_LOOK = 2;
 /** The number of seconds that the replay continues after the student's last input. */
@@ -238,8 +241,12 @@ export class Examination {
   }
 
   private setupTime(step: number): number | undefined {
-    const { setup, steps } = this.part.lab;
-    return setupTime(this.run, [...setup, ...steps[step]!.setup]);
+    const { lab } = this.part;
+    const acts = [...lab.setup, ...lab.steps[step]!.setup];
+    return setupTime(
+      this.run,
+      acts.filter((act) => !isProjectFile(lab, act)),
+    );
   }
 
   private addClaims(index: number, { passedAt, answers }: StepWork): void {
@@ -253,7 +260,7 @@ export class Examination {
       if (typeof at !== 'number') continue;
       this.claims.push({
         step: index,
-        times: timesAround(at),
+        times: timesAround(at, check.drill && DRILL_LOOKS),
         holds: () => this.passes(check, index),
         failing: inEnglish(() => goalOf(check)),
       });
@@ -283,6 +290,13 @@ export class Examination {
   }
 
   private async passes(check: Check, step: number): Promise<boolean> {
+    if (check.drill) {
+      const sandbox = await this.replayer.sandbox();
+      const verdict = await playDrill(check.drill, inSandbox(sandbox)).finally(() =>
+        sandbox.close(),
+      );
+      return verdict.kind === 'passed';
+    }
     if (isPlayed(check)) {
       const { screens } = this.replayer.view;
       const scripts = await playSurvivals([check], screens, () => this.replayer.sandbox());

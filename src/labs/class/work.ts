@@ -92,7 +92,7 @@ export function recordWork(before: WorkByStep, guide: GuideState, now: number): 
       startedAt: isNew ? now : Math.min(old.startedAt, now),
       // A return at this very instant is replaced below.
       returnedAt: old.returnedAt?.filter((at) => at < now),
-      passedAt: results.map(({ done }, i) => (done ? (old.passedAt[i] ?? now) : null)),
+      passedAt: results.map(({ done, at }, i) => (done ? (at ?? old.passedAt[i] ?? now) : null)),
       answers: { ...Object.fromEntries(answers), ...(isExam && old.answers) },
       rejected: withRejected(old.rejected, rejected),
       // A student who resets a step that the guide solved has still seen its solution.

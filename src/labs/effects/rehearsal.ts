@@ -77,6 +77,8 @@ const MAX_LINES = 2000;
 
 /** Whether the guide needs a rehearsal: the lab shows commands, or its steps build on each other. */
 export function needsRehearsal(lab: Lab): boolean {
+  // Any solution of a project counts, so the author's is no model for the learner's.
+  if (lab.project) return false;
   const { length } = lab.steps.flatMap(playedLines);
   const hasCards = lab.steps.some(({ parts }) => parts.some(({ kind }) => kind === 'command'));
   return length > 0 && length <= MAX_LINES && (hasCards || !(lab.isExam || isChallenge(lab)));

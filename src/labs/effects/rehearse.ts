@@ -12,7 +12,7 @@ import {
   type LabStep,
   type SolutionLine,
 } from '../lab/lab.ts';
-import { areMet, isByLearner } from '../progress/progress.ts';
+import { isByLearner } from '../progress/progress.ts';
 import { Learner, type LabCluster } from '../authoring/verify.ts';
 import { pathsIn, type Look } from './files.ts';
 import { effectOf, splitChanges } from './line-effect.ts';
@@ -90,7 +90,7 @@ export class Rehearser extends Learner {
       standing,
       kept: [...kept.keys()],
       ...(this.view().requests?.rate && failed() === failedBefore && { losesNoRequest: true }),
-      isSolved: areMet(this.progress),
+      isSolved: this.areOnlyDrillsLeft(),
     };
   }
 
@@ -195,7 +195,7 @@ export class Rehearser extends Learner {
     for (let pause = SECOND_US; ; pause *= 1.5) {
       await this.wait(Math.round(pause));
       await this.look(true);
-      if (areMet(this.progress) || this.machines.now >= end) return;
+      if (this.areOnlyDrillsLeft() || this.machines.now >= end) return;
     }
   }
 }

@@ -7,6 +7,7 @@ import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../api
 import { versionNamed } from '../../api/versions/index.ts';
 import type { LabSettings } from '../lab/lab.ts';
 import { CONTROL_NAMES, VIEW_NAMES } from '../lab/screen-names.ts';
+import { absolute } from './paths.ts';
 import { Problems } from './problems.ts';
 import { settingValue, type ValueKind } from './setting-value.ts';
 import { listOf, unknownWord, viewNamed } from './show.ts';
@@ -22,6 +23,7 @@ const KINDS: Partial<Record<Field, ValueKind>> = {
   path: 'name',
   start: 'name',
   source: 'name',
+  project: 'name',
 };
 const DEMO_FIELDS: readonly Field[] = ['type', 'workers'];
 const SHARED_FIELDS: readonly Field[] = [
@@ -95,6 +97,7 @@ export function readSettings(
     summary: word('summary'),
     ...readLists(values, refuse),
     screen: readScreen(values, refuse),
+    ...readProject(word('project'), whole('chapter', 1, 1000), refuse),
   };
   const settings: Omit<LabSettings, 'title'> = {
     ending: word('ending') ?? '',
@@ -135,6 +138,16 @@ function readEngines(text: string | undefined, format: number, isDemo: boolean, 
   else if (format < 2 && (isDemo || names.length > 1))
     refuse('engine', `${isDemo ? 'the engine of a demo' : 'a list of engines'} needs "format: 2"`);
   else return { engine, ...(otherEngines.length > 0 && { otherEngines }) };
+  return {};
+}
+
+function readProject(folder: string | undefined, chapter: number | undefined, refuse: Refuse) {
+  if (folder === undefined) {
+    if (chapter) refuse('chapter', 'a chapter needs a project, such as "project: shop"');
+    return {};
+  }
+  if (/^\w[\w.-]*$/.test(folder)) return { project: absolute(folder), chapter };
+  refuse('project', 'project must be the name of a folder in /root, such as shop');
   return {};
 }
 

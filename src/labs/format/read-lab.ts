@@ -31,6 +31,7 @@ import {
   readFile,
   type Reading,
 } from './blocks.ts';
+import { readDrill } from './drill.ts';
 import { readExperiment } from './experiment.ts';
 import { readFormat, readSettings } from './front-matter.ts';
 import { readHeadings, readImage, readPage } from './lesson-blocks.ts';
@@ -278,6 +279,8 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
       return void step.parts.push({ kind: 'whatif', text });
     case 'check':
       return append(step.checks, readChecks(block, reading));
+    case 'drill':
+      return void step.checks.push(readDrill(block, problems));
     case 'trial':
       return void step.trials.push(readTrial(block, reading.nodes, problems));
     case 'assume':
@@ -435,7 +438,7 @@ function introOf(parts: readonly LabPart[]): string {
 /** Whether a lab step has a check or question that runs a script, which requires a copy of the cluster. */
 function runsScripts({ checks, assumes = [], parts }: Draft): boolean {
   return (
-    [...checks, ...assumes].some(({ script }) => script) ||
+    [...checks, ...assumes].some(({ script, drill }) => script ?? drill) ||
     parts.some((p) => 'question' in p && p.question.asks)
   );
 }

@@ -9,6 +9,7 @@ import { parseCheck, plainSentence } from './check.ts';
 import { objectsOf } from '../lab/goal-objects.ts';
 import type { LabShow } from '../lab/lab.ts';
 import { FORMER_VIEW_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../lab/screen-names.ts';
+import { absolute } from './paths.ts';
 import type { Block } from './pieces.ts';
 import type { Problems } from './problems.ts';
 import { namesOf, newerName } from './vocabulary.ts';
@@ -72,7 +73,7 @@ export function readShow(
       const browser = /^\d+$/.test(value) ? Number(value) : 0;
       if (browser >= 1 && browser <= 65_535) show = { ...show, browser };
       else error('browser needs a port number, for example: browser: 8080');
-    } else if (/^(edit|deploy|chart|speed)$/.test(field)) {
+    } else if (/^(edit|deploy|chart|speed|download)$/.test(field)) {
       show = { ...show, ...codingSetting(field, value, error) };
     } else if (field === 'view') {
       const view = viewNamed(value);
@@ -98,6 +99,10 @@ function codingSetting(field: string, value: string, error: (message: string) =>
     if (!name) return void error('edit needs a file, for example: edit: store.py at def write');
     const path = name.startsWith('/') ? name : `/root/${name.replace(/^[.~]\//, '')}`;
     return { edit: { node: 'node1', path, at } };
+  }
+  if (field === 'download') {
+    if (/^\S+$/.test(value)) return { download: absolute(value) };
+    return void error('download needs a folder, for example: download: shop');
   }
   if (field === 'speed') {
     const speed = /^\d+$/.test(value) ? Number(value) : 0;

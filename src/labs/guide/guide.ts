@@ -149,7 +149,7 @@ export function guide(before: GuideState, observed: Observation): Guidance {
     stamp,
     reads: isRead ? [] : [...seen.objects.keys()],
     scripts: step.checks.filter(
-      (check, i) => (check.script ?? isPlayed(check)) && !results[i]!.done,
+      (check, i) => (check.script ?? isPlayed(check)) && !check.drill && !results[i]!.done,
     ),
     rechecks: [...watched(state, seen), ...standing].filter(({ script }) => script),
     isSettling,

@@ -34,7 +34,8 @@ export function partsOfGoals(step: LabStep, played: StepRehearsal | undefined): 
     [...parts, undefined].findIndex((part) => !part || 'question' in part) - 1,
   );
   const predicted = parts.findLastIndex(({ kind }) => kind === 'prediction');
-  return checks.map(({ store }, goal) => {
+  return checks.map(({ store, drill }, goal) => {
+    if (drill) return parts.length - 1;
     // Break it answers the step's prediction, so it comes afterward.
     if (store && predicted > parts.findLastIndex(isWork)) return predicted;
     const line = played?.lines.findIndex(({ goals }) => goals?.includes(goal)) ?? -1;

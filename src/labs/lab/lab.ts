@@ -2,6 +2,7 @@
  * The lab data model: steps with prose, commands, files, questions, and checks on the cluster's state. Labs
  * contain no code of their own. `readLab` builds one from text (docs/lab-syntax.md).
  */
+import type { DrillAction } from '../../host/index.ts';
 import type { Topic } from '../../model/host/topics.ts';
 import type { Survival } from '../../model/try/survival.ts';
 import type { Statement } from '../../sim/conditions/index.ts';
@@ -26,11 +27,25 @@ export interface Check {
   readonly survival?: Survival;
   /** The check is decided by trials on a copy of the cluster. */
   readonly store?: StoreGoal;
+  /** The check passes once the learner has run this drill, and a copy of the cluster has survived it. */
+  readonly drill?: readonly DrillLine[];
   evaluate(view: LabView): CheckResult;
 }
 
+export type DrillLine = DrillAction | DrillCheck;
+
+export interface DrillCheck extends LabScript {
+  readonly kind: 'check';
+  /** Markdown for a learner whose failure Why? can't explain. */
+  readonly hint?: string;
+}
+
 /** Whether a check is decided by playing failures on a copy of the cluster. */
-export const isPlayed = ({ survival, store }: Check): boolean => Boolean(survival ?? store);
+export const isPlayed = ({ survival, store, drill }: Check): boolean =>
+  Boolean(survival ?? store ?? drill);
+
+export const hasDrills = (step: LabStep | undefined): boolean =>
+  step?.checks.some(({ drill }) => drill) ?? false;
 
 export interface LabScript {
   readonly node: string;
@@ -216,6 +231,8 @@ export interface LabShow {
   readonly chart?: string;
   /** The simulation speed while a command that was typed on node1 runs. */
   readonly speed?: number;
+  /** The folder on node1 that a button downloads. */
+  readonly download?: string;
 }
 
 export interface LabStep {
@@ -247,6 +264,8 @@ export interface LabStep {
   readonly alternatives?: readonly LabAlternative[];
   /** Set by plays.ts when it has replaced the solution with one that the checks must reject. */
   readonly mustFail?: boolean;
+  /** With `mustFail`, the title of the drill that must reject it. */
+  readonly rejectedBy?: string | undefined;
 }
 
 /** Another solution, right or wrong, that a learner might try. Verification runs it to test the step's checks. */
@@ -320,6 +339,10 @@ export interface LabSettings {
    * the step that replaced it, counted from 1.
    */
   readonly renumbered?: readonly number[];
+  /** The path of the folder on node1 whose files the learner writes in their own way. */
+  readonly project?: string;
+  /** The lab's place in a course, from 1. The learner can start it with the project from the chapter before. */
+  readonly chapter?: number;
 }
 
 export interface Lab extends LabSettings {
@@ -340,6 +363,13 @@ export interface Lab extends LabSettings {
   readonly isExam?: boolean;
   readonly steps: readonly LabStep[];
 }
+
+/** Whether a setup action writes a file of the lab's project. The learner's own files take its place. */
+export const isProjectFile = ({ project }: Lab, act: LabAct): act is LabAct & { kind: 'file' } =>
+  act.kind === 'file' &&
+  project !== undefined &&
+  act.file.node === 'node1' &&
+  act.file.path.startsWith(`${project}/`);
 
 /** Whether a lab is a troubleshooting challenge, whose cause the page must not give away. */
 export const isIncident = ({ path }: { readonly path?: string | undefined }): boolean =>

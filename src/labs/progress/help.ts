@@ -40,6 +40,8 @@ export type Help =
   | 'improvements'
   /** The offer of a placeholder for something that Drydock lacks. */
   | 'placeholders'
+  /** Let it happen here, for a failed drill. */
+  | 'happen'
   /** A puzzle's hints and its debrief. */
   | 'puzzleHelp';
 
@@ -151,6 +153,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
       improvements: 'never',
       placeholders: 'never',
       puzzleHelp: 'never',
+      happen: 'never',
     },
   },
 };

@@ -223,7 +223,7 @@ export function evaluateGoals(lab: Lab, progress: LabProgress, view: LabView): L
   let changed = false;
   const results = step.checks.map((check, i) => {
     const before = progress.results[i];
-    if (before?.done && !before.isUnsure) return before;
+    if (before && (check.drill || (before.done && !before.isUnsure))) return before;
     const seen = check.evaluate(view);
     // Most looks run no scripts, so a script keeps its last observation.
     const latest = check.script && !seen.done && !seen.reason ? (before ?? seen) : seen;

@@ -255,6 +255,7 @@ export class CarelessLearner extends Learner {
     for (let pause = SECOND_US; ; pause *= 2) {
       await this.wait(Math.min(pause, end - this.cluster.now));
       await this.look(true);
+      if (this.areOnlyDrillsLeft() && (await this.runDrills())) return false;
       const isOver = this.unmet.length === 0 && !this.awaitsVerdict();
       if (isOver || this.trouble || this.cluster.now >= end) return this.unmet.length === 0;
     }
@@ -411,6 +412,7 @@ export class CarelessLearner extends Learner {
 
   situation() {
     const { lab, rehearsal, progress } = this;
-    return { lab, rehearsal, progress, view: this.view() };
+    // The page's guide has none for a project.
+    return { lab, rehearsal: lab.project ? [] : rehearsal, progress, view: this.view() };
   }
 }

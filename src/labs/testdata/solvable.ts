@@ -11,8 +11,8 @@ import { isIncident, isPractice, type Lab, type LabStep } from '../lab/lab.ts';
 /** The image lab and the Swarm lab with their sequels, which the quick tests play. */
 export const MAIN_LABS = ['02-images', '02-images-in-layers', '01-swarm', '01-swarm-at-work'];
 
-/** incident-plays.test.ts plays the incidents, and practice.test.ts the practice tasks. */
-export const LABS = allLabs().filter((lab) => !isIncident(lab) && !isPractice(lab));
+/** incident-plays.test.ts plays the incidents, practice.test.ts the practice tasks, and ship.test.ts the course. */
+export const LABS = allLabs().filter((lab) => !isIncident(lab) && !isPractice(lab) && !lab.project);
 
 export async function expectSolvable(lab: Lab, engine?: string): Promise<void> {
   for await (const { failures } of verifyLab(lab, labCluster(lab, engine)))

@@ -3,6 +3,7 @@ import { form, formatNumber, language, plural, t, translated } from '../../i18n/
 import { word, type Wording } from '../../lib/base/index.ts';
 import type { CheckResult, Reason } from '../../sim/conditions/index.ts';
 import { commandCondition } from '../../sim/script/index.ts';
+import type { DrillVerdict } from '../checks/drills.ts';
 import { SENTENCE_GOALS, type Goals } from '../checks/goal-words.ts';
 import type { Check } from '../lab/lab.ts';
 import { labText } from './shown.ts';
@@ -11,6 +12,21 @@ import { noFailureText, problemText, violationText } from '../search/words.ts';
 /** Translates a script's `unmet:` line. What follows a colon is a value, and stays as it is. */
 export const observationText = (line: string, passage = labText): string =>
   line.replace(/^.+?(?=: |$)/, (text) => passage(text));
+
+const DOUBTS: Wording<(DrillVerdict & { kind: 'unknown' })['doubt']> = {
+  limit: () => t`The drill needed more work or time than a drill may take.`,
+  endless: ({ command, seconds }) =>
+    t`This command was still running after ${seconds} seconds: ${command}`,
+  'no-pack': () => t`A package couldn’t be downloaded. Check your connection.`,
+  stuck: ({ text }) => t`The drill couldn’t go on: ${translated(text)}`,
+  unplayable: () => t`Drills need the simulator, because they run on a copy of the cluster.`,
+};
+
+/** What a drill saw, or why it has no verdict. */
+export function drillText(verdict: Exclude<DrillVerdict, { kind: 'passed' }>): string {
+  if (verdict.kind === 'unknown') return word(DOUBTS, verdict.doubt);
+  return observationText(verdict.seen) || t`The drill’s check failed.`;
+}
 
 const REASONS: Wording<Reason> = {
   'too-few': ({ have, want }) => t`${have} of ${want} so far`,

@@ -88,6 +88,9 @@ function partPassages(part: LabPart): Passage[] {
   );
 }
 
+const drillChecks = (checks: LabStep['checks']) =>
+  checks.flatMap(({ drill = [] }) => drill.filter((line) => line.kind === 'check'));
+
 const stepPassages = ({ title, parts, checks, assumes = [], hints }: LabStep): Passage[] => [
   ...plainPassages('Step title', title),
   ...parts.flatMap(partPassages),
@@ -98,8 +101,9 @@ const stepPassages = ({ title, parts, checks, assumes = [], hints }: LabStep): P
   ...plainPassages(
     'Observation below an unmet goal',
     ...checks.flatMap(({ script }) => observationsIn(script?.text ?? '')),
+    ...drillChecks(checks).flatMap(({ text }) => observationsIn(text)),
   ),
-  ...prose('Hint', ...hints),
+  ...prose('Hint', ...hints, ...drillChecks(checks).map(({ hint }) => hint)),
 ];
 
 /** For a built-in lab, `catalog.po` translates these. */

@@ -31,6 +31,10 @@ export interface CheckResult {
   readonly isUnsure?: boolean;
   /** Set by the guide while a goal that was met is false. */
   readonly hasLapsed?: boolean;
+  /** For a drill: the virtual time of the copy that it ran on. */
+  readonly at?: number | undefined;
+  /** For a drill: a digest of the files and the deployment at that time. */
+  readonly stamp?: string | undefined;
 }
 
 export const NOT_YET: CheckResult = { done: false, begun: false };

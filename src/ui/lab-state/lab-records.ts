@@ -45,6 +45,8 @@ export const LAST_LAB = ownKey('drydock.lab');
 export const EXTERNAL_RUNS = ownKey('drydock.external-runs');
 /** The start of the keys of written answers (written-store.ts). */
 export const WRITTEN = ownKey('drydock.written.');
+/** The database of the files that carry over between chapters (kept-projects.ts). */
+export const PROJECTS = ownKey('drydock-projects');
 /** Earlier releases stored only a step number per lab. */
 const OLDER = `${LAST_LAB}.`;
 const NOTHING: LabRecord = { step: 0, title: '', steps: 0, isDone: false, touched: 0 };
@@ -130,6 +132,7 @@ export function forgetLabs(): void {
     for (const key of Object.keys(localStorage))
       if (key === KEY || key === EXTERNAL_RUNS || key.startsWith(OLDER) || key.startsWith(WRITTEN))
         localStorage.removeItem(key);
+    indexedDB.deleteDatabase(PROJECTS);
   } catch {
     // Nothing was stored.
   }

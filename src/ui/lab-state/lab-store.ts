@@ -93,6 +93,7 @@ function beginning(lab: Lab, isForeign: boolean) {
     isHinted: false,
     isTied: false,
     isDetached: false,
+    happening: undefined,
   };
 }
 
@@ -230,6 +231,8 @@ export const noteRunLoaded = (): void => useLab.setState({ awaitsRun: false });
 export const noteStarted = (): void => useLab.setState((s) => ({ isStarted: !hasNoLab(s) }));
 export const noteTied = (): void => useLab.setState({ isTied: true });
 export const detachLab = (): void => useLab.setState({ isTied: false, isDetached: true });
+export const noteHappening = (happening: LabWork['happening']): void =>
+  useLab.setState({ happening });
 export const noteHinted = (): void => useLab.setState({ isHinted: true });
 export const recordProgress = (progress: LabWork['progress']): void =>
   useLab.setState({ progress });
@@ -256,6 +259,7 @@ export function startAttempt(change: Partial<LabWork>): void {
     earlier: 0,
     isStarted: true,
     preparation: undefined,
+    happening: undefined,
     catchUp: catchUp?.state === 'failed' ? undefined : catchUp,
   }));
 }

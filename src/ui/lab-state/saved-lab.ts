@@ -32,6 +32,16 @@ export interface StepStart {
   readonly due: readonly DueFault[];
 }
 
+/** A drill that is happening to the learner's own cluster, on a branch. */
+export interface Happening {
+  /** The point that going back returns to. */
+  readonly start: StepStart;
+  /** A digest of each file as the drill left it, by path. Missing while the drill plays. */
+  readonly digests?: Readonly<Record<string, string>> | undefined;
+  /** The text of the files that the drill itself changed. */
+  readonly texts: Readonly<Record<string, string>>;
+}
+
 /** A learner's work in a lab. Steps are counted from 0. */
 export interface LabWork {
   /** False while the page only offers its default lab, which the user may be ignoring. */
@@ -56,6 +66,7 @@ export interface LabWork {
   readonly prepared: readonly number[];
   readonly due: readonly DueFault[];
   readonly starts: Readonly<Record<number, StepStart>>;
+  readonly happening?: Happening | undefined;
 }
 
 export type LabFileList = readonly (readonly [path: string, text: string])[];
@@ -87,7 +98,9 @@ const NODE = z.string().check(z.regex(/^node[1-9]\d{0,3}$/));
 const ANSWER = z.union([z.string(), z.array(count)]);
 const PROGRESS = z.object({
   step: z.catch(count, 0),
-  results: listOf(z.object({ done: flag, begun: flag })),
+  results: listOf(
+    z.object({ done: flag, begun: flag, at: optional(count), stamp: optional(z.string()) }),
+  ),
   printed: z.catch(z.record(z.string(), z.string()), {}),
   answered: listOf(count),
   given: byIndex(ANSWER),
@@ -109,6 +122,8 @@ const PROGRESS = z.object({
   found: optional(z.record(z.string(), z.array(z.string()))),
   finished: flag,
 });
+const START = z.object({ at: count, input: count, due: FAULTS });
+const TEXTS = z.record(z.string(), z.string());
 const FILES = z.object({ files: z.array(z.tuple([z.string(), z.string()])) });
 const SAVED = z.object({
   edition: optional(count),
@@ -125,7 +140,8 @@ const SAVED = z.object({
   assisted: listOf(count),
   prepared: optional(z.array(z.int())),
   due: FAULTS,
-  starts: byIndex(z.object({ at: count, input: count, due: FAULTS })),
+  starts: byIndex(START),
+  happening: optional(z.object({ start: START, digests: z.optional(TEXTS), texts: TEXTS })),
   isSetupIncomplete: flag,
 });
 type Saved = z.infer<typeof SAVED>;
@@ -156,8 +172,9 @@ export function readSavedLab(
   const progress = fitted(saved.progress, lab);
   const reached = Math.max(progress.step, Math.min(saved.reached, length));
   const visited = Object.values(saved.visited).filter(({ step }) => step <= reached);
-  const { isStarted, isTouched, isHinted, isDetached, due, starts } = saved;
+  const { isStarted, isTouched, isHinted, isDetached, due, starts, happening } = saved;
   return {
+    ...(happening && { happening }),
     isStarted,
     isTouched,
     isHinted,

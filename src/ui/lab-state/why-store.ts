@@ -38,9 +38,9 @@ export function askWhy(subject?: Subject, waterfall?: Waterfall): void {
 }
 
 /** Returns whether the lab allows Why?. Where it's a hint, each subject counts once. */
-export function countAsWhy(subject: string): boolean {
+export function countAsWhy(subject: string, isAlwaysHint = false): boolean {
   if (!allowsHelp('why')) return false;
-  if (allowsHelp('diagnosis')) return true;
+  if (allowsHelp('diagnosis') && !isAlwaysHint) return true;
   const { lab, progress } = useLab.getState();
   const step = lab.steps[progress.step];
   noteHinted();

@@ -57,7 +57,7 @@ const fontSize = () => largeType ?? (innerWidth < 1400 ? 12 : 13);
 
 export class TerminalSession {
   readonly node: string;
-  private readonly slot: number;
+  readonly slot: number;
   readonly terminal: Terminal;
   private readonly sizer: TerminalSizer;
   private readonly program: ReturnType<typeof followProgram>;

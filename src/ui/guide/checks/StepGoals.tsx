@@ -11,6 +11,7 @@ import { CheckLine } from './CheckLine.tsx';
 import { useScriptStamp, useShownGoals, workStamp } from './goal-store.ts';
 
 const BreakIt = lazyPart(() => import('../break-it/BreakIt.tsx').then((m) => m.BreakIt));
+const Drills = lazyPart(() => import('../drills/Drills.tsx').then((m) => m.Drills));
 
 interface Props {
   readonly step: LabStep;
@@ -57,19 +58,25 @@ export function StepGoals({ step, progress, isTried }: Props) {
       <ul
         className="guide-checks"
         aria-label={t`Goals of this step`}
-        hidden={!shown.includes(true)}
+        hidden={!step.checks.some(({ drill }, i) => shown[i] && !drill)}
       >
-        {step.checks.map((check, i) => (
-          <CheckLine
-            key={i}
-            goal={goalOf(check)}
-            result={results[i]!}
-            reason={isEqual(reasons[i], reasons[i - 1]) ? undefined : reasons[i]}
-            isHidden={!shown[i]}
-          />
-        ))}
+        {step.checks.map(
+          (check, i) =>
+            !check.drill && (
+              <CheckLine
+                key={i}
+                goal={goalOf(check)}
+                result={results[i]!}
+                reason={isEqual(reasons[i], reasons[i - 1]) ? undefined : reasons[i]}
+                isHidden={!shown[i]}
+              />
+            ),
+        )}
       </ul>
       {!isButtonFirst && breakIt}
+      {step.checks.some(({ drill }, i) => drill && shown[i]) && (
+        <Drills step={step} progress={progress} />
+      )}
     </>
   );
 }

@@ -147,7 +147,8 @@ export function lookSoon(afterMs = LOOK_MS): void {
 }
 
 function look(): void {
-  if (isBusy() || isBeforeSetup()) return takePrinted();
+  // What a drill does to the cluster isn't the learner's work.
+  if (isBusy() || isBeforeSetup() || useLab.getState().happening) return takePrinted();
   const guidance = consult();
   if (guidance.scripts.length > 0) void askScripts(guidance.scripts, hasNews);
   hasNews = false;

@@ -2,12 +2,15 @@
 import { t, translated } from '../../../i18n/index.ts';
 import { isIncident } from '../../../labs/index.ts';
 import { host } from '../../state/cluster.ts';
+import { useEarlierFiles } from '../project/chapters.ts';
+import { ChapterStart } from '../project/ChapterStart.tsx';
 import { RebuildButton, RebuildWarning } from '../solutions/CatchUpStatus.tsx';
 import { prepareStep } from '../steps/lab-steps.ts';
 import { endSetup, useLab } from '../../lab-state/lab-store.ts';
 
 export function Preparation() {
-  const { preparation, progress } = useLab();
+  const { preparation, progress, lab } = useLab();
+  const kept = useEarlierFiles((s) => s.kept);
   if (preparation === undefined) return null;
   if (preparation === 'runs') {
     return (
@@ -27,7 +30,11 @@ export function Preparation() {
       </div>
     );
   }
-  return <SetupRequest />;
+  return kept && lab.chapter ? (
+    <ChapterStart kept={kept} chapter={lab.chapter} />
+  ) : (
+    <SetupRequest />
+  );
 }
 
 function SetupRequest() {

@@ -72,6 +72,7 @@ export async function loadText(): Promise<void> {
     if (urlOption('step') !== null) await import('../solutions/catch-up.ts');
     const { stepToResume } = await import('../../../labs/texts.ts');
     await import('../checks/lab-checks.ts');
+    if (lab?.chapter) await import('../project/follow-project.ts');
     if (currentLab() !== asked) return;
     const source = { files, fetchTranslation };
     await loadTranslation(lab ? { lab: { ...source, lab } } : { demo: source });
@@ -198,6 +199,7 @@ export function labToSave(): object {
       variation: lab.variation?.number,
       isHinted: state.isHinted,
       isDetached: state.isDetached,
+      happening: state.happening,
     } satisfies SavedLab)
   );
 }

@@ -4,7 +4,9 @@
 import { translated } from '../../../i18n/index.ts';
 import { SECOND_US } from '../../../lib/base/index.ts';
 import { failureText, playAction } from '../../../host/run/play-script.ts';
-import type { LabAct } from '../../../labs/index.ts';
+import { isProjectFile, type LabAct } from '../../../labs/index.ts';
+import { readFile } from '../../terminal/editor/machine-files.ts';
+import type { ProjectFile } from '../project/project-files.ts';
 import { host, hostStarted, simulated } from '../../state/cluster.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { sleep, syncState } from '../../state/cluster-waits.ts';
@@ -23,7 +25,11 @@ import { labDriver, type Pace } from '../solutions/perform.ts';
 import { writeLabFile } from '../../lab-state/run-command.ts';
 
 /** Runs a setup, and reports its end or its first error in the lab's state. `run` is a saved run to start from. */
-export async function prepare(acts: readonly LabAct[], run: string | undefined): Promise<void> {
+export async function prepare(
+  acts: readonly LabAct[],
+  run: string | undefined,
+  carried: readonly ProjectFile[] = [],
+): Promise<void> {
   const lab = currentLab();
   let preparation: Error | undefined;
   try {
@@ -31,7 +37,10 @@ export async function prepare(acts: readonly LabAct[], run: string | undefined):
     while (!useCluster.getState().ready) await sleep(50);
     await awaitOwnWork();
     if (run !== undefined) await loadRun(run);
-    await runActs(acts);
+    for (const { path, data, mode } of carried)
+      await host().writeFile('node1', `${lab.project}/${path}`, data, mode);
+    const isReplaced = (act: LabAct) => lab.setup.includes(act) && isProjectFile(lab, act);
+    await runActs(carried.length > 0 ? acts.filter((act) => !isReplaced(act)) : acts);
     await markStart();
   } catch (error) {
     preparation = error as Error;
@@ -52,7 +61,7 @@ async function runActs(acts: readonly LabAct[]): Promise<void> {
   const pace = await fastForward();
   const now = async () => (pacing ? await simulated().clock() : useCluster.getState().clock).now;
   for (const act of acts) {
-    if (act.kind === 'file') await writeLabFile(act.file);
+    if (act.kind === 'file') await addFile(act);
     else if (act.kind === 'script') await runScript(act, pace);
     else {
       const fault = { at: (await now()) + act.after * SECOND_US, line: act.line };
@@ -63,6 +72,13 @@ async function runActs(acts: readonly LabAct[]): Promise<void> {
   await injectFaults(await now());
   if (pacing) await simulated().runTo((await now()) + SECOND_US / 4);
   await syncState();
+}
+
+/** A setup adds files to a project, but never overwrites the learner's. */
+async function addFile(act: LabAct & { kind: 'file' }): Promise<void> {
+  const { node, path } = act.file;
+  if (isProjectFile(currentLab(), act) && !(await readFile(node, path)).isNew) return;
+  await writeLabFile(act.file);
 }
 
 async function runScript(act: LabAct & { kind: 'script' }, pace: Pace): Promise<void> {

@@ -7,6 +7,7 @@ import { english } from '../../../i18n/index.ts';
 import { SECOND_US } from '../../../lib/base/index.ts';
 import {
   goToStep,
+  hasDrills,
   shellName,
   type Check,
   type Lab,
@@ -219,6 +220,11 @@ async function playSolution({ steps }: Lab, index: number, isWatched: boolean): 
     throw new Error(
       english`The solution of step ${index + 1} ran, but this check still fails: ${failing}.`,
     );
+  // Later steps don't depend on a verdict, so a skipped step saves the time.
+  if (isWatched && hasDrills(step) && host().can.pacing) {
+    report(english`Running the drills…`);
+    await (await import('../drills/run-drills.ts')).runDrills();
+  }
 }
 
 // untranslated: lab syntax
@@ -235,8 +241,8 @@ async function settle(
   // A script that the user hasn't allowed can't pass.
   const failing = () =>
     step.checks.find(
-      ({ script }, i) =>
-        !state().progress.results[i]?.done && (!script || mayRun(script, isForeign)),
+      ({ script, drill }, i) =>
+        !state().progress.results[i]?.done && !drill && (!script || mayRun(script, isForeign)),
     );
   const isSettled = async () => {
     const codes = await exitCodesOf(evaluateChecks(), isForeign);

@@ -130,7 +130,7 @@ export async function reclaimShell(command: LabCommand, pace: Pace): Promise<voi
 }
 
 /** Shows a shell, and starts it if it's new or has ended. */
-async function openShell(shell: LabShell, pace: Pace): Promise<TerminalSession> {
+export async function openShell(shell: LabShell, pace: Pace): Promise<TerminalSession> {
   const session = bringShell(shell);
   // Let the terminal mount first, so that its shell starts with the right size.
   await session.drawn();

@@ -59,7 +59,7 @@ export function StepActions({ pages }: Props) {
   const isOlder = useSeek((s) => s.isOlder);
   const step = lab.steps[progress.step];
   const { back, next } = pages ?? { back: progress.step - 1, next: progress.step + 1 };
-  const isWaiting = isBusy(state);
+  const isWaiting = isBusy(state) || state.happening !== undefined;
   const isPlaying = isCatchingUp(state);
   const isUnsolved = needsSolution(state);
   const isPast = progress.step < reached;
@@ -149,7 +149,7 @@ function MoreHelp({ step }: { readonly step: LabStep }) {
       run: () => void solveStep(),
     },
   ]);
-  if (items.length === 0 || waitsForHint) return null;
+  if (items.length === 0 || waitsForHint || state.happening) return null;
   const label = t`More help`;
   return (
     <MenuButton label={label} title={label} items={items} aria-disabled={isBusy(state)}>

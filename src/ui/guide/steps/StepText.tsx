@@ -55,6 +55,7 @@ const GoneNote = lazyPart(() => import('../checks/QuietDifference.tsx').then((m)
 const WrittenAnswer = lazyPart(() =>
   import('../questions/WrittenAnswer.tsx').then((m) => m.WrittenAnswer),
 );
+const TakeHome = lazyPart(() => import('../project/TakeHome.tsx').then((m) => m.TakeHome));
 const Score = lazyPart(() => import('../challenge/Score.tsx').then((m) => m.Score));
 
 const LessonParts = lazyPart(() =>
@@ -248,6 +249,7 @@ export function StepHelp({ lab, step, progress }: Props) {
   return (
     <>
       <RealScripts step={step} />
+      {step.show?.download && <TakeHome path={step.show.download} />}
       <Hints step={step} key={step.title} />
       {step === experimentStep(lab) && isOver(step, progress) && (
         <ExperimentCard lab={lab} isStep={isExperimentOnly(lab, step)} />

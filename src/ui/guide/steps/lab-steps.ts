@@ -14,10 +14,17 @@ import {
   useLab,
 } from '../../lab-state/lab-store.ts';
 import type { LabWork } from '../../lab-state/saved-lab.ts';
+import type { ProjectFile } from '../project/project-files.ts';
 import { markStart } from './step-clock.ts';
 
-/** Runs the step's setup (files, commands and faults) unless it has already run. */
-export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
+/**
+ * Runs the step's setup (files, commands and faults) unless it has already run. In a course, `carried`
+ * are the learner's files from the chapter before. With none, the chapter starts from the lab's own.
+ */
+export function prepareStep(
+  isAllowed = currentMode() === 'simulated',
+  carried?: readonly ProjectFile[],
+): void {
   const { lab, progress, prepared } = useLab.getState();
   const setups = [-1, progress.step].filter((step) => !prepared.includes(step));
   if (setups.length === 0 || lab.steps.length === 0) return;
@@ -25,12 +32,18 @@ export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
   const run = prepared.includes(-1) ? undefined : lab.run;
   const isEmpty = acts.length === 0 && run === undefined;
   if (!isAllowed && !isEmpty) return askForSetup();
+  if (!carried && setups.includes(-1) && (lab.chapter ?? 1) > 1) {
+    startSetup();
+    return void import('../project/chapters.ts')
+      .then(({ offerEarlierFiles }) => offerEarlierFiles())
+      .then((isOffered) => isOffered || prepareStep(true, []), endSetup);
+  }
   notePrepared(setups);
   // A cluster that fails to start is reported elsewhere.
   if (isEmpty) return void markStart().catch(() => undefined);
   startSetup();
   void import('../setup/prepare.ts').then(
-    ({ prepare }) => prepare(acts, run),
+    ({ prepare }) => prepare(acts, run, carried),
     (error: Error) => endSetup(error),
   );
 }

@@ -1,4 +1,6 @@
 /** The learner's moves between steps. */
+import { t } from '../../../i18n/index.ts';
+import { showError } from '../../state/page-store.ts';
 import { showStep } from './lab-steps.ts';
 import { isCatchingUp, isSettingUp, needsSolution, useLab } from '../../lab-state/lab-store.ts';
 
@@ -6,6 +8,7 @@ import { isCatchingUp, isSettingUp, needsSolution, useLab } from '../../lab-stat
 export function moveStep(step: number): void {
   const state = useLab.getState();
   if (isCatchingUp(state)) return;
+  if (state.happening) return showError(t`A drill is happening to your cluster. Go back first.`);
   const isNext = state.progress.step === state.reached && step === state.reached + 1;
   const isReady = step <= state.reached || (isNext && !needsSolution(state));
   if (isReady && !isSettingUp(state)) showStep(step);

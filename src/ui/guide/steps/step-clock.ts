@@ -2,6 +2,7 @@
 import { host, hostStarted, simulated } from '../../state/cluster.ts';
 import { chaos } from '../../state/session.ts';
 import { currentLab, noteStepStart, takeDueFaults, useLab } from '../../lab-state/lab-store.ts';
+import type { StepStart } from '../../lab-state/saved-lab.ts';
 
 let marking: Promise<void> | undefined;
 
@@ -18,12 +19,18 @@ export function markStart(): Promise<void> {
 }
 
 async function recordStart(): Promise<void> {
-  const { lab, progress, due } = useLab.getState();
+  const { lab, progress } = useLab.getState();
   if (!host().can.rewind) return;
+  const start = await currentPoint();
+  if (currentLab() === lab) noteStepStart(progress.step, start);
+}
+
+/** The present, as a point to rewind to. */
+export async function currentPoint(): Promise<StepStart> {
+  const { due } = useLab.getState();
   await hostStarted();
   const [{ now }, { run }] = await Promise.all([simulated().clock(), host().saveRest(0, 0)]);
-  const start = { at: now, input: run.inputs.findLast(({ at }) => at <= now)?.id ?? 0, due };
-  if (currentLab() === lab) noteStepStart(progress.step, start);
+  return { at: now, input: run.inputs.findLast(({ at }) => at <= now)?.id ?? 0, due };
 }
 
 /** Injects the scheduled faults that are due at `now`. */

@@ -6,10 +6,13 @@ import { containsStandIn } from '../../../labs/folders/index.ts';
 import { encodeUtf8, NO_BYTES } from '../../../lib/base/index.ts';
 import { download } from '../../kit/download.ts';
 import { readParts, readTree } from './machine-files.ts';
+import { isRebuildable } from './rebuildable.ts';
 
 export interface Source {
   readonly node: string;
   readonly path: string;
+  /** Whether to leave out installed packages and build output. */
+  readonly isProject?: boolean;
 }
 
 /** The page holds the whole download in memory. */
@@ -46,7 +49,8 @@ async function itemsOf(source: Source, root: string): Promise<Item[]> {
 /** Downloads a file or folder. Resolves to what the user must know about it, or ''. */
 export function downloadPath(source: Source): Promise<string> {
   const name = nameOf(source);
-  return explained(async () => save(name, await itemsOf(source, name)));
+  const isWanted = (item: Item) => !source.isProject || !isRebuildable(item.name);
+  return explained(async () => save(name, (await itemsOf(source, name)).filter(isWanted)));
 }
 
 /** Downloads one archive with the home folder of each node, without its caches. */

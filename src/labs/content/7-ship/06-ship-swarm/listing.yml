@@ -1,0 +1,6 @@
+chapter: On a swarm
+icon: Network
+real-limit:
+  step: start-the-app-again
+  why: it needs the image node:26-alpine and packages from npm
+  where: with the default images

@@ -1,0 +1,7 @@
+web:
+  build: web
+  ports:
+    - '8080:80'
+  depends_on:
+    - api
+  restart: unless-stopped
