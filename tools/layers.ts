@@ -237,6 +237,8 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/i18n/verify.ts',
   'src/i18n/words.ts',
   'src/labs/advice/index.ts',
+  'src/labs/checks/drill-cause.ts',
+  'src/labs/checks/drills.ts',
   'src/labs/authoring/needs.ts',
   'src/labs/break/index.ts',
   'src/labs/built-in/catalog-index.ts',

@@ -89,7 +89,7 @@ test('grading replays a drill at the instant of its run', { tags: ['slow'] }, as
   const [part] = partsOf(assignment, variantOf(assignment, 'Ann'));
   const stateOf = async (work: SubmittedPart) => {
     const replayer = new Replayer('inline');
-    const examination = new Examination(part!, work, parseRun(work.run), replayer);
+    const examination = new Examination(part!, work, parseRun(work.run)!, replayer);
     await replayer.within(Infinity, async () => {
       await replayer.load(work.run);
       await examination.replay();

@@ -1,10 +1,10 @@
 /** The choice between the learner's files from the chapter before, and the author's solution. */
-import { language, t } from '../../../i18n/index.ts';
+import { dateLocale, t } from '../../../i18n/index.ts';
 import type { KeptProject } from '../../lab-state/kept-projects.ts';
 import { prepareStep } from '../steps/lab-steps.ts';
 
 export function ChapterStart({ kept, chapter }: { kept: KeptProject; chapter: number }) {
-  const date = new Date(kept.at).toLocaleString(language(), {
+  const date = new Date(kept.at).toLocaleString(dateLocale(), {
     dateStyle: 'medium',
     timeStyle: 'short',
   });

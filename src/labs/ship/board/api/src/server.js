@@ -43,7 +43,7 @@ app.get('/api/slow', (req, res) => {
   setTimeout(() => res.json({ done: true }), 2000);
 });
 
-const server = app.listen(3000, host, (error) => {
+export const server = app.listen(3000, host, (error) => {
   if (error) throw error;
   console.log(`Version ${version} is listening on ${host}:3000`);
 });

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { call, loadBoard } from './api.js';
 
-export default function App({ firstLoad }) {
+export function App({ firstLoad }) {
   const [[links, status], setBoard] = useState([[]]);
   const [error, setError] = useState('');
   const report = ({ message }) => setError(message);
