@@ -225,7 +225,9 @@ test('a host has a terminal, an editor and a web tab', async ({ page }) => {
     );
     await page.getByRole('textbox', { name: 'Address' }).fill('node1:81');
     await page.keyboard.press('Enter');
-    await expect(page.locator('.web-error')).toContainText("Couldn't connect");
+    await expect(page.locator('.web-error')).toContainText('ERR_CONNECTION_REFUSED');
+    await page.locator('.web-console').getByRole('button', { name: 'Why?' }).click();
+    await expect(page.locator('.why-chain')).toContainText("browser couldn't connect to node1:81");
   });
 });
 

@@ -18,6 +18,7 @@ FROM nginx
 COPY --from=build /app/dist /usr/share/nginx/html`,
   'api.js': `require('http').createServer((request, response) => {
   if (request.url !== '/private') response.setHeader('Access-Control-Allow-Origin', 'http://localhost:8080');
+  response.setHeader('Access-Control-Allow-Headers', 'content-type');
   request.pipe(response);
 }).listen(3000);`,
   'package.json': JSON.stringify({
@@ -45,6 +46,7 @@ const get = (url: string) => fetch(url).then((response) => response.text());
 const calls = {
   relative: () => get('/hello.txt'),
   post: () => axios.post(api, { name: "Zoë's" }).then(({ data }) => data.name),
+  origin: async () => location.href,
   cors: () => get(api + '/private'),
   service: () => get('http://api:3000/'),
   outside: () => get('${outside}'),
@@ -52,7 +54,7 @@ const calls = {
 function Calls() {
   const [text, show] = useState('');
   const buttons = Object.entries(calls).map(([name, call]) => <button onClick={() => call().catch(String).then(show)}>{name}</button>);
-  return <>{buttons}<img src={logo} /><h1 className={styles.title}>{text}</h1></>;
+  return <>{buttons}<img src={logo} /><a onClick={() => logo.missing()}>bug</a><h1 className={styles.title}>{text}</h1></>;
 }
 createRoot(document.getElementById('root')!).render(
   <BrowserRouter><Routes>
@@ -73,21 +75,32 @@ test('a React app calls its API in the cluster, and nothing outside', async ({ p
   await page.getByTitle('Open port 8080 of node1').first().click();
   const app = page.frameLocator('.web iframe');
   await app.getByRole('link', { name: 'Start' }).click();
-  await expect(page.getByRole('textbox', { name: 'Address' })).toHaveValue(/:8080\/calls$/);
+  await expect(page.getByRole('textbox', { name: 'Address' })).toHaveValue(
+    'http://localhost:8080/calls',
+  );
   await expect(app.locator('img')).toHaveJSProperty('naturalWidth', 7);
   const result = app.locator('h1');
-  const note = page.locator('.web-note');
+  const note = page.locator('.web-console li:last-child');
   await expect(result).toHaveCSS('color', 'rgb(1, 2, 3)');
+  await expect(note).toHaveCount(0);
   for (const [name, where, text] of [
     ['relative', result, 'Hello from nginx'],
     ['post', result, "Zoë's"],
+    ['origin', result, 'http://localhost:8080/calls'],
     ['cors', note, 'blocked by CORS'],
-    ['service', note, 'Could not resolve host: api'],
-    ['outside', note, 'Failed to connect to 127.0.0.1'],
+    ['service', note, 'net::ERR_NAME_NOT_RESOLVED'],
+    ['outside', note, 'net::ERR_CONNECTION_REFUSED'],
   ] as const) {
     await app.getByRole('button', { name }).click();
     await expect(where).toContainText(text);
   }
   await expect(result).toHaveText('TypeError: Failed to fetch');
+  await app.getByText('bug').click();
+  await expect(note).toContainText(
+    /Uncaught TypeError: .*missing is not a function.*src\/main\.tsx:20/,
+  );
+  const lookup = page.locator('.web-console li', { hasText: 'http://api:3000/' });
+  await lookup.getByRole('button', { name: 'Why?' }).click();
+  await expect(page.locator('.why-chain')).toContainText('scripts run in the browser');
   expect(responses.filter((url) => /\/outside$|hello\.txt|logo-|:3000/.test(url))).toEqual([]);
 });

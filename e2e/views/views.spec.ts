@@ -134,5 +134,5 @@ test('a published port opens as it would in a browser', async ({ page }) => {
   await accessible(page);
   await view.getByLabel('Address').fill('node2:8080');
   await view.getByLabel('Address').press('Enter');
-  await expect(view.getByRole('alert')).toContainText("Couldn't connect");
+  await expect(view.getByRole('alert')).toContainText('ERR_CONNECTION_REFUSED');
 });

@@ -14,7 +14,8 @@ test('a URL in a terminal opens inside the cluster', async ({ page, context }) =
   };
   const address = page.getByRole('textbox', { name: 'Address' });
   await follow(/^http:/);
-  await expect(address).toHaveValue('http://node2:8080/');
+  await expect(address).toHaveValue('http://localhost:8080/');
+  await expect(page.locator('.web-bar')).toContainText('on node2');
   await expect(
     page.frameLocator('.web iframe').getByText('Welcome to nginx!').first(),
   ).toBeVisible();
@@ -32,7 +33,7 @@ test('a URL in a terminal opens inside the cluster', async ({ page, context }) =
   await type(page, 'node2', link, /\nsale-today\n/);
   await follow(/^sale-today/);
   await expect(address).toHaveValue('https://shop.example/');
-  await expect(page.locator('.web-error')).toContainText('Could not resolve host: shop.example');
+  await expect(page.locator('.web-error')).toContainText('ERR_NAME_NOT_RESOLVED');
   expect(context.pages()).toHaveLength(1);
 });
 

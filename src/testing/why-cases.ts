@@ -9,6 +9,7 @@ import {
   linkText,
   parseSubject,
   withExperiment,
+  type BrowserRequest,
   type Chain,
   type Source,
 } from '../model/why/index.ts';
@@ -28,6 +29,8 @@ export interface WhyCase {
   readonly run: readonly string[];
   /** A subject such as `container:web@node2`, or `last` for the last command. By default, the latest failure. */
   readonly ask?: string;
+  /** The last command was this request of the built-in browser. */
+  readonly browsed?: Pick<BrowserRequest, 'url' | 'status' | 'cors'>;
   /** The active faults are ended on a copy, as the page and `swarm.why` do. */
   readonly experiment?: true;
   /** The rule that must make the chain's last link. Only a case without `kinds` has none. */
@@ -85,7 +88,11 @@ async function check({ name, nodes = 1, options, files = {}, run, ask, ...wanted
     output += stdout + stderr;
   }
   const hash = cluster.traceHash();
-  const source = sourceOf(cluster);
+  const sent = { node: 'node1', method: 'GET', startedAt: 0, endedAt: cluster.now };
+  const source = {
+    ...sourceOf(cluster),
+    browsed: wanted.browsed && { ...sent, ...wanted.browsed },
+  };
   const subject = ask === 'last' ? `command:${source.commands!.at(-1)!.id}` : ask;
   const found = await explain(source, subject === undefined ? undefined : parseSubject(subject));
   const chain = wanted.experiment ? await withExperiment(cluster, source.model, found) : found;

@@ -21,6 +21,29 @@ export interface Subject {
   readonly node?: string | undefined;
 }
 
+/** A response header, and the value that it must allow for CORS. */
+export interface CorsNeed {
+  readonly header: string;
+  readonly value: string;
+}
+
+/** A failed request of the built-in browser, which `curl` sent on `node`. */
+export interface BrowserRequest {
+  readonly node: string;
+  readonly method: string;
+  readonly url: string;
+  /** 0 if there was no response. */
+  readonly status: number;
+  readonly startedAt: number;
+  readonly endedAt: number;
+  /** Set if the browser refused the response. Without `need`, it refused a preflight's status. */
+  readonly cors?: {
+    /** The request's CORS headers. */
+    readonly headers: readonly (readonly [name: string, value: string])[];
+    readonly need: CorsNeed | undefined;
+  };
+}
+
 export interface NodeCommand {
   readonly node: string;
   readonly command: string;

@@ -13,7 +13,7 @@ import { joinPath } from '../../lib/go-compat/index.ts';
 import type { ClusterModel } from '../cluster/facts.ts';
 import type { CommandFacts, DockerCall } from '../commands/facts.ts';
 import { waterfallOf, type CallRecords, type Waterfall } from '../waterfall/index.ts';
-import type { Subject } from './chain.ts';
+import type { BrowserRequest, Subject } from './chain.ts';
 import type { Finding } from './finding.ts';
 import type { Answer } from './rule.ts';
 
@@ -32,6 +32,8 @@ export interface Source {
   readonly calls?: ((id: string) => Promise<CallRecords>) | undefined;
   /** The request that the user is looking at. The nodes may have dropped its records. */
   readonly shown?: Waterfall | undefined;
+  /** The built-in browser's request that the user asks about. */
+  readonly browsed?: BrowserRequest | undefined;
   look(node: string, request: ApiRequest): Promise<LookAnswer>;
 }
 

@@ -3,16 +3,20 @@ import { create } from 'zustand';
 import type { LabStep } from '../../labs/index.ts';
 import type { Subject } from '../../model/index.ts';
 import type { Waterfall } from '../../model/waterfall/index.ts';
-import type { Chain } from '../../model/why/index.ts';
+import type { BrowserRequest, Chain } from '../../model/why/index.ts';
 import { showCard } from '../state/page-store.ts';
 import { allowsHelp } from './allowed-help.ts';
 import { noteHinted, useLab } from './lab-store.ts';
 
-export interface Question {
+/** The request that a subject names, as the page shows it. */
+export interface Shown {
+  readonly waterfall?: Waterfall | undefined;
+  readonly browsed?: BrowserRequest | undefined;
+}
+
+export interface Question extends Shown {
   /** Without a subject, the question is about the latest failure. */
   readonly subject: Subject | undefined;
-  /** The request that the subject names, as the page shows it. */
-  readonly waterfall?: Waterfall | undefined;
   /** The answer, if a replay has found it already. */
   readonly chain?: Chain;
 }
@@ -31,9 +35,9 @@ export const useWhy = create<WhyState>(() => ({
 export const whyHintsIn = (step: LabStep | undefined, { hints } = useWhy.getState()): number =>
   hints.step === step ? hints.subjects.size : 0;
 
-export function askWhy(subject?: Subject, waterfall?: Waterfall): void {
+export function askWhy(subject?: Subject, { waterfall, browsed }: Shown = {}): void {
   if (!countAsWhy(`${subject?.type}:${subject?.name}`)) return;
-  useWhy.setState({ question: { subject, waterfall } });
+  useWhy.setState({ question: { subject, waterfall, browsed } });
   showCard('guide');
 }
 

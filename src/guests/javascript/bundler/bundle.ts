@@ -68,11 +68,13 @@ export class Bundle {
   }
 
   private script(): string {
-    const bodies = [...this.modules.values()].map(({ code, needs, awaits }) => {
+    const bodies = [...this.modules].map(([source, { code, needs, awaits }]) => {
       const ids = Object.fromEntries(
         [...needs].map(([name, file]) => [name, this.modules.get(file)!.id]),
       );
-      return `[${awaits ? 'async ' : ''}function (module, exports, require) {\n${code}\n}, ${JSON.stringify(ids)}]`;
+      // The built-in browser reads this comment, in place of a source map.
+      const name = source.replace(`${this.project.root}/`, '').replace(/\s/g, ' ');
+      return `[${awaits ? 'async ' : ''}function (module, exports, require) { // ${name}\n${code}\n}, ${JSON.stringify(ids)}]`;
     });
     const globals = [...this.project.defines].flatMap(([name, value]) =>
       /^[\w$]+$/.test(name) ? `var ${name} = ${value};\n` : [],

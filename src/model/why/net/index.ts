@@ -23,6 +23,7 @@ import { explainTask, findTask, hasEnded, strayTask } from '../swarm/tasks.ts';
 import { failedTraffic, trafficFailures } from '../swarm/traffic.ts';
 import { endlessWaits, explainWait, UNFINISHED } from '../swarm/waiting.ts';
 import { slowedBy, timeSpent } from './account.ts';
+import { browserRequest } from './browser.ts';
 import { targetOf } from './peers.ts';
 import { refusedNetwork, refusedPort, refusedSubnet, usedNetwork } from './refusals.ts';
 import { failedRequest, isOvercome, isReset, stopsOf } from './requests.ts';
@@ -72,6 +73,8 @@ function failureAt(dial: Dial, stop: Stop): FailedRequest {
  * `traffic-STREAK` are `chaos traffic`.
  */
 async function explainRequest(q: Inquiry, { name, node }: Subject): Answer {
+  if (q.source.browsed && q.isAsked)
+    return browserRequest(q, q.source.browsed, await requestsOf(q));
   if (name && flowOfCall(name) !== name) return explainCall(q, name);
   const traffic = /^traffic(?:-(\d+)|-(\w+\/.*))?$/.exec(name ?? '');
   if (traffic) return failedTraffic(q, traffic[2] ?? Number(traffic[1] ?? Infinity));

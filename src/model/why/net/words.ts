@@ -27,6 +27,16 @@ const OUTCOMES: Readonly<Record<Failed['outcome'], (f: Failed) => string>> = {
 
 const REQUEST_WORDS = {
   'request-failed': (f: Failed) => OUTCOMES[f.outcome](f),
+  'name-in-page': (f: Values<'name'>) =>
+    t`A page's scripts run in the browser, outside Docker's networks, so \`${f.name}\` means nothing to them. Use a published port, or a path that the page's own server forwards.`,
+  'cors-blocked': (f: Values<'origin' | 'target'>) =>
+    t`The browser blocked a request from the page at \`${f.origin}\` to \`${f.target}\`. That is another origin, so its server must allow the request (CORS).`,
+  'cors-header': (f: Values<'header' | 'value'>) =>
+    t`The server's response has no \`${f.header}\` header that allows \`${f.value}\`.`,
+  'preflight-header': (f: Values<'header' | 'value'>) =>
+    t`The browser first asked for permission with an \`OPTIONS\` request, called a preflight. The response has no \`${f.header}\` header that allows \`${f.value}\`.`,
+  'preflight-status': (f: Values<never, 'status'>) =>
+    t`The browser first asked for permission with an \`OPTIONS\` request, called a preflight. The server answered with status ${f.status}, instead of 200 or 204.`,
   'server-answered': (f: Values<'server', 'status'>) =>
     t`\`${f.server}\` answered with HTTP status ${f.status}.`,
   'upstream-stopped': (f: Values<'server' | 'upstream', 'status'>) =>

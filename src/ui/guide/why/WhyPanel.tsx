@@ -119,7 +119,7 @@ function Body({
         ) : (
           <button
             type="button"
-            onClick={() => askWhy(question.subject, question.waterfall)}
+            onClick={() => askWhy(question.subject, question)}
           >{t`Ask again`}</button>
         )}
       </p>

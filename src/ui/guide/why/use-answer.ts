@@ -53,7 +53,7 @@ export function useAnswer(question: Question): Answer | undefined {
   useEffect(() => {
     let isOpen = true;
     const ask = async () => {
-      const source = { ...pageSource(), shown: question.waterfall };
+      const source = { ...pageSource(), shown: question.waterfall, browsed: question.browsed };
       const at = useCluster.getState().clock.now;
       const found = question.chain ? undefined : await explain(source, question.subject);
       if (!isOpen) return;

@@ -6,9 +6,9 @@ import { nodeNamed } from '../../../model/index.ts';
 import { currentMode, host } from '../../state/cluster.ts';
 import { useModel, useCluster } from '../../state/cluster-store.ts';
 import { aboutCluster } from '../../state/mode.ts';
-import { openWeb, showCard } from '../../state/page-store.ts';
 import { useIsCalm } from '../../state/screen-store.ts';
 import { trafficAction } from '../../state/session.ts';
+import { openPort } from './open-link.ts';
 
 interface Props {
   readonly node: string;
@@ -22,8 +22,7 @@ export function PortLink({ node, port, children }: Props) {
   if (currentMode() === 'simulated') {
     const open = (event: MouseEvent) => {
       event.stopPropagation();
-      openWeb(`http://${node}:${port}/`);
-      showCard('canvas');
+      openPort(node, port);
     };
     return (
       <>

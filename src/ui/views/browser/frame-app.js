@@ -1,5 +1,5 @@
-// Browser APIs that single-page apps need and a sandboxed frame lacks. Requests go to the parent page, which sends
-// them into the cluster (request.ts). The frame's security policy, not this script, blocks the real network.
+// Browser APIs that single-page apps need and a sandboxed frame lacks. Requests and console messages go to the
+// parent page (frame-messages.ts). The frame's security policy, not this script, blocks the real network.
 (() => {
   const define = (target, name, value) =>
     Object.defineProperty(target, name, { value, writable: true, configurable: true });
@@ -12,17 +12,25 @@
     reload: () => navigate(address),
     toString: () => address.href,
   };
+  function showHash(hash) {
+    address.hash = hash;
+    parent.postMessage({ shown: address.href }, '*');
+  }
+  addEventListener('hashchange', () => showHash(location.hash));
   const here = new Proxy(methods, {
     get: (_, key) => methods[key] ?? address[key],
     set(_, key, value) {
-      if (key === 'hash') location.hash = address.hash = value;
+      if (key === 'hash') showHash((location.hash = value));
       else navigate(key === 'href' ? value : Object.assign(new URL(address), { [key]: value }));
       return true;
     },
   });
   for (const target of [window, document])
     Object.defineProperty(target, 'drydockLocation', { get: () => here, set: navigate });
-  define(document, 'baseURI', address.href);
+  define(window, 'drydockSeen', (value) => (value === location ? here : value));
+  define(window, 'origin', address.origin);
+  for (const name of ['baseURI', 'URL', 'documentURI'])
+    Object.defineProperty(document, name, { get: () => address.href });
   define(document, 'cookie', '');
 
   const entries = [[null, address.href]];
@@ -62,30 +70,31 @@
       super(input.url ? input : absolute(input), options);
     }
   };
-  window.fetch = async (input, options) => {
-    const request = new Request(input, options);
-    const { url, method, mode, signal } = request;
-    const sent = {
-      url,
-      method,
-      mode,
-      headers: [...request.headers],
-      body: await request.arrayBuffer(),
-    };
-    signal.throwIfAborted();
+  const nativeFetch = fetch;
+  /** Resolves to the parent's answer. */
+  function ask(message, signal) {
     const { port1, port2 } = new MessageChannel();
-    parent.postMessage(sent, '*', [port2]);
-    const { data } = await new Promise((resolve, reject) => {
-      port1.onmessage = resolve;
-      signal.addEventListener('abort', () => reject(signal.reason));
+    parent.postMessage(message, '*', [port2]);
+    return new Promise((resolve, reject) => {
+      port1.onmessage = ({ data }) => resolve(data);
+      signal?.addEventListener('abort', () => reject(signal.reason));
     });
-    if (!data) throw new TypeError('Failed to fetch');
-    return define(
-      new Response([204, 205, 304].includes(data.status) ? null : data.body, data),
-      'url',
-      data.url,
-    );
-  };
+  }
+  async function send(request, kind) {
+    // Only now does the stack have the caller's line.
+    const failure = new TypeError('Failed to fetch');
+    const { url, method, mode, credentials, signal } = request;
+    if (/^(data|blob):/.test(url)) return nativeFetch(request);
+    const body = await request.arrayBuffer();
+    signal.throwIfAborted();
+    const headers = [...request.headers];
+    const data = await ask({ url, method, mode, credentials, kind, headers, body }, signal);
+    if (!data) throw failure;
+    if (data.status === 0) return define(Response.error(), 'type', 'opaque');
+    const response = new Response([204, 205, 304].includes(data.status) ? null : data.body, data);
+    return define(define(response, 'url', data.url), 'redirected', data.url !== url);
+  }
+  window.fetch = async (input, options) => send(new Request(input, options), 'fetch');
 
   window.XMLHttpRequest = class extends EventTarget {
     static DONE = 4;
@@ -112,7 +121,9 @@
       if (this.timeout) setTimeout(() => this.#control.abort('timeout'), this.timeout);
       let outcome = 'load';
       try {
-        const got = await fetch(this.#sent.url, { ...this.#sent, body: body || null });
+        const credentials = this.withCredentials ? 'include' : 'same-origin';
+        const options = { ...this.#sent, credentials, body: body || null };
+        const got = await send(new Request(this.#sent.url, options), 'XMLHttpRequest');
         this.#received = got.headers;
         this.status = got.status;
         this.responseURL = got.url;
@@ -131,14 +142,10 @@
   };
 
   // The policy blocks an image that a script adds, so load it from the cluster when it fails.
-  async function onError({ target, message }) {
-    if (message) parent.postMessage({ problem: message }, '*');
+  async function loadImage({ target }) {
     const source = target.localName === 'img' && target.getAttribute('src');
-    if (!source || /^(data|blob):/.test(source)) return;
-    const image = await fetch(source, { mode: 'no-cors' }).catch(() => null);
-    const reader = new FileReader();
-    reader.onload = () => (target.src = reader.result);
-    if (image?.ok) reader.readAsDataURL(await image.blob());
+    if (source && !/^(data|blob):/.test(source))
+      target.src = (await ask({ image: absolute(source) })) ?? 'data:,';
   }
-  addEventListener('error', (event) => void onError(event), true);
+  addEventListener('error', (event) => void loadImage(event), true);
 })();

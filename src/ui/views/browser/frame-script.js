@@ -12,9 +12,12 @@ addEventListener(
 );
 addEventListener('click', (event) => {
   const link = event.target.closest && event.target.closest('a[href]');
-  if (!link || event.defaultPrevented || link.getAttribute('href').startsWith('#')) return;
+  const to = link?.getAttribute('href');
+  if (!link || event.defaultPrevented || /^\s*javascript:/i.test(to)) return;
   event.preventDefault();
-  parent.postMessage({ to: link.getAttribute('href') }, '*');
+  // The frame would resolve a fragment against the parent's address.
+  if (to.startsWith('#')) location.hash = to;
+  else parent.postMessage({ to }, '*');
 });
 addEventListener('submit', (event) => {
   if (event.defaultPrevented) return;

@@ -1,126 +1,143 @@
-/** HTTP requests of the simulated browser. Each one runs `curl` on a node, so none can leave the cluster. */
-import { t } from '../../../i18n/index.ts';
-import { LOOPBACK } from '../../terminal/web/open-link.ts';
-import { decodeUtf8, toBase64, singleQuote } from '../../../lib/base/index.ts';
-import { simulated } from '../../state/cluster.ts';
-import { currentModel, useCluster } from '../../state/cluster-store.ts';
-import { usePage } from '../../state/page-store.ts';
+/** A request of the built-in browser, with its preflight and redirects. Each exchange gets a row in the log. */
+import type { BrowserRequest } from '../../../model/why/index.ts';
+import { blockedText, exposedHeaders, preflightOf, preflightRefusalOf, refusalOf } from './cors.ts';
+import type { Refusal } from './cors.ts';
+import type { Answer, Sent } from './curl.ts';
+import type { PageLog } from './page-log.ts';
 
-type Header = [name: string, value: string];
-
-interface Sent {
-  readonly method?: string;
-  readonly headers?: readonly Header[];
-  readonly body?: Uint8Array;
+/** The browser, while it shows one page. */
+export interface Client {
+  /** The node that it runs on, and that `localhost` means. */
+  readonly node: string;
+  readonly log: PageLog;
+  readonly send: (node: string, sent: Sent) => Promise<Answer>;
 }
 
-export interface Answer {
-  /** The URL after redirects. */
-  readonly url: string;
-  readonly status: number;
-  /** Names are in lowercase. */
-  readonly headers: readonly Header[];
-  readonly body: Uint8Array;
-  /** The error message from curl; '' if there is a response. */
-  readonly error: string;
-}
-
-const REDIRECTS_MAX = 5;
-const PENDING_MAX = 50;
-let pending = 0;
-/** Cookies by host. */
-const jar = new Map<string, Map<string, string>>();
-
-const bytesOf = (binary: string) => Uint8Array.from(binary, (each) => each.charCodeAt(0));
-export const headerOf = ({ headers }: Answer, name: string) =>
-  headers.find(([key]) => key === name)?.[1];
-
-async function curl(
-  url: URL,
-  node: string,
-  { method = 'GET', headers = [], body }: Sent,
-): Promise<Answer> {
-  if (!/^https?:$/.test(url.protocol)) throw new Error(t`${url.protocol} URLs are not supported`);
-  const known = jar.get(url.host) ?? new Map<string, string>();
-  // untranslated: a command
-  const args = [
-    ...(method === 'HEAD' ? ['-I'] : ['-i', '-X', method]),
-    ...(known.size > 0 ? ['-b', [...known].map((cookie) => cookie.join('=')).join('; ')] : []),
-    ...headers.flatMap((header) => ['-H', header.join(': ')]),
-    ...(body ? ['-H', 'Expect:', '--data-binary', '@-'] : []),
-    url.href,
-  ];
-  const command = `${body ? 'base64 -d | ' : ''}curl -sSg ${args.map(singleQuote).join(' ')} | base64 -w0`;
-  const { stdout, stderr } = await simulated().exec({
-    node,
-    command,
-    stdin: body ? toBase64(body) : '',
-  });
-  const [head = '', rest = ''] = atob(stdout).split(/\r\n\r\n(.*)/s);
-  const got = [...head.matchAll(/^([\w-]+): *(.*)/gm)].map(([, name, value]): Header => [
-    name!.toLowerCase(),
-    value!,
-  ]);
-  for (const [name, value] of got) {
-    const cookie = name === 'set-cookie' && /^([^=;]+)=([^;]*)/.exec(value);
-    if (cookie) jar.set(url.host, known.set(cookie[1]!, cookie[2]!));
-  }
-  const error = head === '' ? stderr.trim() || t`No response` : '';
-  return {
-    url: url.href,
-    status: parseInt(head.split(' ')[1] ?? '0'),
-    headers: got,
-    body: bytesOf(rest),
-    error,
+export interface Wanted extends Partial<Omit<Sent, 'hasCookies'>> {
+  readonly url: URL;
+  /** Set if a script sends the request, and so the rules of CORS apply. */
+  readonly script?: {
+    readonly kind: 'fetch' | 'XMLHttpRequest';
+    readonly origin: string;
+    readonly mode: string;
+    readonly credentials: string;
   };
 }
 
-/** The node that runs curl: the visited node itself, or for other hosts, the node of the active terminal. */
-function clientNodeFor({ hostname }: URL): string {
-  const isNode = currentModel().nodes.some(({ name }) => name === hostname);
-  return isNode ? hostname : usePage.getState().terminal;
+export interface Result extends Pick<Answer, 'status' | 'headers' | 'body' | 'error'> {
+  /** The URL after redirects. */
+  readonly url: URL;
 }
 
-/** Sends a request and follows redirects. `localhost` is the node that served `page`. */
-export async function request(
-  url: URL,
-  sent: Sent = {},
-  page = url,
-  redirects = 0,
-): Promise<Answer> {
-  const answer = await curl(url, clientNodeFor(page), sent);
-  const location = headerOf(answer, 'location');
-  if (answer.status < 300 || !location || redirects === REDIRECTS_MAX) return answer;
-  const next = answer.status >= 307 ? sent : { headers: sent.headers ?? [] };
-  return request(new URL(location, url), next, page, redirects + 1);
+const MAX_REDIRECTS = 20;
+const REDIRECTS = [301, 302, 303, 307, 308];
+
+/** A request after any number of redirects. */
+interface Hop extends Sent {
+  readonly redirects: number;
+  /** Whether it has left the page's origin. */
+  readonly isForeign: boolean;
+  /** It is `null` after a redirect from one foreign origin to another. */
+  readonly origin: string;
 }
 
-export const requestText = async (url: URL) => decodeUtf8((await request(url)).body);
+const empty = (url: URL, error: string): Result => ({
+  url,
+  status: 0,
+  headers: new Headers(),
+  body: new Uint8Array(),
+  error,
+});
 
-/** Performs a page's `fetch` (frame-app.js), and throws if it fails. The message is untrusted. */
-export async function fetchFor(page: URL, message: unknown): Promise<Answer> {
-  const { clock, knownUntil = 0 } = useCluster.getState();
-  // A request is an input, so a page that polls would branch the run after every rewind.
-  if (knownUntil > clock.now)
-    throw new Error(t`Scripts can’t send requests while the timeline is in the past.`);
-  if (pending >= PENDING_MAX) throw new Error(t`The page has too many pending requests.`);
-  const { url: address, body, mode, ...given } = message as Record<string, unknown>;
-  const url = new URL(String(address), page);
-  const { method } = new Request(url, { method: String(given['method']) });
-  const headers = new Headers(given['headers'] as Header[]);
-  // An app that calls localhost expects to be opened at localhost.
-  const from = new URL(page);
-  if (LOOPBACK.test(url.hostname)) from.hostname = 'localhost';
-  const isCors = url.origin !== from.origin && mode !== 'no-cors';
-  if (isCors) headers.set('origin', from.origin);
-  const hasBody = body instanceof ArrayBuffer && !/^(GET|HEAD)$/.test(method);
-  const sent = { method, headers: [...headers], ...(hasBody && { body: new Uint8Array(body) }) };
-  pending++;
-  const answer = await request(url, sent, page).finally(() => pending--);
-  if (answer.error !== '') throw new Error(`${url.href}: ${answer.error}`);
-  if (isCors && !['*', from.origin].includes(headerOf(answer, 'access-control-allow-origin') ?? ''))
-    throw new Error(
-      t`${url.href}: blocked by CORS. The server doesn’t allow the origin ${from.origin}.`,
-    );
-  return answer;
+/** Chrome's error code, if it wouldn't send the request. */
+function unsent({ url, redirects, isForeign }: Hop, { script }: Wanted): string | undefined {
+  if (!/^https?:$/.test(url.protocol)) return 'net::ERR_UNKNOWN_URL_SCHEME';
+  if (redirects > MAX_REDIRECTS) return 'net::ERR_TOO_MANY_REDIRECTS';
+  return isForeign && script?.mode === 'same-origin' ? 'net::ERR_FAILED' : undefined;
+}
+
+/** Adds what depends on the page's origin. */
+function from({ script }: Wanted, hop: Hop): Hop {
+  if (!script) return hop;
+  const isForeign = hop.isForeign || hop.url.origin !== script.origin;
+  const headers = new Headers(hop.headers);
+  if ((isForeign && script.mode === 'cors') || !/^(GET|HEAD)$/.test(hop.method))
+    headers.set('origin', hop.origin);
+  const hasCookies =
+    script.credentials === 'include' || (script.credentials !== 'omit' && !isForeign);
+  return { ...hop, isForeign, headers, hasCookies };
+}
+
+function redirected(hop: Hop, { status, headers: got }: Answer): Hop | undefined {
+  const location = got.get('location');
+  if (!REDIRECTS.includes(status) || location === null || !URL.canParse(location, hop.url))
+    return undefined;
+  const url = new URL(location, hop.url);
+  const isElsewhere = url.origin !== hop.url.origin;
+  const becomesGet = status === 303 ? hop.method !== 'HEAD' : status < 307 && hop.method === 'POST';
+  const headers = new Headers(hop.headers);
+  headers.delete('origin');
+  if (becomesGet) headers.delete('content-type');
+  if (isElsewhere) headers.delete('authorization');
+  return {
+    ...hop,
+    ...(becomesGet && { method: 'GET', body: undefined }),
+    url,
+    headers,
+    redirects: hop.redirects + 1,
+    origin: isElsewhere && hop.isForeign ? 'null' : hop.origin,
+  };
+}
+
+/** The facts from which Why? starts. */
+function questionOf(node: string, sent: Sent, answer: Answer, refusal?: Refusal): BrowserRequest {
+  const { status, startedAt, endedAt } = answer;
+  const headers = [...sent.headers].filter(([name]) => /^(origin|access-control-)/.test(name));
+  const cors = refusal && { cors: { headers, need: refusal.need } };
+  return { node, url: sent.url.href, method: sent.method, status, startedAt, endedAt, ...cors };
+}
+
+async function follow(client: Client, wanted: Wanted, hop: Hop): Promise<Result> {
+  const { node, log, send } = client;
+  const { url, method, isForeign } = hop;
+  const { script } = wanted;
+  const isCors = isForeign && script?.mode === 'cors';
+  const error = unsent(hop, wanted);
+  if (error) {
+    log.request(method, url)({ error });
+    return empty(url, error);
+  }
+  const failure = (sent: Sent, answer: Answer, refusal: Refusal | undefined) => ({
+    error: refusal ? blockedText(script!.kind, hop, wanted.url, refusal) : answer.error,
+    question: questionOf(node, sent, answer, refusal),
+  });
+  const preflight = isCors && preflightOf(hop);
+  if (preflight) {
+    const settle = log.request(preflight.method, url, true);
+    const answer = await send(node, preflight);
+    settle({ status: answer.status });
+    const refusal = answer.error ? undefined : preflightRefusalOf(hop, answer);
+    if (answer.error || refusal) {
+      log.request(method, url)(failure(preflight, answer, refusal));
+      return empty(url, answer.error || 'net::ERR_FAILED');
+    }
+  }
+  const settle = log.request(method, url);
+  const answer = await send(node, hop);
+  const { status } = answer;
+  const refusal = isCors && !answer.error ? refusalOf(hop, answer) : undefined;
+  const isLost = answer.error !== '' || refusal !== undefined;
+  settle({ status, ...((isLost || status >= 400) && failure(hop, answer, refusal)) });
+  if (isLost) return empty(url, answer.error || 'net::ERR_FAILED');
+  const next = redirected(hop, answer);
+  if (next) return follow(client, wanted, from(wanted, next));
+  // In `no-cors` mode, a page learns nothing about a foreign response.
+  if (isForeign && !isCors) return empty(url, '');
+  return { ...answer, url, headers: isCors ? exposedHeaders(hop, answer) : answer.headers };
+}
+
+export function request(client: Client, wanted: Wanted): Promise<Result> {
+  const { url, method = 'GET', headers = new Headers(), body, script } = wanted;
+  const first = { url, method, headers, body, hasCookies: true, redirects: 0, isForeign: false };
+  return follow(client, wanted, from(wanted, { ...first, origin: script?.origin ?? '' }));
 }

@@ -1,18 +1,16 @@
 /** The button on anything that is broken or surprising. It opens the explanation. */
 import { t } from '../../../i18n/index.ts';
 import type { Subject } from '../../../model/index.ts';
-import type { Waterfall } from '../../../model/waterfall/index.ts';
 import { useHelp } from '../../lab-state/allowed-help.ts';
-import { askWhy } from '../../lab-state/why-store.ts';
+import { askWhy, type Shown } from '../../lab-state/why-store.ts';
 import './why-button.css';
 
-interface Props {
+interface Props extends Shown {
   /** Without a subject, the button explains the latest failure. */
   readonly subject?: Subject | undefined;
-  readonly waterfall?: Waterfall;
 }
 
-export function WhyButton({ subject, waterfall }: Props) {
+export function WhyButton({ subject, ...shown }: Props) {
   const isAllowed = useHelp('why');
   const isHint = !useHelp('diagnosis');
   if (!isAllowed) return null;
@@ -25,7 +23,7 @@ export function WhyButton({ subject, waterfall }: Props) {
       onClick={(event) => {
         // The object behind the button would open the inspector.
         event.stopPropagation();
-        askWhy(subject, waterfall);
+        askWhy(subject, shown);
       }}
     >{t`Why?`}</button>
   );
