@@ -3,7 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible.ts';
 import { expectToFit, SIZES } from '../helpers/layout.ts';
 import { skipPreloading } from '../helpers/preloading.ts';
-import { openPage, prompt, shows, speed, type } from '../helpers/terminal.ts';
+import { openPage, prompt, rows, shows, speed, type } from '../helpers/terminal.ts';
 import { openView, showPicture } from '../helpers/views.ts';
 import { setScreen } from '../helpers/screen.ts';
 
@@ -140,4 +140,15 @@ test('builds, pushes and pulls play in the picture, and images can be compared',
   await page.getByLabel('Image', { exact: true }).selectOption({ label: 'alice/app:2' });
   await expect(object(page, 'layer:3')).toHaveCount(2);
   await expectReadable(page, 'comparison on a phone');
+});
+
+test('a double click on an action runs its command once', async ({ page }) => {
+  await run(page, 'docker run -dit --name one alpine');
+  await act(page, 'Read', '/etc/passwd');
+  await shows(page, 'nobody');
+  await run(page, 'true');
+  await button(page, 'Delete').dblclick();
+  await shows(page, /rm .*passwd\n.*#$/);
+  await page.waitForTimeout(1500);
+  expect((await rows(page)).match(/docker exec/g)).toHaveLength(1);
 });

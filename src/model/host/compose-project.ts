@@ -7,6 +7,7 @@ import {
   type ServiceNeed,
   type ServicePreview,
 } from '../../api/index.ts';
+import type { ContainerFacts } from '../cluster/facts.ts';
 import { containerOf } from '../cluster/nodes.ts';
 import {
   gateOf,
@@ -133,6 +134,30 @@ export function viewOf(
     };
   });
   return { name: location.name, folder: location.folder, services, isWorking, xray };
+}
+
+/** The project with its containers in their present states. A reading can be seconds older than the picture. */
+export function withPresentStates(
+  project: ProjectView,
+  { containers, records }: Pick<ProjectXray, 'containers' | 'records'>,
+  present: readonly ContainerFacts[],
+): ProjectView {
+  const changed = present.filter(({ id, state, health }) =>
+    project.services.some(({ members }) =>
+      members.some(
+        (old) =>
+          old.id === id && (old.state !== state || (health && old.health?.status !== health)),
+      ),
+    ),
+  );
+  if (changed.length === 0) return project;
+  const newer = (id: string) => changed.find((each) => each.id === id)?.record;
+  return viewOf(
+    project,
+    containers.map((each) => newer(each.Id) ?? each),
+    records.filter(({ Id }) => !newer(Id)),
+    project.xray,
+  );
 }
 
 export type ProjectStatus = { readonly tone: Tone } & (

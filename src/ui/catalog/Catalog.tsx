@@ -11,7 +11,7 @@ import type { LabRecords } from '../lab-state/lab-records.ts';
 import { useLabRecords } from '../lab-state/use-lab-records.ts';
 import { useIsNarrow, useIsPhone } from '../kit/use-is-phone.ts';
 import { SiteHeader } from '../runs/SiteHeader.tsx';
-import { setCatalog } from '../state/page-store.ts';
+import { setCatalog, usePage } from '../state/page-store.ts';
 import { countOf, useSiteLabs } from '../guide/lab-editor/site-labs.ts';
 import { addressOf } from '../guide/lab-editor/Collection.tsx';
 import './catalog.css';
@@ -35,7 +35,7 @@ const lessonLink = (query: string): string | undefined =>
 
 export function Catalog() {
   const [records, refresh] = useLabRecords();
-  const [query, setQuery] = useState('');
+  const [query, setQuery] = useState(usePage.getState().catalogQuery ?? '');
   const [path, setPath] = useState(() => firstPath(records));
   const field = useRef<HTMLInputElement>(null);
   const isSearching = query.trim() !== '';

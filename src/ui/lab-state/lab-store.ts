@@ -13,7 +13,8 @@ import {
   type LabEntry,
 } from '../../labs/index.ts';
 import { termsIn } from '../../labs/variants/terms.ts';
-import { asksForRealEngines, foreignIdIn, LINKED } from '../state/cluster.ts';
+import { asksForRealEngines, foreignIdIn, LINKED, unknownLabIn } from '../state/cluster.ts';
+import { searchCatalog } from '../state/page-store.ts';
 import { LAST_LAB, stored } from './lab-records.ts';
 import type { LabFileList, LabWork } from './saved-lab.ts';
 
@@ -60,7 +61,18 @@ export interface LabState extends LabWork {
   readonly isTied: boolean;
 }
 
+/** A link to an unknown lab opens the catalog's search. Its step would belong to some other lab. */
+function searchForUnknownLab(): void {
+  const name = unknownLabIn(location.search, location.hash);
+  if (name === undefined) return;
+  const address = new URL(location.href);
+  address.searchParams.delete('step');
+  history.replaceState(history.state, '', address);
+  searchCatalog(name.replace(/^\d+-/, '').replaceAll('-', ' ').slice(0, 100));
+}
+
 export const useLab = create<LabState>(() => {
+  searchForUnknownLab();
   const foreign = foreignId();
   const entry = foreign === undefined ? firstLab() : externalEntry(foreign);
   const isResumed =

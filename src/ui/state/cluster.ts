@@ -84,6 +84,12 @@ export function foreignIdIn(search: string, hash: string): string | undefined {
   return isLabUrl(asked) ? asked : undefined;
 }
 
+/** The name in `?lab=`, if no lab has it. */
+export function unknownLabIn(search: string, hash: string): string | undefined {
+  const asked = new URLSearchParams(search).get('lab');
+  return asked && foreignIdIn(search, hash) === undefined && !labOf(asked) ? asked : undefined;
+}
+
 export const asksForRealEngines = (search: string): boolean =>
   hasBackend() && (new URLSearchParams(search).get('host') ?? 'real') === 'real';
 
@@ -99,7 +105,7 @@ export function optionsFromAddress(search: string, hash = ''): SessionOptions {
   const isExternal = foreignIdIn(search, hash) !== undefined;
   const labId = query.get('lab');
   const lab = isExternal ? undefined : labOf(labId);
-  const noLab = labId && !isExternal && !lab && english`This site has no lab named ${labId}.`;
+  const noLab = unknownLabIn(search, hash) && english`This site has no lab named ${labId}.`;
   if (asksForRealEngines(search)) {
     // A lab for a large swarm plays on the default number.
     const wanted = labId && lab && !lab.managers ? lab.nodes : 3;

@@ -79,6 +79,8 @@ interface PageState {
   readonly deskButton: LeftDesk['dialog'] | undefined;
   readonly runsOpen: boolean;
   readonly catalogOpen: boolean;
+  /** The search that the catalog opens with. */
+  readonly catalogQuery?: string;
   /** Whether the dialog that starts a large cluster is open. */
   readonly sizesOpen: boolean;
   /** Whether the page is in presentation mode. */
@@ -248,8 +250,10 @@ export function setCatalog(catalogOpen: boolean): void {
   // Otherwise a reload would open the catalog again.
   if (!catalogOpen && location.hash === CATALOG_HASH)
     history.replaceState(history.state, '', urlWithoutHash());
-  usePage.setState({ catalogOpen });
+  usePage.setState({ catalogOpen, catalogQuery: '' });
 }
+export const searchCatalog = (catalogQuery: string): void =>
+  usePage.setState({ catalogOpen: true, catalogQuery });
 export const setStage = (stageOpen: boolean): void => usePage.setState({ stageOpen });
 /** Opens the stage in full screen. Browsers allow that only in response to a click or a key, and some never do. */
 export function takeStage(): void {

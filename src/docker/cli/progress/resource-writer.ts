@@ -52,7 +52,10 @@ export class ResourceWriter implements Writer {
       return;
     }
     // The current frame stays above the build's output, so bring it up to date.
-    if (state === 'Building' && this.table.isOnScreen) yield* this.draw();
+    if (state === 'Building' && this.table.isOnScreen) {
+      yield* this.draw();
+      this.table.startBelow();
+    }
     this.isBuilding = state === 'Building';
     this.table.add(event, (yield* sys.clock()).monotonicUs);
   }

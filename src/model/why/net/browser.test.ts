@@ -46,7 +46,8 @@ sampledWhyCases(5, [
   {
     name: 'a CORS error hides a server error',
     run: [
-      `docker pull nginx; docker tag nginx myapp:1-drydock-500; ${API.replace('nginx', 'myapp:1-drydock-500')}`,
+      'chaos placeholder apps',
+      'docker run -d -p 3000:80 myapp:1-drydock-500; sleep 5',
       `curl -s ${url}`,
     ],
     ask,

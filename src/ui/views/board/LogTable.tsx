@@ -153,7 +153,13 @@ function Indexes({ indexes }: { readonly indexes: readonly number[] }) {
 /** An index that the log hasn't reached, or whose entry is too old to be reported. */
 function Gap({ width, height, isOlder }: { width: number; height: number; isOlder: boolean }) {
   const style = { width: `${width}em`, height: `${height}em` };
-  return <span className="board-entry" data-state={isOlder ? 'older' : 'missing'} style={style} />;
+  if (!isOlder) return <span className="board-entry" data-state="missing" style={style} />;
+  const title = t`This log has an entry here too. Only its latest entries are shown.`;
+  return (
+    <span className="board-entry" data-state="older" style={style} title={title}>
+      <span>{firstFitting([t`in the log`], width - 0.4)}</span>
+    </span>
+  );
 }
 
 interface EntryProps extends Record<'isTall' | 'isStill' | 'isTabStop', boolean> {

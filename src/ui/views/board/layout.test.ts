@@ -84,3 +84,16 @@ test('the entries in view include the divergence and the last write, however old
     [10, 11, 15, 30],
   ]);
 });
+
+test('of the entries that only a node far behind still reports, its last is in view', () => {
+  const logFrom = (first: number) =>
+    Array.from({ length: 5 }, (_, at): BoardEntry => ({
+      index: first + at,
+      term: 1,
+      names: [''],
+      state: 'committed',
+      isWrite: first === 1,
+    }));
+  const columns = chooseColumns([logFrom(1), logFrom(20)], 9, () => [1, 1]);
+  expect(columns.map(({ index }) => index)).toEqual([5, 20, 21, 22, 23, 24]);
+});

@@ -18,7 +18,7 @@ export function indexesByPriority(logs: readonly Log[]): readonly number[] {
     new Set(logs.flatMap((log) => entryAt(log, index)?.term ?? [])).size > 1;
   const lastWrites = newestFirst(writes.flatMap((log) => log.slice(-1)));
   const firstMissing = logs.map((log) => (log.at(-1)?.index ?? Infinity) + 1);
-  return [
+  const wanted = [
     ...new Set([
       ...all.filter(hasRivals).slice(-1),
       ...lastWrites.slice(0, 1),
@@ -30,6 +30,11 @@ export function indexesByPriority(logs: readonly Log[]): readonly number[] {
       ...all,
     ]),
   ];
+  // A node reports only its latest entries. One that is far behind shows just its last.
+  const oldest = Math.max(...logs.map((log) => log[0]?.index ?? 0));
+  const ends = logs.flatMap((log) => log.at(-1)?.index ?? []).filter((index) => index < oldest);
+  const shown = wanted.filter((index) => index >= oldest || hasRivals(index));
+  return [...new Set(shown.toSpliced(1, 0, ...ends))];
 }
 
 /** Fills `room` with columns. `widthOf` gives the least and the ideal width of one. */

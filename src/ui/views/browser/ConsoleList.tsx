@@ -76,9 +76,9 @@ const Entry = memo(function Entry({ row, origin }: { readonly row: Row; readonly
       </b>
       <div>
         <code data-request={method !== undefined}>{method ? `${method} ${url}` : text}</code>
-        {isPreflight && <small>{t`preflight`}</small>}
-        {place && <small translate="no">{place}</small>}
-        {count > 1 && <small>×{count}</small>}
+        {isPreflight && <small> {t`preflight`}</small>}
+        {place && <small translate="no"> {place}</small>}
+        {count > 1 && <small> ×{count}</small>}
         {error && <p translate="no">{error}</p>}
       </div>
       {question && <WhyButton subject={{ type: 'request', name: text }} browsed={question} />}

@@ -3,6 +3,7 @@
   const MAX_BATCH = 100;
   const MAX_ITEMS = 20;
   let batch = [];
+  let isCut = false;
 
   function describe(value, depth = 0) {
     if (typeof value === 'string') return depth > 0 ? `'${value}'` : value;
@@ -40,10 +41,12 @@
     }
     if (batch.length === 0)
       queueMicrotask(() => {
-        parent.postMessage({ console: batch }, '*');
+        parent.postMessage({ console: batch, isCut }, '*');
         batch = [];
+        isCut = false;
       });
     // The first messages of a flood stay, and so does the last.
+    isCut ||= batch.length > MAX_BATCH;
     batch[Math.min(batch.length, MAX_BATCH)] = { level, text, stack: String(stack) };
   }
 

@@ -55,12 +55,14 @@ export async function answerFrame(page: WebAnswer, message: FrameMessage): Promi
 
 /** Logs what frame-console.js reports. */
 export function logFromFrame({ client: { log }, places = [] }: WebAnswer, message: FrameMessage) {
-  const { console: batch, blocked } = message;
+  const { console: batch, isCut, blocked } = message;
   for (const each of Array.isArray(batch) ? batch.slice(0, BATCH_MAX) : []) {
     const { level, text, stack } = Object(each) as FrameMessage;
     const known = level === 'warn' || level === 'error' ? level : 'log';
     log.message(known, String(text), placeOf(String(stack), places));
   }
+  if (isCut)
+    log.message('warn', t`The page logged too much at once, so some messages are missing.`);
   if (blocked === 'connect-src')
     log.message('warn', t`WebSockets and event streams aren’t simulated.`);
   if (blocked === 'script-src-elem')

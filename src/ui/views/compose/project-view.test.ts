@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ContainerStateRecord, ContainerSummary } from '../../../api/index.ts';
-import { locationsOf, viewOf } from '../../../model/host/index.ts';
+import { locationsOf, viewOf, withPresentStates } from '../../../model/host/index.ts';
+import type { ContainerFacts } from '../../../model/index.ts';
 import { statusText } from './status-words.ts';
 
 const label = (name: string) => `com.docker.compose.${name}`;
@@ -38,4 +39,17 @@ it('reads a project of a real engine from the labels of its containers', () => {
     'db is starting. 2 of 3 checks failed.',
     'web is waiting for db to be healthy. 2 of 3 checks failed.',
   ]);
+});
+
+it('follows a container that has become healthy since the project was read', () => {
+  const containers = [container('web', 'running')];
+  const Health = { Status: 'starting', FailingStreak: 0 };
+  const records = [{ Id: 'web', State: { Status: 'running', ExitCode: 0, Health }, Config: {} }];
+  const project = viewOf({ name: 'shop', folder: '' }, containers, records, undefined);
+  const record = { ...containers[0]!, Status: 'Up 5 seconds (healthy)' };
+  const kindWith = (health: string) =>
+    withPresentStates(project, { containers, records }, [
+      { id: 'web', state: 'running', health, record } as ContainerFacts,
+    ]).services[0]!.status.kind;
+  expect(['starting', 'healthy'].map(kindWith)).toEqual(['checking', 'healthy']);
 });

@@ -1,5 +1,6 @@
 /** The inspector: details of the selected object, beside the canvas. */
 import { X } from 'lucide-react';
+import { useEffect } from 'react';
 import { t } from '../../../i18n/index.ts';
 import { select, usePage } from '../../state/page-store.ts';
 import { GossipDetails } from '../gossip/GossipDetails.tsx';
@@ -14,7 +15,29 @@ import { ResourceFacts } from './ResourceFacts.tsx';
 import { ServiceFacts } from './ServiceFacts.tsx';
 import { TaskFacts } from './TaskFacts.tsx';
 
+// untranslated: a CSS selector
+const USES_ESCAPE =
+  'dialog, [role="dialog"], [role="menu"], input, textarea, select, [contenteditable], .web';
+
+/** A click on an object or a tab leaves the focus outside the inspector. */
+function closeOnEscape({ key, target, defaultPrevented }: KeyboardEvent): void {
+  if (key === 'Escape' && !defaultPrevented && !(target as Element).closest(USES_ESCAPE))
+    select(undefined);
+}
+
+/** A protocol's details belong to its view. */
+const closeWithView = () =>
+  usePage.subscribe(({ view, selection }, before) => {
+    if (view !== before.view && selection?.kind === 'protocol' && view !== selection.protocol)
+      select(undefined);
+  });
+
 export function Inspector() {
+  useEffect(closeWithView, []);
+  useEffect(() => {
+    addEventListener('keydown', closeOnEscape);
+    return () => removeEventListener('keydown', closeOnEscape);
+  }, []);
   const selection = usePage((s) => s.selection);
   if (!selection) return null;
   return (

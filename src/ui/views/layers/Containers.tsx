@@ -10,7 +10,7 @@ import { stateWord } from '../words/terms.ts';
 import type { Entry } from './entries.ts';
 import { startCommand } from './file-commands.ts';
 import { FileLine } from './Files.tsx';
-import { runHere } from './FileTools.tsx';
+import { once, runHere } from './FileTools.tsx';
 import {
   compareWith,
   lookAt,
@@ -100,7 +100,7 @@ export function Containers(props: Props) {
 }
 
 function NoContainers({ scene: { image, node, nameOf, outdated } }: { readonly scene: Scene }) {
-  const run = () => void runHere(node, startCommand(nameOf(image!.id), undefined));
+  const run = once(() => runHere(node, startCommand(nameOf(image!.id), undefined)));
   const [first] = outdated;
   const old = outdated.filter(({ ImageID }) => ImageID === first!.ImageID);
   const names = formatList(old.slice(0, 3).map(({ Names }) => containerName(Names[0])));

@@ -1,5 +1,5 @@
 /** The path of the selected file, and the actions that a container can take on it. */
-import { useId, useState } from 'react';
+import { useId, useState, type MouseEvent } from 'react';
 import { formatNumber, inContext, localized, t } from '../../../i18n/index.ts';
 import { moveFocus } from '../../kit/controls/arrow-keys.ts';
 import { runCommand } from '../../lab-state/run-command.ts';
@@ -28,6 +28,12 @@ export async function runHere(node: string, text: string): Promise<void> {
   showCard(card);
   if (focused instanceof HTMLElement) focused.focus();
 }
+
+/** A click handler that ignores the second click of a double click, which would run its command again. */
+export const once =
+  (run: () => unknown) =>
+  ({ detail }: MouseEvent): void =>
+    void (detail > 1 || run());
 
 export const factsOf = ({ path, live }: Scene): FileFacts => ({
   path: path!,
@@ -88,7 +94,7 @@ function Actions({ scene, path }: { readonly scene: Scene; readonly path: string
   const { node, container, image, live } = scene;
   const [obstacle, setObstacle] = useState<string>();
   if (container?.state !== 'running') {
-    const start = () => void runHere(node, startCommand(scene.nameOf(image!.id), container));
+    const start = once(() => runHere(node, startCommand(scene.nameOf(image!.id), container)));
     return (
       <p className="layers-actions">
         {t`Changes need a running container.`}
@@ -114,7 +120,7 @@ function Actions({ scene, path }: { readonly scene: Scene; readonly path: string
           translate={action === 'chmod' ? 'no' : undefined}
           aria-disabled={!live}
           data-possible={!obstacleOf(scene, action, file)}
-          onClick={() => live && act(action)}
+          onClick={once(() => live && act(action))}
         >
           {label}
         </button>

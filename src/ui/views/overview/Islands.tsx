@@ -25,6 +25,8 @@ interface Props {
 export function Islands({ grid, cuts }: Props) {
   const describe = useScreen((s) => s.hidesRoles) ? storeIslandsOf : islandsOf;
   const islands = describe(useModel((model) => model)).slice(0, grid.islands.length);
+  const countOn = ({ side }: Island) =>
+    islands.flatMap((each) => (each.side === side ? each.members : [])).length;
   return islands.map((island, i) => {
     const before = islands[i - 1];
     const to = island.members[0]!;
@@ -35,6 +37,7 @@ export function Islands({ grid, cuts }: Props) {
           <Wall
             from={before.members[0]!}
             to={to}
+            isOneLink={countOn(before) + countOn(island) === 2}
             place={grid.walls[i - 1]!}
             cuts={cuts[i - 1] ?? []}
           />
@@ -47,12 +50,14 @@ export function Islands({ grid, cuts }: Props) {
 interface WallProps {
   readonly from: string;
   readonly to: string;
+  /** Otherwise `from` and `to` only name the sides, and the menu has nothing for that one pair. */
+  readonly isOneLink: boolean;
   readonly place: Rect;
   readonly cuts: readonly ActiveFault[];
 }
 
-function Wall({ from, to, place, cuts }: WallProps) {
-  const target = { kind: 'link', from, to } as const;
+function Wall({ from, to, isOneLink, place, cuts }: WallProps) {
+  const target = isOneLink ? ({ kind: 'link', from, to } as const) : undefined;
   const open = (event: MouseEvent) => openMenu(event, target, cuts);
   const text = cuts[0] && faultText(cuts[0]);
   // The mark may reach across the islands' margins, up to their nodes.

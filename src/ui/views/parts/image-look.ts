@@ -1,10 +1,33 @@
-/** The label and the color of an image version, which are the same in every view and across rewinds. */
+/** The label and the color of an image version, which are the same in every view and across rewinds and reloads. */
 import { familiarImage, withoutDigest } from '../../../api/index.ts';
 
 /** Each `--service-N` color's family. Colors of one family are easy to confuse. */
 const FAMILIES = ['blue', 'pink', 'green', 'tan', 'blue', 'pink', 'green', 'blue'];
 
-const assigned = new Map<string, { readonly repository: string; readonly hue: number }>();
+const STORED = 'drydock.colors';
+
+type Assigned = [key: string, { readonly repository: string; readonly hue: number }][];
+
+/** Colors depend on the order in which images were first drawn, which a resumed run doesn't repeat. */
+function beforeReload(): Assigned {
+  try {
+    const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    if (visit?.type === 'navigate') sessionStorage.removeItem(STORED);
+    return JSON.parse(sessionStorage.getItem(STORED) ?? '[]') as Assigned;
+  } catch {
+    return [];
+  }
+}
+
+const assigned = new Map(beforeReload());
+
+function keepForReload(): void {
+  try {
+    sessionStorage.setItem(STORED, JSON.stringify([...assigned]));
+  } catch {
+    // Without storage, the colors last until the page is closed.
+  }
+}
 
 function parse(reference: string): [repository: string, tag: string] {
   const id = /^(?:sha256:)?([0-9a-f]{12})[0-9a-f]{52}$/.exec(reference)?.[1];
@@ -37,6 +60,7 @@ export function imageColor(reference: string): string {
       return recent.includes(family) ? Infinity : uses(versions) * all.length + uses(all);
     });
     assigned.set(key, { repository, hue: costs.indexOf(Math.min(...costs)) });
+    keepForReload();
   }
   return `var(--service-${assigned.get(key)!.hue})`;
 }
