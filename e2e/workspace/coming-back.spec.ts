@@ -41,7 +41,7 @@ test('the menu of a wall between groups is about no single link', async ({ page 
   await page
     .getByRole('button', { name: /^Partition between/ })
     .click({ position: { x: 4, y: 4 } });
-  await expect(page.getByRole('menuitem').first()).toContainText('chaos heal');
+  await expect(page.getByRole('menuitem').first()).toContainText('Reconnect');
   await expect(page.getByRole('menu')).not.toContainText(/chaos delay node/);
 });
 

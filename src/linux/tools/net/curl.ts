@@ -108,7 +108,11 @@ function buildRequest(t: Transfer): Request {
     headers.push(
       length === undefined ? ['Transfer-Encoding', 'chunked'] : ['Content-Length', String(length)],
     );
-    if (body.type !== '' && !headers.some(([h]) => h.toLowerCase() === 'content-type'))
+    // `-H Content-Type:` removes the default.
+    const isGiven = options.all.some(
+      ([name, text]) => name === 'H' && /^content-type:/i.test(text!),
+    );
+    if (body.type !== '' && body.kind !== 'json' && !isGiven)
       headers.push(['Content-Type', body.type]);
     if (body.kind === 'upload') headers.push(['Expect', '100-continue']);
   }
