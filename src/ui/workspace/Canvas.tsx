@@ -1,5 +1,5 @@
 /** The picture, which is the current view, with the web page and the inspector. */
-import { useRef, type KeyboardEvent, type ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { t } from '../../i18n/index.ts';
 import { Boundary } from '../errors/Boundary.tsx';
 import { lazyPart } from '../errors/lazy-part.tsx';
@@ -12,7 +12,7 @@ import { useHasChart } from '../views/load/use-load.ts';
 import { LazyMenu } from '../views/menu/LazyMenu.tsx';
 import { ClusterSource } from '../state/cluster-store.ts';
 import { useWhileSeen } from '../state/use-while-seen.ts';
-import { paneOf, select, usePage } from '../state/page-store.ts';
+import { paneOf, usePage } from '../state/page-store.ts';
 import { useViewTitle } from './ViewBar.tsx';
 import './canvas.css';
 
@@ -61,7 +61,6 @@ export function Canvas({ beside, isOnePane = false, children }: Props) {
           aria-label={label}
           tabIndex={-1}
           data-picture
-          onKeyDown={deselectOnEscape}
         >
           <Boundary name={t`The ${label} view`} key={key}>
             <ClusterSource value={source}>
@@ -98,9 +97,4 @@ export function Canvas({ beside, isOnePane = false, children }: Props) {
       <LazyMenu key={view} />
     </section>
   );
-}
-
-/** A click leaves the focus on the object, so the inspector doesn't get the key. */
-function deselectOnEscape({ key, target }: KeyboardEvent): void {
-  if (key === 'Escape' && (target as Element).closest('[data-object]')) select(undefined);
 }

@@ -9,6 +9,7 @@ import { useModel } from '../state/cluster-store.ts';
 import { PAGE_ACTIONS } from '../state/page-actions.ts';
 import { openWeb, paneOf, setView, usePage, type View } from '../state/page-store.ts';
 import { useOffer } from '../state/screen-store.ts';
+import { openPort } from '../terminal/web/open-link.ts';
 import { firstAddress } from './first-address.ts';
 import { setPart, useBeyond } from '../views/navigation/beyond-store.ts';
 import { MORE_VIEWS, VIEWS } from '../views/navigation/table.ts';
@@ -62,6 +63,12 @@ function useBrowserTab(isOnePane: boolean): string | undefined {
   return isOnePane && currentMode() === 'simulated' ? (web ?? first) : undefined;
 }
 
+function showBrowser(address: string): void {
+  if (usePage.getState().web !== undefined) return openWeb(address);
+  const { hostname, port } = new URL(address);
+  openPort(hostname, Number(port || 80));
+}
+
 /** `isOnePane`: the tabs choose the one pane beside the editor. */
 export function ViewBar({ isOnePane }: { readonly isOnePane: boolean }) {
   const view = usePage((s) => s.view);
@@ -93,7 +100,7 @@ export function ViewBar({ isOnePane }: { readonly isOnePane: boolean }) {
         label={t`Views`}
         tabs={address === undefined ? tabs : [...tabs, { id: 'web', label: t`Browser` }]}
         selected={isWeb ? 'web' : view}
-        onSelect={(id) => (id === 'web' ? openWeb(address) : setView(id))}
+        onSelect={(id) => (id === 'web' ? showBrowser(address!) : setView(id))}
       />
       {hasMore && (
         <MenuButton

@@ -33,8 +33,13 @@ const isAlike = (a: Row, b: Row) =>
     (key) => a[key] === b[key],
   );
 
+function makeRows() {
+  const rows = createStore<readonly Row[]>(() => []);
+  return rows;
+}
+
 export class PageLog {
-  readonly rows = createStore<readonly Row[]>(() => []);
+  readonly rows = makeRows();
   private lastId = 0;
 
   message(level: Level, text: string, place?: string): void {

@@ -1,4 +1,4 @@
-/** The file and line of a script error. The frame has every script inline, so its stacks name only its own lines. */
+/** The file and line of a script error. The frame has every script inline, so a stack names only its lines. */
 
 /** A file whose line `first` is at line `at` of the frame's document. It lasts until the next one starts. */
 export interface Place {

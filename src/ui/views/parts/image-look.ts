@@ -1,4 +1,4 @@
-/** The label and the color of an image version, which are the same in every view and across rewinds and reloads. */
+/** The label and the color of an image version, which are the same in every view, rewind and reload. */
 import { familiarImage, withoutDigest } from '../../../api/index.ts';
 
 /** Each `--service-N` color's family. Colors of one family are easy to confuse. */
