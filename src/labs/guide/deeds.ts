@@ -25,6 +25,8 @@ export function isLook(action: Action): boolean {
 /** Any read of the same object counts, also from inside it, and for a list, any list of that kind. */
 function readsAlike(given: Action, wanted: Action): boolean {
   if (!isLook(given) || !isLook(wanted) || !given.failure !== !wanted.failure) return false;
+  // The engine refused this read, while the lab's gets an answer and fails later.
+  if (isDocker(wanted) && wanted.failure === 'failed' && Number(given.failure) > 0) return false;
   const places = placesIn(given);
   if (isDocker(given) !== isDocker(wanted))
     return wanted.verb === 'inspect' && places.includes(`in ${wanted.terms[0]}`);

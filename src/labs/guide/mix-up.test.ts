@@ -12,6 +12,11 @@ async function said(learner: CarelessLearner) {
 }
 
 const unmet = (learner: CarelessLearner) => learner.unmet.map(({ sentence }) => sentence);
+function stepNamed(id: string, step: string, ...lines: string[]) {
+  const lab = ownLab(id);
+  return after(lab, lab.steps.findIndex((each) => each.id === step) + 1, ...lines);
+}
+
 const FOLLOW = ownLab('follow-a-request');
 
 test('the same refusal for another container settles no prediction', async () => {
@@ -61,4 +66,57 @@ test.each([
   const learner = await after(FOLLOW, 5, ...lines);
   await learner.inspect();
   expect(unmet(learner)).toContainEqual(expect.stringMatching(/^api has a timeout/));
+});
+
+const slow = { tags: ['slow' as const] };
+
+test('a read that the engine refuses isn’t one that fails halfway', slow, async () => {
+  const logs = (tail: string) => `docker service logs --tail ${tail} shop`;
+  const learner = await stepNamed(
+    '11-logs',
+    'read-logs-after-a-node-fails',
+    'chaos crash node3',
+    logs('3s'),
+  );
+  expect(verdicts(learner)).toEqual(['run']);
+  await learner.follow(moves([logs('5'), 'wait 3']));
+  expect(verdicts(learner)).toEqual(['wrong']);
+});
+
+test('a write that fails on another manager isn’t the isolated leader’s', slow, async () => {
+  const write =
+    'node2$ chaos partition node1 / node2,node3; docker service create -d --name lost nginx';
+  const learner = await stepNamed('11-crossed-out', 'write-to-an-isolated-leader', write);
+  expect(await said(learner)).toMatch(/node1/);
+  expect(verdicts(learner)).toEqual(['run']);
+});
+
+test('traffic to another node doesn’t test the load balancer', slow, async () => {
+  const traffic = (node: string) => [`node4$ chaos traffic 80 10 on ${node}`, 'wait 7'];
+  const learner = await stepNamed(
+    '10-one-port',
+    'test-through-the-load-balancer',
+    ...traffic('node1'),
+  );
+  expect(await said(learner)).toBe(
+    'Your command works on `node1`, but this step is about `node4`.',
+  );
+  expect(verdicts(learner)).toEqual(['run']);
+  expect(unmet(learner)).toEqual(['The requests go through the load balancer']);
+  await learner.follow(moves(traffic('node4')));
+  expect(await learner.finish()).toBe(true);
+});
+
+test('a directory in a file’s place isn’t a file with other text', slow, async () => {
+  const run = 'node4$ docker run -d -v /root/outside.conf:/etc/nginx/conf.d/default.conf nginx';
+  const learner = await stepNamed('10-one-port', 'add-an-external-load-balancer', run);
+  expect(await said(learner)).toMatch(/directory/);
+  expect(learner.differences.map(({ aspect }) => aspect)).not.toContain('text');
+});
+
+test('a command that an exercise spells out is about its object too', slow, async () => {
+  const learner = await after(ownLab('08-two-copies'), 1, 'chaos traffic 80 10 on node2');
+  expect(await said(learner)).toBe(
+    'Your command works on `node2`, but this step is about `node1`.',
+  );
 });

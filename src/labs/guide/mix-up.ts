@@ -6,7 +6,7 @@ import { clusterOf, type LabView } from '../../sim/conditions/view.ts';
 import type { Action } from '../effects/actions.ts';
 import { idsIn, isByPort, objectOf, type ObjectId } from '../effects/object-id.ts';
 import { listed } from '../effects/state.ts';
-import type { LabStep } from '../lab/lab.ts';
+import { textOf, type LabStep } from '../lab/lab.ts';
 import { commandsAfter } from '../progress/progress.ts';
 import { wordsIn, type Line } from './expected.ts';
 import type { Seen } from './observation.ts';
@@ -86,18 +86,36 @@ const isAkin = (a: Action, b: Action) =>
   !a.failure === !b.failure &&
   a.terms.includes('off') === b.terms.includes('off');
 
+/** An exercise may spell out one of its commands. */
+const isPrinted = ({ isShown, line }: Line, { parts }: LabStep) =>
+  isShown ||
+  parts.some((part) => part.kind === 'task' && part.markdown.includes(`\`${textOf(line)}\``));
+
+const nodeOf = ({ terms }: Action) => terms.find((term) => term.startsWith('on '))?.slice(3);
+
+/** A command can fail on another node too, but a prediction asks how it fails on this one. */
+function otherNodeIn(tries: readonly Action[], wanted: Action) {
+  const meant = wanted.failure && nodeOf(wanted);
+  const nodes = tries.map(nodeOf);
+  const word = nodes.at(-1);
+  return meant && word && !nodes.includes(meant) ? { word, meant } : undefined;
+}
+
 /** The object that `given` took for the line's, unless one of these actions has the right one. */
 export function mixUpIn(
   given: readonly Action[],
   line: Line,
   { step, lines, view, existing }: Pick<Seen, 'step' | 'lines' | 'view' | 'existing'>,
 ): { readonly word: string; readonly meant: string } | undefined {
-  // A line that looks up its objects may find others for the learner.
-  if (!line.isShown || line.effect.isComposite || !matters(line, step)) return undefined;
+  if (!isPrinted(line, step) || !matters(line, step)) return undefined;
   const all = lines.flatMap(({ effect }) => effect.actions ?? []);
   for (const wanted of line.effect.actions ?? []) {
     const tries = given.filter((each) => isAkin(each, wanted));
     if (tries.length === 0) continue;
+    const elsewhere = isAboutItsNode(line, step) && otherNodeIn(tries, wanted);
+    if (elsewhere) return elsewhere;
+    // A line that looks up its objects may find others for the learner.
+    if (line.effect.isComposite) continue;
     const objects = namedObjects(view, existing);
     const subjectsIn = (actions: readonly Action[]) =>
       actions.flatMap((each) => subjectsOf(each, objects));

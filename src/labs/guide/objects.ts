@@ -48,6 +48,13 @@ function withoutImplied(differences: readonly Difference[]): readonly Difference
   return membership ? [membership] : differences;
 }
 
+/** A bind mount of a missing file makes a directory there. The file is still missing, and not empty. */
+function isDirectoryInstead(own: Facts | null, versions: readonly Version[]): boolean {
+  const known = versions.flatMap(({ facts }) => (facts ? [facts] : []));
+  const isFile = known.length > 0 && known.every((facts) => 'text' in facts);
+  return isFile && own !== null && Object.keys(own).length === 0;
+}
+
 export class Objects {
   private readonly seen: Seen;
   private readonly inherited: readonly string[];
@@ -68,9 +75,10 @@ export class Objects {
 
   /** The version that the learner's object is, or is an attempt at. Undefined if it can't be read now. */
   comparison(id: ObjectId): Comparison | undefined {
-    const own = this.seen.survey?.objects[id];
+    const found = this.seen.survey?.objects[id];
     const all = this.seen.objects.get(id);
-    if (own === undefined || !all) return undefined;
+    if (found === undefined || !all) return undefined;
+    const own = isDirectoryInstead(found, all) ? null : found;
     const from = all.findLastIndex(({ line }) => line < 0 || this.results[line]?.kind === 'same');
     const last = this.lastLineFor(id);
     const current = this.compare(id, own, all[from]!);

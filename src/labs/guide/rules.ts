@@ -168,7 +168,9 @@ function unreadableFile({ line, since, isDue, objects }: Evidence): Answer {
 
 /** The objects that the line changes are as it leaves them, perhaps with other settings. */
 function sameObjects(evidence: Evidence): Answer {
-  const { seen, line, since, isDue, objects } = evidence;
+  const { seen, line, since, isDue, objects, isMixedUp } = evidence;
+  // The facts of traffic don't say which node it goes to.
+  if (isMixedUp && changedBy(line).some((id) => isKind(id, 'traffic'))) return undefined;
   if (!isDue || !line.isShown || !(changesOnlyFiles(line) || hasSettled(evidence)))
     return undefined;
   const all = changedBy(line).flatMap((id) => objects.comparison(id) ?? []);

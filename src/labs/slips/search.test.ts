@@ -71,6 +71,20 @@ test('a goal that another container meets is weak', async () => {
   expect(await planted(TWO, ...stop('container red is exited on node1'))).toEqual([]);
 });
 
+test('an object that only the solution names may be another one', { tags: ['slow'] }, async () => {
+  const found = await planted(
+    block('setup', 'docker network create old; docker run -d --name red nginx'),
+    '## Work',
+    block('task', 'Connect `red` to a second network.'),
+    block(
+      'check node1 Connected',
+      "docker inspect -f '{{len .NetworkSettings.Networks}}' red | grep -q 2",
+    ),
+    block('solution', 'node1$ docker network create new', 'node1$ docker network connect new red'),
+  );
+  expect(found).toEqual([]);
+});
+
 test('a goal that ignores a unit is weak', async () => {
   const set = (pattern: string) =>
     exercise('Set it.', block('check node1 Set', `grep -q '${pattern}' env`), 'echo T=0.5 > env');

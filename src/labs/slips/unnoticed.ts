@@ -2,12 +2,13 @@
 import { SECOND_US } from '../../lib/base/index.ts';
 import { clusterOf } from '../../sim/conditions/index.ts';
 import { askedWords } from '../advice/lesson.ts';
+import { objectOf } from '../effects/object-id.ts';
 import { volumesOf } from '../effects/state.ts';
 import { onAnyNode } from '../guide/deeds.ts';
 import { keyOf } from '../guide/difference.ts';
 import { expectedOf, type Line } from '../guide/expected.ts';
 import { isAboutItsNode, matters } from '../guide/mix-up.ts';
-import type { Check, SolutionLine } from '../lab/lab.ts';
+import { textOf, type Check, type SolutionLine } from '../lab/lab.ts';
 import type { CarelessLearner } from './careless-learner.ts';
 import type { Finding } from './findings.ts';
 import { otherObjectsIn, unitsIn, type MixUp } from './mix-ups.ts';
@@ -16,13 +17,24 @@ import { typed, type Command } from './slips.ts';
 /** The guide gives an engine two seconds to finish what a command has begun. */
 const PAUSE_US = 3 * SECOND_US;
 
+/** The names that the step's exercises give to new objects. */
+function inventedBy(learner: CarelessLearner): string[] {
+  const { lab, rehearsal, progress } = learner.situation();
+  return expectedOf(lab, rehearsal, progress.step).lines.flatMap(({ line, effect, isShown }) => {
+    const made = (isShown ? [] : (effect.made ?? [])).map((id) => objectOf(id).name);
+    return made.filter((name) => textOf(line).split(' ').includes(name));
+  });
+}
+
 async function mixUpsOf(line: Command, own: Line, before: CarelessLearner) {
   const { isShown, effect } = own;
   const { nodes, look } = before.cluster;
   const view = before.view();
   const asked = askedWords(before.situation());
-  // An exercise may leave the choice of a node to the learner.
-  const isAsked = (name: string) => isShown || !nodes.includes(name) || asked.has(name);
+  // An exercise may leave the choice of a node to the learner, and its solution may invent an object.
+  const invented = inventedBy(before);
+  const isAsked = (name: string) =>
+    isShown || asked.has(name) || !(nodes.includes(name) || invented.includes(name));
   const { node, text } = line.command;
   const wrong = nodes.find((each) => each !== node && view.screens[each]?.power === 'on');
   const services = clusterOf(view)?.services.map(({ Spec }) => Spec.Name!) ?? [];
