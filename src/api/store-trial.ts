@@ -37,7 +37,20 @@ export type FaultEvent = TrialFault & {
   readonly forUs: number;
   /** The fault waits until the replicas have sent this many more messages. */
   readonly afterMessages?: number | undefined;
+  readonly after?: FaultCue | undefined;
 };
+
+/** An event of one replica that a fault waits for. */
+export type FaultCue =
+  /** The node has sent this many more answers to its peer. Without HTTP, every message counts as one. */
+  | {
+      readonly kind: 'answers';
+      readonly node: string;
+      readonly peer: string;
+      readonly count: number;
+    }
+  /** The node's container runs again after a crash, and hasn't yet heard from anyone. */
+  | { readonly kind: 'restart'; readonly node: string };
 
 export type RequestEvent =
   | { readonly kind: 'write'; readonly atUs: number; readonly node: string; readonly value: string }
@@ -133,6 +146,8 @@ export interface TrialRecording {
   readonly finalReads: readonly StoreRequest[];
   /** The last attempt of a request that got no answer within the limit after healing. */
   readonly unanswered: StoreRequest | undefined;
+  /** Whether a replica wrote a file in a way that can leave it unsynced, which depends on its language. */
+  readonly canLoseWrites?: boolean;
   /** Oldest first. Like `run`, they are recorded only on request. */
   readonly files?: readonly WrittenFile[];
   /** The serialized run, up to `endedAt`. */
@@ -206,7 +221,9 @@ export const TRIAL_LIMITS = {
   recoveryUs: 60_000_000,
   /** How long a fault waits for its messages. */
   aimUs: 1_000_000,
-  /** How long a trial waits for a replica that restarts. */
+  /** How long a fault waits for a replica's answers. */
+  answerUs: 2_000_000,
+  /** How long a trial or a fault waits for a replica that restarts. */
   waitUs: 20_000_000,
   /** The wait before the final reads, unless the promise states one. */
   settleUs: 10_000_000,

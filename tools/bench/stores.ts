@@ -6,7 +6,7 @@ import { serializeRun } from '../../src/host/index.ts';
 import { SEARCH_TRIALS, breakStore, checkStore } from '../../src/labs/search/index.ts';
 import type { StorePromise, TrialCopy } from '../../src/labs/search/index.ts';
 import { SECOND_US } from '../../src/lib/base/index.ts';
-import { PORT, deployStore, searchOn } from '../../src/testing/stores/deploy.ts';
+import { PORT, deployStore, runStore, searchOn } from '../../src/testing/stores/deploy.ts';
 import { CONVERGENT, DURABLE, FLAWS, FRESH } from '../../src/testing/stores/flaws.ts';
 import { effort, median, type Measurement, type Row } from './row.ts';
 
@@ -26,6 +26,8 @@ const CORRECT = {
   'last-writer.js': CONVERGENT,
   'quorum.go': FRESH,
   'raft.go': FRESH,
+  'lamport.js': CONVERGENT,
+  'paxos.py': FRESH,
 };
 
 const goalOf = (promise: StorePromise) => ({ port: PORT, promise, trials: [] });
@@ -95,11 +97,14 @@ const measureSearch: Measurement = async () => {
 
 async function findFlaw(file: string, promise: StorePromise): Promise<Row> {
   const seeds = effort(5);
+  const { needsContainers, mayHang } = FLAWS[file] ?? {};
+  const deploy = needsContainers ? runStore : deployStore;
+  const kinds = ['lost', 'disagree', 'outdated', ...(mayHang ? ['not-recovered'] : [])];
   const numbers: number[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
-    const options = { ...searchOn(deployStore(file, seed)), trialCount: effort(SEARCH_TRIALS) };
+    const options = { ...searchOn(deploy(file, seed)), trialCount: effort(SEARCH_TRIALS) };
     const result = await checkStore(goalOf(promise), options);
-    if (result.kind === 'failed' && /lost|disagree|outdated/.test(result.violation.kind))
+    if (result.kind === 'failed' && kinds.includes(result.violation.kind))
       numbers.push(result.number);
   }
   const value = `${numbers.length} of ${seeds} cluster seeds, in trials ${numbers.join(', ')}`;

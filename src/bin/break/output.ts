@@ -2,7 +2,7 @@
 import type { StoreProblem, Violation } from '../../api/index.ts';
 import { PROMISE_NAMES, type breakFolder, type FolderProgress } from '../../labs/break/index.ts';
 import { noFailureText, problemText, trialText, violationText } from '../../labs/search/index.ts';
-import { witnessesOf, type Failure } from '../../labs/search/index.ts';
+import { syncUntestedText, witnessesOf, type Failure } from '../../labs/search/index.ts';
 import { SECOND_US } from '../../lib/base/index.ts';
 import { addressOf } from '../../ui/state/run/run-link.ts';
 import type { Options } from './options.ts';
@@ -57,9 +57,10 @@ export function outcomeOf(
     const details = { kind, sentence, trial: trialText(result.events), link: linkOf(result, site) };
     return { folder, verdict: 'failure', ...common, trials: result.number, ...details };
   }
-  const { count, doubts } = result;
+  const { count, doubts, isSyncUntested } = result;
   const [doubt] = doubts;
-  const sentence = doubt ? problemText(doubt) : `${noFailureText(count)}.`;
+  const caveats = isSyncUntested ? [syncUntestedText()] : [];
+  const sentence = doubt ? problemText(doubt) : [`${noFailureText(count)}.`, ...caveats].join(' ');
   return {
     folder,
     verdict: doubt ? 'no-verdict' : 'no-failure',

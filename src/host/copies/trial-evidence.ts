@@ -64,6 +64,13 @@ export async function unsyncedFiles(copy: Copy, node: string, since: number): Pr
   return (recent.length > 0 ? recent : all).map(({ path }) => path);
 }
 
+/** Whether a program whose syncs are simulated has written a file on one of these nodes since a time. */
+export async function hasCachedWrites(copy: Copy, since: number, nodes: readonly string[]) {
+  for (const node of nodes)
+    if (((await read<number>(copy, node, '/xray/cached-write')) ?? -1) >= since) return true;
+  return false;
+}
+
 export async function filesSince(copy: Copy, since: number, replicas: readonly string[]) {
   const files: WrittenFile[] = [];
   for (const node of replicas) {

@@ -124,7 +124,8 @@ export class TrialFaults {
   }
 
   /** Returns the command that starts the fault. */
-  start({ atUs: _at, afterMessages: _aim, forUs, ...fault }: FaultEvent, now: number): string {
+  start(event: FaultEvent, now: number): string {
+    const { atUs: _at, afterMessages: _aim, after: _cue, forUs, ...fault } = event;
     const played = { ...fault, from: now, until: now + forUs };
     this.played.push(played);
     this.active.push(played);

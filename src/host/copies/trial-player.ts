@@ -12,6 +12,7 @@ import type { Copy, Kept } from './copy.ts';
 import { EventPlayer } from './trial-events.ts';
 import { evidenceSince, filesSince, hasFailedByItself, refusalIn } from './trial-evidence.ts';
 import {
+  hasCachedWrites,
   runningReplicas,
   swarmStopsIn,
   type NodeEvidence,
@@ -106,7 +107,7 @@ const isFinal = ({ kind, status = 0, failure, referrals, isAnswered }: StoreRequ
 async function record(copy: Copy, order: TrialOrder, stage: Stage): Promise<TrialRecording> {
   const session = new TrialSession(copy, order, stage.referralUs);
   const faults = new TrialFaults(order);
-  await new EventPlayer(copy, session, faults, stage.key).play(order.events);
+  await new EventPlayer(copy, session, faults, order, stage.key).play();
   await session.drain();
   let ending: Ending;
   let evidence: NodeEvidence[];
@@ -136,6 +137,7 @@ async function record(copy: Copy, order: TrialOrder, stage: Stage): Promise<Tria
     requests,
     messages: session.wiretap.messages(),
     faults: faults.recorded(session.now, requests),
+    canLoseWrites: await hasCachedWrites(copy, stage.since, order.replicas),
     files: order.saves ? await filesSince(copy, session.startedAt, order.replicas) : [],
     run: order.saves ? serializeRun({ ...copy.loop.save(), machines: CURRENT_BUILD }) : undefined,
   };

@@ -25,6 +25,7 @@ export class Wiretap {
   private readonly loop: SimulationLoop;
   /** The number of messages that were sent in full. Connection attempts don't count. */
   count = 0;
+  private readonly answers = new Map<string, number>();
   private readonly drafts = new Set<Draft>();
   private readonly attempts = new Map<string, Draft>();
   private readonly streams = new Map<string, Stream>();
@@ -37,6 +38,11 @@ export class Wiretap {
 
   messages(): ReplicaMessage[] {
     return [...this.drafts].sort((a, b) => a.sentAt - b.sentAt);
+  }
+
+  /** The number of HTTP answers, and of other protocols' messages, that one node has sent to another. */
+  answerCount(from: string, to: string): number {
+    return this.answers.get(`${from} ${to}`) ?? 0;
   }
 
   /** Takes what the nodes received and sent in one window. */
@@ -74,7 +80,7 @@ export class Wiretap {
     const attempt = this.attempts.get(connection);
     if (attempt && fresh.length > 0) this.drafts.delete(attempt);
     this.read(stream, fresh, toServer, { from, to, connection, sentAt });
-    if (fin && stream.open) this.close(stream);
+    if (fin && stream.open) this.close(stream, stream.open.message);
   }
 
   private read(stream: Stream, bytes: Uint8Array, toServer: boolean, origin: Origin): void {
@@ -83,7 +89,7 @@ export class Wiretap {
         const message = this.add('data', origin);
         message.body = decodeUtf8(rest.subarray(0, MAX_BODY_LENGTH));
         stream.ends.set(message, stream.sent);
-        return this.close(stream);
+        return this.close(stream, message);
       }
       const kind = toServer ? 'request' : 'answer';
       stream.open ??= { reader: new HttpReader(kind), message: this.add(kind, origin) };
@@ -96,13 +102,14 @@ export class Wiretap {
       message.arrivedAt = undefined;
       stream.ends.set(message, stream.sent);
       rest = reader.done ? reader.rest : NO_BYTES;
-      if (reader.done) this.close(stream);
+      if (reader.done) this.close(stream, message);
     }
   }
 
-  private close(stream: Stream): void {
+  private close(stream: Stream, { kind, from, to }: Draft): void {
     stream.open = undefined;
     this.count++;
+    if (kind !== 'request') this.answers.set(`${from} ${to}`, this.answerCount(from, to) + 1);
   }
 
   private arrived(from: string, payload: NetPayload, at: number): void {

@@ -282,7 +282,7 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
     case 'drill':
       return void step.checks.push(readDrill(block, problems));
     case 'trial':
-      return void step.trials.push(readTrial(block, reading.nodes, problems));
+      return void step.trials.push(readTrial(block, reading, problems));
     case 'assume':
       return takeAssumptions(step, block, reading);
     case 'evidence':

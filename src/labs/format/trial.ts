@@ -8,12 +8,17 @@ import type { Check, LabPart } from '../lab/lab.ts';
 import { nodesOf, parseEvent } from '../search/trial-text.ts';
 import type { Block } from './pieces.ts';
 import type { Problems } from './problems.ts';
+import { isKnown } from './vocabulary.ts';
 
 export interface StoredTrial extends Trial {
   readonly line: number;
 }
 
-export function readTrial(block: Block, nodeCount: number, problems: Problems): StoredTrial {
+export function readTrial(
+  block: Block,
+  { nodes: nodeCount, format }: { readonly nodes: number; readonly format: number },
+  problems: Problems,
+): StoredTrial {
   const events: TrialEvent[] = [];
   for (const [i, line] of block.lines.entries()) {
     if (/^\s*(#|$)/.test(line)) continue;
@@ -22,6 +27,9 @@ export function readTrial(block: Block, nodeCount: number, problems: Problems): 
       problems.error(block.line + 1 + i, event);
       return { line: block.line, events };
     }
+    const cue = 'after' in event && event.after?.kind;
+    if (cue && !isKnown('trialCue', cue, format))
+      problems.error(block.line + 1 + i, 'this line needs "format: 3" in the front matter');
     events.push(event);
     // Only a warning, since the lab may add nodes.
     const missing = nodesOf(event).find((node) => Number(node.slice('node'.length)) > nodeCount);

@@ -87,6 +87,7 @@ export const VOCABULARY = {
     download: 3,
   },
   whatIfLine: { ask: 2, caption: 2, slider: 2, why: 2 },
+  trialCue: { answers: 3, restart: 3 },
   talkBlock: { cluster: 1, picture: 2 },
   talkSetting: { format: 1, title: 1 },
   talkLine: { fails: 3 },

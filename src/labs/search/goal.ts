@@ -33,3 +33,14 @@ export function replicasOf(screens: Screens, port: number): { node: string; id: 
     id: startOf(container),
   }));
 }
+
+/** Whether the replicas are tasks of a service, and which nodes manage the swarm. */
+export function swarmOf(screens: Screens, port: number) {
+  const nodes = Object.values(screens);
+  return {
+    isService: replicasAmong(nodes, port).some(
+      ({ container }) => 'com.docker.swarm.service.id' in container.Labels,
+    ),
+    managers: nodes.flatMap(({ name, info }) => (info?.Swarm?.ControlAvailable ? name : [])),
+  };
+}

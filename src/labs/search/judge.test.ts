@@ -103,7 +103,7 @@ it('keeps the rule on faults, and unsynced writes only where they matter', async
 it('reads the trials that it prints, and damaged lines without throwing', () => {
   const random = new RandomStream(1, 'damage');
   const seven = [...REPLICAS, 'node4', 'node5', 'node6', 'node7'];
-  for (const { events } of [REPLICAS, seven].flatMap((all) => trialsOfSearch(1, 50, all, true))) {
+  for (const { events } of [REPLICAS, seven].flatMap((all) => trialsOfSearch(1, 60, all, true))) {
     const lines = trialText(events).split('\n');
     expect(lines.map((line, i) => parseEvent(line, events.slice(0, i)))).toEqual(events);
     for (const words of lines.map((line) => line.split(' '))) {

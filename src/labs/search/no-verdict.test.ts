@@ -101,3 +101,32 @@ it.each([
   const result = await checkStore(durable(), searchOn(cluster));
   expect(result.kind === 'not-ready' && problemText(result.problem)).toContain(reason);
 });
+
+const PHP = `<?php
+$file = '/data/' . basename($_SERVER['REQUEST_URI']);
+if ($_SERVER['REQUEST_METHOD'] === 'PUT') file_put_contents($file, file_get_contents('php://input'));
+elseif (file_exists($file)) echo file_get_contents($file);
+else http_response_code(404);
+`;
+const O_SYNC = edited(storeSource('last-writer.js'), '{ flush: true }', "{ flag: 'as' }").replace(
+  'fs.renameSync(`${FILE}.new`, FILE);',
+  '',
+);
+
+it.each([
+  ['own.php', true, PHP],
+  ['o-sync.js', false, O_SYNC],
+])(
+  'says that the syncs of %s are untested: %s',
+  { tags: ['slow'] },
+  async (file, isUntested, source) => {
+    const lines = ['0s read from node1', '0s crash node1 for 1s losing unsynced writes'];
+    const goal = durable(...lines.map((line) => trialOf(line)));
+    expect(await checkStore(goal, searchOn(deployStore(file, 1, source)))).toEqual({
+      kind: 'no-failure',
+      count: 2,
+      doubts: [],
+      ...(isUntested && { isSyncUntested: true }),
+    });
+  },
+);

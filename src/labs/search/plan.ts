@@ -2,10 +2,13 @@
  * A seeded trial in the making: its events so far, and the random choices for the next ones.
  * Untranslated: the values are data.
  */
-import type { TrialEvent, TrialFault } from '../../api/index.ts';
+import type { FaultCue, TrialEvent, TrialFault } from '../../api/index.ts';
 import { MILLISECOND_US, type RandomStream } from '../../lib/base/index.ts';
 
 const VALUES = ['apple', 'pear', 'plum', 'kiwi', 'mango', 'lemon', 'fig', 'peach', 'lime', 'melon'];
+
+/** The longest fault after which Swarm keeps the replicas that lost contact with its managers. */
+export const LONG_MS = 9500;
 
 export class Plan {
   readonly random: RandomStream;
@@ -50,8 +53,9 @@ export class Plan {
     this.events.push({ kind: 'read', atUs: this.atUs, node });
   }
 
-  fault(fault: TrialFault, forMs: number, afterMessages = 0): void {
-    const aim = afterMessages > 0 ? { afterMessages } : {};
+  /** `after` is a cue, or a number of messages. */
+  fault(fault: TrialFault, forMs: number, after: FaultCue | number = 0): void {
+    const aim = typeof after === 'object' ? { after } : after > 0 ? { afterMessages: after } : {};
     const loss = fault.kind === 'crash' && this.losesWrites ? { losesWrites: true } : {};
     this.events.push({ ...fault, atUs: this.atUs, forUs: forMs * MILLISECOND_US, ...aim, ...loss });
   }

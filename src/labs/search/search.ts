@@ -9,17 +9,18 @@ import type {
   TrialOrder,
 } from '../../api/index.ts';
 import type { TrialRecording, TrialResult, Violation } from '../../api/index.ts';
-import { replicasOf, type StoreGoal } from './goal.ts';
+import { replicasOf, swarmOf, type StoreGoal } from './goal.ts';
 import { violationOf } from './judge.ts';
 import { withCause } from './missing-replicas.ts';
 import { relevantIn, type Relevant } from './relevance.ts';
+import { leaderIn, type StoreTraits } from './restarts.ts';
 import { CHECK_TRIALS } from './seeded.ts';
 import { shrink } from './shrink.ts';
 import { losesWrites, nodesOf, stepsOf } from './trial-text.ts';
-import { trialsOfSearch } from './varied.ts';
+import { SEARCH_TRIALS, trialsOfSearch } from './varied.ts';
 
-/** The number of trials, stored ones included, that **Break it** plays. */
-export const SEARCH_TRIALS = 50;
+export { SEARCH_TRIALS };
+
 const MAX_NODES = 10;
 /** The search gives up after this many trials without a verdict. */
 const MAX_DOUBTS = 3;
@@ -68,7 +69,13 @@ export interface Failure {
 export type SearchResult =
   | Failure
   /** `count` trials had a verdict, and `doubts` has an entry for each that had none. */
-  | { readonly kind: 'no-failure'; readonly count: number; readonly doubts: readonly Doubt[] }
+  | {
+      readonly kind: 'no-failure';
+      readonly count: number;
+      readonly doubts: readonly Doubt[];
+      /** Trials were to lose unsynced writes, but the store's language can't have any. */
+      readonly isSyncUntested?: boolean;
+    }
   /** `output` is the end of what a build or a replica printed. */
   | { readonly kind: 'not-ready'; readonly problem: StoreProblem; readonly output?: string };
 
@@ -96,9 +103,10 @@ function trialsFor(
   replicas: string[],
   seed: number,
   count: number,
+  traits?: StoreTraits,
 ) {
   const testsSync = !isInLab || trials.some(({ events }) => events.some(losesWrites));
-  const seeded = trialsOfSearch(seed, count - trials.length, replicas, testsSync);
+  const seeded = trialsOfSearch(seed, count - trials.length, replicas, testsSync, traits);
   return [...trials, ...seeded].slice(0, count);
 }
 
@@ -143,23 +151,47 @@ async function search(goal: StoreGoal, options: SearchOptions, count: number, sh
     return play(needed, true);
   };
 
+  const plan = (traits?: StoreTraits) => trialsFor(goal, replicas, seed, count, traits);
+  const aimed = (first: readonly TrialRecording[]) =>
+    plan({ leader: leaderIn(first, replicas), ...swarmOf(screens, port) });
   try {
-    const doubts: Doubt[] = [];
-    let number = 0;
-    for (const original of trialsFor(goal, replicas, seed, count)) {
-      if (doubts.length === MAX_DOUBTS) break;
-      number++;
+    return await playAll(plan(), aimed, async ({ events }, number) => {
       onProgress?.({ kind: 'playing', number, of: count });
-      let outcome = await play(original.events);
-      if (outcome.kind === 'failed' && shrinks) outcome = await shrunk(outcome, number);
-      if (outcome.kind === 'not-ready') return outcome;
-      if (outcome.kind === 'no-verdict') doubts.push(outcome.doubt);
-      if (outcome.kind !== 'failed') continue;
-      const relevant = relevantIn(outcome.recording, outcome.violation);
-      return { ...outcome, number, original, relevant };
-    }
-    return { kind: 'no-failure', count: number - doubts.length, doubts } as const;
+      const outcome = await play(events);
+      return outcome.kind === 'failed' && shrinks ? shrunk(outcome, number) : outcome;
+    });
   } finally {
     await copy.close();
   }
+}
+
+type Outcome = TrialResult | Pick<Failure, 'kind' | 'events' | 'recording' | 'violation'>;
+
+/** The first trials are the same for every store. From their recordings, `aimed` plans the later ones again. */
+async function playAll(
+  planned: readonly Trial[],
+  aimed: (first: readonly TrialRecording[]) => readonly Trial[],
+  play: (trial: Trial, number: number) => Promise<Outcome>,
+): Promise<SearchResult> {
+  const doubts: Doubt[] = [];
+  const first: TrialRecording[] = [];
+  let trials = planned;
+  let canLoseWrites = false;
+  let number = 0;
+  while (number < trials.length && doubts.length < MAX_DOUBTS) {
+    if (number === CHECK_TRIALS) trials = aimed(first);
+    const original = trials[number++]!;
+    const outcome = await play(original, number);
+    if (outcome.kind === 'not-ready') return outcome;
+    if (outcome.kind === 'failed') {
+      const relevant = relevantIn(outcome.recording, outcome.violation);
+      return { ...outcome, number, original, relevant };
+    }
+    if (outcome.kind === 'no-verdict') doubts.push(outcome.doubt);
+    else if (number <= CHECK_TRIALS) first.push(outcome.recording);
+    canLoseWrites ||= outcome.kind === 'played' && outcome.recording.canLoseWrites === true;
+  }
+  const testsSync = trials.slice(0, number).some(({ events }) => events.some(losesWrites));
+  const untested = testsSync && !canLoseWrites && { isSyncUntested: true };
+  return { kind: 'no-failure', count: number - doubts.length, doubts, ...untested };
 }

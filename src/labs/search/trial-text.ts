@@ -2,7 +2,7 @@
  * The text of a trial: one request, fault or wait on each line.
  * Untranslated: lab syntax, and messages for lab authors.
  */
-import type { TrialEvent, TrialFault } from '../../api/index.ts';
+import type { FaultEvent, TrialEvent, TrialFault } from '../../api/index.ts';
 import { MILLISECOND_US, SECOND_US } from '../../lib/base/index.ts';
 
 export const MAX_EVENTS = 40;
@@ -15,7 +15,9 @@ const WRITE = new RegExp(`^write (.+) to ${NODE}$`);
 const READ_OR_WAIT = new RegExp(`^(read from|wait for) ${NODE}$`);
 const LIMIT = 'limit only crashes';
 const LOSING = ' losing unsynced writes';
-const FAULT = new RegExp(String.raw`^(.+) for ${TIME}(?: after (\d+) messages?)?(${LOSING})?$`);
+const FAULT = new RegExp(String.raw`^(.+) for ${TIME}(?: after (.+?))?(${LOSING})?$`);
+const MESSAGES = new RegExp(String.raw`^(\d+) (?:messages?|answers? from ${NODE} to ${NODE})$`);
+const RESTART = new RegExp(`^${NODE} restarts$`);
 const SKEW = new RegExp(`^skew ${NODE} by ([+-]?)${TIME}$`);
 const ON_NODE = new RegExp(`^(crash|freeze|isolate) ${NODE}$`);
 const ON_LINK = new RegExp(`^(cut|delay) ${NODE} ${NODE}(?: by ${TIME})?$`);
@@ -37,6 +39,20 @@ function parseFault(text: string): TrialFault | undefined {
   return by ? { kind: 'delay', node, peer, byUs: microseconds(by) } : undefined;
 }
 
+type Aim = Pick<FaultEvent, 'afterMessages' | 'after'>;
+
+/** Reads the words that follow `after`. Returns them, the rule that they break, or undefined for other words. */
+function parseAim(text: string): Aim | string | undefined {
+  const [, restarting] = RESTART.exec(text) ?? [];
+  if (restarting) return { after: { kind: 'restart', node: restarting } };
+  const [, count, node, peer = ''] = MESSAGES.exec(text) ?? [];
+  if (!count || node === peer) return undefined;
+  if (!/^[1-9]\d?$/.test(count)) return 'a fault can wait for 1 to 99 messages';
+  return node
+    ? { after: { kind: 'answers', node, peer, count: Number(count) } }
+    : { afterMessages: Number(count) };
+}
+
 /** Returns the event, the rule that it breaks, or undefined for other words. */
 function parseAction(text: string, atUs: number): TrialEvent | string | undefined {
   const [, value, writer = ''] = WRITE.exec(text) ?? [];
@@ -46,11 +62,11 @@ function parseAction(text: string, atUs: number): TrialEvent | string | undefine
       : 'a value has at most 40 characters, from A-Z, a-z, 0-9 and _';
   const [, verb, node] = READ_OR_WAIT.exec(text) ?? [];
   if (node) return { kind: verb === 'read from' ? 'read' : 'wait', atUs, node };
-  const [, what = '', length = '', count, losing] = FAULT.exec(text) ?? [];
+  const [, what = '', length = '', cue, losing] = FAULT.exec(text) ?? [];
   const fault = parseFault(what);
   if (!fault) return undefined;
-  if (count && !/^[1-9]\d?$/.test(count)) return 'a fault can wait for 1 to 99 messages';
-  const aim = count ? { afterMessages: Number(count) } : {};
+  const aim = cue === undefined ? {} : parseAim(cue);
+  if (typeof aim !== 'object') return aim;
   const timing = { atUs, forUs: microseconds(length), ...aim };
   if (!losing) return { ...fault, ...timing };
   return fault.kind === 'crash'
@@ -93,20 +109,30 @@ export const stepsOf = (events: readonly TrialEvent[]) =>
 
 export function nodesOf(event: TrialEvent): string[] {
   if (event.kind === 'limit') return [];
-  return 'peer' in event ? [event.node, event.peer] : [event.node];
+  const named = [event, ...('after' in event && event.after ? [event.after] : [])];
+  return named.flatMap((each) => ('peer' in each ? [each.node, each.peer] : each.node));
 }
 
 export const losesWrites = (event: TrialEvent): boolean =>
   event.kind === 'crash' && event.losesWrites === true;
 
+const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+function aimText({ afterMessages, after }: Aim): string {
+  if (!after) return afterMessages ? ` after ${counted(afterMessages, 'message')}` : '';
+  return after.kind === 'restart'
+    ? ` after ${after.node} restarts`
+    : ` after ${counted(after.count, 'answer')} from ${after.node} to ${after.peer}`;
+}
+
 function actionText(event: Exclude<TrialEvent, { kind: 'limit' }>): string {
   if (event.kind === 'wait') return `wait for ${event.node}`;
   if (event.kind === 'write') return `write ${event.value} to ${event.node}`;
   if (event.kind === 'read') return `read from ${event.node}`;
-  const { kind, node, forUs, afterMessages: count } = event;
+  const { kind, node, forUs } = event;
   const peer = 'peer' in event ? ` ${event.peer}` : '';
   const by = 'byUs' in event ? ` by ${timeText(event.byUs)}` : '';
-  const aim = count ? ` after ${count} ${count === 1 ? 'message' : 'messages'}` : '';
+  const aim = aimText(event);
   return `${kind} ${node}${peer}${by} for ${timeText(forUs)}${aim}${losesWrites(event) ? LOSING : ''}`;
 }
 

@@ -5,14 +5,16 @@
  */
 import type { Trial } from '../../api/index.ts';
 import { RandomStream, SECOND_US } from '../../lib/base/index.ts';
-import { Plan } from './plan.ts';
+import { LONG_MS, Plan } from './plan.ts';
+import { RESTART_ROUNDS, restartTrial, type StoreTraits } from './restarts.ts';
 import { CHECK_TRIALS, crashedWriter, laggingReplica, partialWrite } from './seeded.ts';
 import { scramble, seededTrial } from './seeded.ts';
 
-type Round = (plan: Plan, node: string) => void;
+/** The number of trials, stored ones included, that **Break it** plays. */
+export const SEARCH_TRIALS = 60;
+const LATER_TRIALS = SEARCH_TRIALS - CHECK_TRIALS;
 
-/** The longest fault after which Swarm keeps the replicas that lost contact with its managers. */
-const LONG_MS = 9500;
+type Round = (plan: Plan, node: string) => void;
 
 /** The peers that form a bare majority with the node, and the others. */
 function sidesOf(plan: Plan, node: string): [string[], string[]] {
@@ -206,14 +208,19 @@ export function trialsOfSearch(
   count: number,
   replicas: readonly string[],
   testsSync: boolean,
+  traits: StoreTraits = { leader: replicas[0]!, isService: false },
 ): Trial[] {
   const series = (length: number, make: (index: number) => Trial) =>
     Array.from({ length }, (_, i) => make(seed * length + i));
   const plain = Math.min(count, CHECK_TRIALS);
-  const sync = testsSync ? Math.floor((count - plain) / 5.5) : 0;
+  // A usual search plays each of these rounds once.
+  const shareOf = (rounds: number) => Math.round(((count - plain) * rounds) / LATER_TRIALS);
+  const restarts = shareOf(RESTART_ROUNDS.length);
+  const sync = testsSync ? shareOf(SYNC_ROUNDS.length) : 0;
   return [
     ...series(plain, (index) => seededTrial(index, replicas)),
-    ...series(count - plain - sync, (index) => variedTrial(index, replicas, false)),
+    ...series(count - plain - restarts - sync, (index) => variedTrial(index, replicas, false)),
+    ...series(restarts, (index) => restartTrial(index, replicas, traits)),
     ...series(sync, (index) => variedTrial(index, replicas, true)),
   ];
 }

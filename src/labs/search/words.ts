@@ -143,3 +143,6 @@ export function problemText(problem: StoreProblem): string {
 
 export const noFailureText = (count: number): string =>
   plural(count, form`No failure in ${count} trial`, form`No failure in ${count} trials`);
+
+export const syncUntestedText = (): string =>
+  t`The loss of unsynced writes wasn't tested: Drydock simulates it only for files that Python, Node or Go programs write.`;

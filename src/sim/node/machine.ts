@@ -170,6 +170,8 @@ export class NodeMachine implements Machine {
     try {
       if (request.path === '/xray/evidence') return jsonAnswer(runtime.evidence.entries());
       if (request.path === '/xray/unsynced') return jsonAnswer(this.unsynced?.files() ?? []);
+      if (request.path === '/xray/cached-write')
+        return jsonAnswer(this.system?.kernel.pageCache.usedAt ?? -1);
       if (request.path === '/xray/short-writes')
         return jsonAnswer(runtime.shortWrites?.entries ?? []);
       return lookAt(this.system, request);

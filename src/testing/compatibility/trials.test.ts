@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Trial } from '../../api/index.ts';
 import { InlineCluster } from '../../host/inline/index.ts';
-import { parseLab } from '../../labs/format/read-lab.ts';
+import { parseLab, readLab } from '../../labs/format/read-lab.ts';
 import { checkStore, trialText, violationText } from '../../labs/search/index.ts';
 import { trialsOfSearch } from '../../labs/search/varied.ts';
 import { PORT, deployStore, durable, searchOn } from '../stores/deploy.ts';
@@ -56,6 +56,39 @@ test('a crash can lose unsynced writes, and the sentence names the file', SLOW, 
     / writes to \/data\/fruit\d+ were lost/,
   );
   expect(await verdictOn('quorum.go', POWER_CUTS)).toContain('"count":1');
+});
+
+const CUED = readGolden('format-3', 'trial-lab.md');
+
+test('only format 3 has faults that wait for an answer or a restart', () => {
+  expect(readLab('x', CUED).problems).toEqual([]);
+  expect(readLab('x', CUED.replace('format: 3', 'format: 2')).problems).toMatchObject(
+    [17, 23].map((line) => ({ line, isError: true, text: expect.stringContaining('format: 3') })),
+  );
+});
+
+test('those faults start at their cues', SLOW, async () => {
+  const [alone, answered] = parseLab('x', CUED).steps[0]!.checks[0]!.store!.trials;
+  const sandbox = deployStore('lamport.js').sandbox();
+  const play = async ({ events }: Trial) => {
+    const order = { port: PORT, replicas: nodes(3), events, settleUs: 1 };
+    const { trial } = await sandbox.step({ trial: order });
+    return trial?.kind === 'played' ? trial.recording : expect.unreachable(trial?.kind);
+  };
+  const { faults, messages, requests } = await play(alone!);
+  const [crash, isolation] = faults;
+  const heard = messages.filter(
+    ({ to, arrivedAt = 0 }) => to === 'node2' && arrivedAt > crash!.from,
+  );
+  const write = requests.find(({ value }) => value === 'pear')!;
+  expect(write.isAnswered && write.endedAt < isolation!.until).toBe(true);
+  expect(Math.min(...heard.map(({ arrivedAt }) => arrivedAt!))).toBeGreaterThan(write.endedAt);
+
+  const later = await play(answered!);
+  const answer = later.messages.find(({ from, to }) => from === 'node2' && to === 'node1')!;
+  expect(later.faults[0]!.from - answer.sentAt).toBeGreaterThanOrEqual(0);
+  expect(later.faults[0]!.from - answer.sentAt).toBeLessThan(1000);
+  await sandbox.close();
 });
 
 test('faults overlap beyond a minority only in a trial that says so', SLOW, async () => {

@@ -11,10 +11,13 @@ import { ownLab } from '../own-labs.ts';
 import { DURABLE, FLAWS } from './flaws.ts';
 
 export const PORT = 8000;
+const NODES = ['node1', 'node2', 'node3'];
+const HOSTS = NODES.map((node, i) => `--host ${node}:192.168.0.${11 + i}`).join(' ');
 
 const RUNTIMES: Readonly<Record<string, string>> = {
   '.py': 'python:3.12-slim python /store.py',
   '.js': 'node:22-alpine node /store.js',
+  '.php': 'php:8.3-cli php -S 0.0.0.0:8000 /store.php',
   '.go': 'golang:1.23-alpine go run /store.go',
 };
 
@@ -30,7 +33,7 @@ function runtimeOf(cluster: InlineCluster, file: string): string {
   const install = INSTALLS[file];
   if (!install) return runtime;
   const [base = ''] = runtime.split(' ');
-  for (const node of ['node1', 'node2', 'node3']) {
+  for (const node of NODES) {
     const build = `printf 'FROM ${base}\\nRUN ${install}' | docker build -t store -`;
     const { exitCode, stderr } = cluster.exec(node, build);
     assert(exitCode === 0, stderr);
@@ -88,13 +91,28 @@ export function deployStore(
     'node1',
     `docker config create store /root/store && docker service create -d --name store --mode global \
       --publish mode=host,published=${PORT},target=${PORT} --env 'NODE={{.Node.Hostname}}' \
-      --host node1:192.168.0.11 --host node2:192.168.0.12 --host node3:192.168.0.13 \
-      --config source=store,target=/store${extension} --mount source=store,target=/data \
+      ${HOSTS} --config source=store,target=/store${extension} --mount source=store,target=/data \
       ${flags} ${runtimeOf(cluster, file)}`,
   );
   assert(exitCode === 0, stderr);
   for (let s = 0; s < 60 && replicasOf(screensOf(cluster), PORT).length < 3; s++)
     cluster.runFor(SECOND_US);
+  return cluster;
+}
+
+/** As `drydock break` deploys a store. A plain container restarts much sooner than a task. */
+export function runStore(file: string, seed = 1, source = storeSource(file)): InlineCluster {
+  const cluster = new InlineCluster({ nodes: 3, seed, engineVersion: '29' });
+  const runtime = runtimeOf(cluster, file);
+  for (const node of NODES) {
+    cluster.writeFile(node, '/root/store', source);
+    const { exitCode, stderr } = cluster.exec(
+      node,
+      `docker run -d --restart always --network host -e NODE=${node} ${HOSTS.replaceAll('--', '--add-')} \
+        -v /root/store:/store${extname(file)} -v store:/data ${runtime}`,
+    );
+    assert(exitCode === 0, stderr);
+  }
   return cluster;
 }
 

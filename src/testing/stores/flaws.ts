@@ -11,6 +11,10 @@ export interface Flaw {
   readonly correct: string;
   readonly flawed: string;
   readonly breaks: StorePromise;
+  /** It shows only with plain containers, which restart sooner than tasks. */
+  readonly needsContainers?: boolean;
+  /** The failure may be a store that never recovers. */
+  readonly mayHang?: boolean;
 }
 
 export const FLAWS: Readonly<Record<string, Flaw>> = {
@@ -50,6 +54,33 @@ export const FLAWS: Readonly<Record<string, Flaw>> = {
     correct: '\tif ok {\n\t\t_, ok = majority(key, newest)\n\t}\n',
     flawed: '',
     breaks: FRESH,
+  },
+  'clock-in-memory.js': {
+    store: 'lamport.js',
+    correct: 'Math.max(0, ...Object.values(store).map(({ time }) => time))',
+    flawed: '0',
+    breaks: CONVERGENT,
+  },
+  'promise-in-memory.py': {
+    store: 'paxos.py',
+    correct: 'json.dump([promised, accepted]',
+    flawed: 'json.dump([{}, accepted]',
+    breaks: DURABLE,
+  },
+  'term-in-memory.go': {
+    store: 'raft.go',
+    correct: '\t\tTerm     int\n',
+    flawed: '\t\tTerm     int `json:"-"`\n',
+    breaks: DURABLE,
+  },
+  'vote-in-memory.go': {
+    store: 'raft.go',
+    correct: 'VotedFor string\n',
+    flawed: 'VotedFor string `json:"-"`\n',
+    breaks: FRESH,
+    needsContainers: true,
+    // Each of the two leaders ends up following the other.
+    mayHang: true,
   },
   'no-sync.py': {
     store: 'majority.py',

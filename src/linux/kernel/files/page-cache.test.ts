@@ -19,7 +19,7 @@ const find = (name: string) => fs.lookup(fs.root, name);
 const ACTIONS: Record<string, (name: string, other: string) => void> = {
   append(name, text) {
     const file = find(name) ?? fs.create(fs.root, name, { type: 'file', mode: 0, uid: 0, gid: 0 });
-    cache.noteWrite(file, { describe: () => name });
+    cache.noteWrite(file, { describe: () => name }, true);
     fs.write(file, fs.stat(file).size, encodeUtf8(text));
   },
   sync: (name) => cache.sync(find(name)),

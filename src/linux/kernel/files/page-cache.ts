@@ -39,14 +39,18 @@ export class PageCache {
   private readonly runtime: Runtime;
   private readonly dirty = new Map<Inode, DirtyFile>();
   private sweptAt = 0;
+  /** The time of the last write by a program that chooses whether to sync. */
+  usedAt = -1;
 
   constructor(runtime: Runtime) {
     this.runtime = runtime;
   }
 
-  /** Must be called before the change. */
-  noteWrite(inode: Inode, file: { describe(): string }): void {
+  /** Must be called before the change. `isCached` is false with `O_SYNC`. */
+  noteWrite(inode: Inode, file: { describe(): string }, isCached: boolean): void {
     if (!inode.fs.contentOf || inode.fs.type === 'tmpfs') return;
+    this.usedAt = this.runtime.now;
+    if (!isCached) return this.sync(inode);
     if (this.runtime.now >= this.sweptAt + SPACING_US) this.sweep();
     if (isLarge(inode)) return this.sync(inode);
     const known = this.dirty.get(inode) ?? { path: file.describe(), versions: [] };

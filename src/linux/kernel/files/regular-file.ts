@@ -126,8 +126,9 @@ export class RegularFile implements OpenFile {
   }
 
   private noteWrite(): void {
-    if (this.flags.cached) this.cache.noteWrite(this.data, this);
-    else this.sync();
+    const { cached } = this.flags;
+    if (cached === undefined) this.sync();
+    else this.cache.noteWrite(this.data, this, cached);
   }
 
   allocate(size: number): void {

@@ -60,7 +60,7 @@ test('the search shows its progress, stops, and tries other trials the next time
   vi.mocked(breakStore).mockImplementation((_, given) => new Promise(() => (options = given)));
   await click('Break it');
   act(() => options?.onProgress?.({ kind: 'playing', number: 7, of: 40 }));
-  await expectText('Playing trial 7 of 50.');
+  await expectText('Playing trial 7 of 60.');
   await click('Stop');
   expect(options?.signal?.aborted).toBe(true);
   await search({ kind: 'no-failure', count: 40, doubts: [] });

@@ -2,7 +2,12 @@
 import type { ReactNode } from 'react';
 import type { Violation } from '../../../api/index.ts';
 import { form, formatList, plural, t, translated } from '../../../i18n/index.ts';
-import { noFailureText, problemText, type Failure } from '../../../labs/search/index.ts';
+import {
+  noFailureText,
+  problemText,
+  syncUntestedText,
+  type Failure,
+} from '../../../labs/search/index.ts';
 import { fileName, type DeployFailure } from './deploy.ts';
 import { isRunning, stopSearch, type SearchStatus } from './search-store.ts';
 import './break-it.css';
@@ -95,7 +100,9 @@ function wordsOf(
     case 'no-failure': {
       const [doubt] = status.doubts;
       const title = status.count > 0 ? noFailureText(status.count) : t`No verdict`;
-      return { title, detail: doubt ? problemText(doubt) : t`Other trials may still find one.` };
+      if (doubt) return { title, detail: problemText(doubt) };
+      const caveats = status.isSyncUntested ? [syncUntestedText()] : [];
+      return { title, detail: [t`Other trials may still find one.`, ...caveats].join(' ') };
     }
     case 'failed':
       return {

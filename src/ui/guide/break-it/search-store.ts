@@ -155,6 +155,7 @@ async function firstFailure(goals: readonly StoreGoal[], seed: number, signal: A
   const of = goals.reduce((sum, { trials }) => sum + Math.max(SEARCH_TRIALS, trials.length), 0);
   const doubts: Doubt[] = [];
   let count = 0;
+  let isSyncUntested = false;
   for (const goal of goals) {
     const played = count + doubts.length;
     const onProgress = (progress: SearchProgress) => {
@@ -174,9 +175,10 @@ async function firstFailure(goals: readonly StoreGoal[], seed: number, signal: A
       return { ...result, number: played + result.number };
     }
     count += result.count;
+    isSyncUntested ||= result.isSyncUntested === true;
     doubts.push(...result.doubts);
   }
-  return { kind: 'no-failure', count, doubts } as const;
+  return { kind: 'no-failure', count, doubts, isSyncUntested } as const;
 }
 
 export function stopSearch(): void {
