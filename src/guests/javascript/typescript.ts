@@ -4,6 +4,7 @@
  */
 import { transform, type Transform } from 'sucrase';
 import { NotSimulated } from './fault.ts';
+import { mismatchedTag } from './jsx-tags.ts';
 
 /** Of brackets within brackets: the reader calls itself for each. */
 const DEPTH_MAX = 300;
@@ -55,15 +56,19 @@ export function withoutTypes(text: string, file: string, options: TypeScriptOpti
     if (pattern.test(plain)) throw new NotSimulated(`${what} of TypeScript (${file})`);
   }
   try {
-    return transform(text, {
+    const { code } = transform(text, {
       transforms,
       filePath: file,
       production: true,
       disableESTransforms: true,
       jsxRuntime: options.jsx ?? 'preserve',
       enableLegacyTypeScriptModuleInterop: options.interop === false,
-    }).code;
+    });
+    const wrong = transforms.includes('jsx') && mismatchedTag(text, { transforms });
+    if (wrong) throw new TypeScriptError(wrong.message, wrong.line, wrong.column);
+    return code;
   } catch (error) {
+    if (error instanceof TypeScriptError) throw error;
     if (error instanceof RangeError)
       throw new NotSimulated('very large or very deeply nested TypeScript');
     const { message, loc } = error as { message: string; loc?: { line: number; column: number } };
