@@ -223,6 +223,17 @@ const CASES: WhyCase[] = [
     kinds: ['cache-rerun', 'cache-files'],
     ask: 'build:app',
   },
+  {
+    name: 'sources that are compiled again after an edit',
+    files: {
+      Dockerfile: 'FROM node:22-alpine\nWORKDIR /app\nCOPY . .\nRUN npm run build\n',
+      'package.json': '{"scripts":{"build":"true"}}',
+      a: '1',
+    },
+    run: ['docker build -t app .', 'echo 2 > a', 'docker build -t app .'],
+    kinds: [],
+    verdict: 'no-failure',
+  },
 ];
 
 sampledWhyCases(3, CASES);

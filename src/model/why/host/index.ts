@@ -140,9 +140,13 @@ function rankOf(
     : (q.source.commands?.find((command) => command.id === id)?.at ?? 0);
 }
 
-/** A cache miss that cost a RUN, or that no edit accounts for. */
+/** A step that only compiles the sources has to run again when they change. */
+const COMPILES =
+  /^RUN (--\S+ )*(\w+=\S* )*((npm|pnpm|yarn) (run )?build|npx (vite build|tsc)|go build)\b[^;&|]*$/;
+
+/** A cache miss that cost an avoidable RUN, or that no edit accounts for. */
 const isSurprise = (miss: EvidenceOf<'image-built'>['fact']['miss']) =>
-  miss?.rerun ||
+  (miss?.rerun && !(miss.cause.kind === 'files' && COMPILES.test(miss.rerun))) ||
   (miss?.cause.kind === 'files'
     ? miss.cause.files.every(({ modes }) => modes)
     : miss?.cause.kind === 'first' && miss.wasBuilt);
