@@ -73,9 +73,8 @@ test('a dropped project starts, and can be changed and rebuilt', async ({ page }
   await shows(page, 'good morning');
 
   await test.step('the editor previews the next build of a picked file', async () => {
-    await expect(page.locator('.drop-told')).toBeVisible();
-    await chooseTool(page, 'Edit a file');
     await expect(page.locator('.drop-told')).toBeHidden();
+    await chooseTool(page, 'Edit a file');
     for (const name of ['web', 'Dockerfile'])
       await page.getByRole('treeitem', { name, exact: true }).click();
     await expect(page.locator('.cm-line', { hasText: 'COPY' })).toHaveAttribute(

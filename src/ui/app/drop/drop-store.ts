@@ -1,7 +1,9 @@
 /** The state of the latest drop, and the node that receives it. */
 import type { ServiceReport } from '../../../api/index.ts';
+import type { CommandFacts } from '../../../model/index.ts';
 import { create } from 'zustand';
 import { currentModel } from '../../state/cluster-store.ts';
+import { useCommands } from '../../state/command-store.ts';
 import { usePage } from '../../state/page-store.ts';
 import { useEditor } from '../../terminal/editor/editor-store.ts';
 
@@ -53,6 +55,19 @@ export const setChosen = (chosen: readonly Held[]): void => useDrop.setState({ c
 useEditor.subscribe(({ shown }, before) => {
   if (shown && !before.shown && useDrop.getState().drop.kind === 'loaded')
     setDrop({ kind: 'none' });
+});
+
+// Once the project has been started, the report is out of date. What was left out can still be added.
+useCommands.subscribe(({ commands }, before) => {
+  const { drop } = useDrop.getState();
+  const last = commands.at(-1);
+  if (drop.kind !== 'loaded' || !drop.services || last === before.commands.at(-1)) return;
+  // untranslated: commands
+  const isStart = ({ command, status }: CommandFacts['docker'][number]) =>
+    status === 0 && /^(compose up|stack deploy)$/.test(command);
+  if (!last?.facts?.docker.some(isStart)) return;
+  const { services: _outdated, ...rest } = drop;
+  setDrop(drop.withheld?.items.some(({ reason }) => reason === 'needed') ? rest : { kind: 'none' });
 });
 
 export function frontNode(): string {
