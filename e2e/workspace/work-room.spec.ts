@@ -42,7 +42,7 @@ test('full-screen programs get rows while they run, and a rewind adds no branch'
     await expect(picture(page)).toBeVisible();
   }
   await type(page, 'node1', 'watch cat long', /^112$/m);
-  await expectRows(page, 15);
+  await expectRows(page, 16);
   await expect(picture(page)).toBeVisible();
   await page.keyboard.press('Control+c');
 
@@ -100,18 +100,17 @@ test('a dragged divider is remembered, also after a smaller window', async ({ pa
   await expectRows(page, 33);
   await page.setViewportSize({ width: 1366, height: 657 });
   await page.reload();
-  await expectRows(page, 15);
+  await expectRows(page, 16);
   await page.setViewportSize({ width: 1366, height: 1000 });
   await expectRows(page, 33);
 });
 
-test('a file that outgrows its place moves above the terminal', async ({ page }) => {
+test('a file opens above the terminal, and gives the room back', async ({ page }) => {
   await open(page);
   await type(page, 'node1', 'echo one > short; edit short');
   await expect(page.locator('.cm-content')).toBeFocused();
-  expect((await boxOf(page, '.editor')).y).toBe((await boxOf(page, '.terminals')).y);
   await page.keyboard.insertText('line\n'.repeat(18));
-  await expectRows(page, 5);
+  await expectRows(page, 10);
   await page.keyboard.type('still typing ');
   await expect(page.getByText('still typing one')).toBeInViewport();
   const editor = await boxOf(page, '.editor');
@@ -121,7 +120,7 @@ test('a file that outgrows its place moves above the terminal', async ({ page })
   await expectRows(page, 12);
   await type(page, 'node1', 'edit long');
   await expect(page.locator('.cm-content')).toBeFocused();
-  await expect(page.locator('.cm-line', { hasText: '120' })).toBeInViewport();
+  await expect(page.locator('.cm-line', { hasText: '116' })).toBeInViewport();
 });
 
 test('a port’s page opens beside the picture, and a read note stays away', async ({ page }) => {

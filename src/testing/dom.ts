@@ -61,6 +61,9 @@ URL.createObjectURL = blobUrls;
 // xterm's grapheme add-on reads its table from the start of a Buffer's memory, and can hang if that is shared.
 Buffer.poolSize = 0;
 
+// A browser reports a new selection later. happy-dom does so at once, in the middle of CodeMirror's update.
+document.addEventListener('selectionchange', (event) => event.stopImmediatePropagation(), true);
+
 // No style sheet is loaded, so checking each element's visibility would only take time.
 configure({ asyncUtilTimeout: 15_000, defaultHidden: true });
 

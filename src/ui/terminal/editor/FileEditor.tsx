@@ -40,10 +40,14 @@ export function FileEditor({ file, front }: Props) {
   const state = useStore(session.state);
   // A file in the background is read again when it comes to the front.
   useEffect(() => (front ? session.follow() : undefined), [session, front]);
-  const { place, editor } = useCodeEditor(session, file.path, state.text !== undefined);
+  // A file in the background needs no CodeMirror until it has been seen.
+  const [wasSeen, setSeen] = useState(front);
+  if (front && !wasSeen) setSeen(true);
+  const { place, editor } = useCodeEditor(session, file.path, wasSeen && state.text !== undefined);
+  const requests = useEditor((s) => s.opened);
   useEffect(() => {
     if (front && mayTakeKeyboard()) editor?.focus();
-  }, [front, editor]);
+  }, [front, editor, requests]);
   useDirections(file, editor);
   const lines = linesOf(state);
   const isMeasured = useEditor((s) => s.lines > 0);

@@ -21,6 +21,8 @@ interface EditorState {
   readonly folder: OpenFile | undefined;
   /** The user's choice. Otherwise, the tree is open for a project, and folded for a single file. */
   readonly isTreeOpen: boolean | undefined;
+  /** Counts the requests to open a file, each of which may take the keyboard again. */
+  readonly opened: number;
   /** Unsaved text, by `draftKey`. */
   readonly drafts: Readonly<Record<string, string>>;
   /** The file's text that a draft started from. Without a draft, the text to show until the file is read. */
@@ -41,6 +43,7 @@ export const useEditor = create<EditorState>(() => ({
   lines: 0,
   folder: undefined,
   isTreeOpen: undefined,
+  opened: 0,
   drafts: {},
   bases: {},
 }));
@@ -54,11 +57,12 @@ export const isWithin = ({ node, path }: OpenFile, folder: OpenFile): boolean =>
 export function openFile(node: string, path: string, { takesKeyboard = true } = {}): void {
   if (takesKeyboard) claimKeyboard();
   const file = { node, path: cleanPath(path) };
-  useEditor.setState(({ files }) => {
+  useEditor.setState(({ files, opened }) => {
     const known = files.find((each) => same(each, file));
     return {
       files: known ? files : [...files, file],
       active: known ?? file,
+      opened: opened + 1,
       shown: true,
     };
   });

@@ -140,6 +140,15 @@ test.each([
   expect(document.activeElement).toBe(takes ? view().contentDOM : terminal);
 });
 
+test('opening the active file again returns the keyboard to it', async () => {
+  await run('echo one >again');
+  await open('again', 'one\n');
+  const focus = vi.spyOn(view(), 'focus').mockReturnValue();
+  openFile('node1', '/root/./again');
+  await waitFor(() => expect(focus).toHaveBeenCalled());
+  expect(useEditor.getState().files).toHaveLength(1);
+});
+
 test('a file that isn’t UTF-8 is read-only', async () => {
   await run(String.raw`printf 'caf\351' >e`);
   await open('e', 'caf\ufffd');

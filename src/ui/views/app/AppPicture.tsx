@@ -23,7 +23,7 @@ const NARROW = 408;
 export function AppPicture({ map: whole, highlight, isNarrow = false, layer }: Props) {
   const hasClients = whole.edges.some(({ from }) => from === CLIENTS);
   const map = { ...whole, boxes: whole.boxes.filter(({ id }) => hasClients || id !== CLIENTS) };
-  const layout = useLayout(map, isNarrow ? NARROW : WIDE, isNarrow, true);
+  const layout = useLayout(map, isNarrow ? NARROW : WIDE, isNarrow, { isBrief: true });
   const { now, marks: facts } = map;
   const { ways } = layout;
   const marks = !layer && marksAt({ facts, ways, dead: [] }, { now, speed: 0, stretch: 1 });

@@ -24,6 +24,7 @@ import { useLayout } from './shape.ts';
 
 const UPRIGHT_BELOW = 560;
 /** A map that would have to be smaller than this is panned instead. */
+const LOW_BELOW = 440;
 const MIN_FIT = 0.7;
 const MAX_FIT = 1.15;
 const MAX_NEEDED_PX = 400;
@@ -82,7 +83,8 @@ export function Board({ map }: { readonly map: AppMap }) {
 function Flow({ map }: { readonly map: AppMap }) {
   const width = useViewportStore((s) => s.width);
   const isUpright = width < UPRIGHT_BELOW;
-  const layout = useLayout(map, width - 2 * SIDE_PX, isUpright);
+  const isLow = useViewportStore((s) => isUpright && s.height < LOW_BELOW);
+  const layout = useLayout(map, width - 2 * SIDE_PX, isUpright, { isLow });
   useNeededHeight(isUpright ? 0 : Math.min(MAX_NEEDED_PX, HEAD_PX + MIN_FIT * layout.height));
   const extent = useFit(layout, map.troubles[0]?.box);
   return (

@@ -17,6 +17,8 @@ export interface Shape {
   readonly room: number;
   /** Whether calls go from top to bottom. */
   readonly isUpright: boolean;
+  /** An upright map has little height, as beside the editor. */
+  readonly isLow?: boolean;
 }
 
 export interface Lane {
@@ -39,6 +41,7 @@ const PASSAGE = 4;
 const LANE = { width: 118, height: 58 };
 const MAX_GAP = 210;
 const UPRIGHT_GAP = 92;
+const LOW_GAP = 64;
 /** Between two upright ranks that no edge crosses. */
 const EMPTY_GAP = 16;
 /** The usual width of a box with its gap. */
@@ -69,7 +72,7 @@ function spread(wanted: readonly number[], pitch: number): number[] {
   return groups.flatMap((group) => group.map((_, i) => startOf(group) + i * pitch));
 }
 
-function slotsOf({ boxes, room, isUpright }: Shape, { ranks, rankOf, links }: Ranks) {
+function slotsOf({ boxes, room, isUpright, isLow }: Shape, { ranks, rankOf, links }: Ranks) {
   const boxOf = new Map(boxes.map((box) => [box.id, box]));
   const widest = (rank: readonly string[], field: 'width' | 'fullWidth' | 'height') =>
     Math.max(0, ...rank.map((id) => boxOf.get(id)?.[field] ?? 0));
@@ -78,7 +81,8 @@ function slotsOf({ boxes, room, isUpright }: Shape, { ranks, rankOf, links }: Ra
   const gapWith = (field: 'width' | 'fullWidth') =>
     (room - 2 * MARGIN - sum(ranks.map((rank) => widest(rank, field)))) / Math.max(1, gaps);
   const field = gapWith('fullWidth') >= LANE.width + 24 ? 'fullWidth' : 'width';
-  const gap = isUpright ? UPRIGHT_GAP : Math.min(MAX_GAP, Math.max(LANE.width, gapWith(field)));
+  const uprightGap = isLow ? LOW_GAP : UPRIGHT_GAP;
+  const gap = isUpright ? uprightGap : Math.min(MAX_GAP, Math.max(LANE.width, gapWith(field)));
   const isCrossed = (i: number) =>
     links.some(
       ({ from, to }) => rankOf.get(from) === i || (rankOf.get(from)! < i && i < rankOf.get(to)!),

@@ -61,7 +61,7 @@ export function useLayout(
   { boxes, edges }: AppMap,
   room: number,
   isUpright: boolean,
-  isBrief = false,
+  { isBrief = false, isLow = false } = {},
 ): Layout {
   const links = edges.map(({ id, from, to }) => ({ id, from, to }));
   const shape = JSON.stringify({
@@ -69,6 +69,7 @@ export function useLayout(
     links,
     room,
     isUpright,
+    isLow,
   } satisfies Shape);
   return useMemo(() => layOut(JSON.parse(shape) as Shape), [shape]);
 }

@@ -3,6 +3,7 @@ import { render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { click, expectText, textsOf, user } from '../../../testing/dom.ts';
 import { SECOND_US } from '../../../lib/base/index.ts';
+import { useLab } from '../../lab-state/lab-store.ts';
 import { currentRun, goOn, keepRun } from '../../runs/go-on.ts';
 import { openRunStore } from '../../runs/open-store.ts';
 import { MyRuns } from '../../runs/MyRuns.tsx';
@@ -64,6 +65,7 @@ beforeAll(async () => {
   followSeeks();
   followBranches();
   offerAll(true);
+  useLab.setState({ isLoading: false, awaitsRun: false });
   await keepRun();
   const command = 'docker service create --name web --replicas 3 -p 80:80 nginx:alpine';
   await simulated().exec({ node: 'node1', command });

@@ -1,5 +1,6 @@
 /** The tree's rows. Only those in view are drawn, so a folder can have thousands of files. */
 import {
+  buildProxiedInstance,
   hotkeysCoreFeature,
   syncDataLoaderFeature,
   type ItemInstance,
@@ -29,6 +30,10 @@ interface Props {
 
 type Item = ItemInstance<string>;
 
+/** -1 for an item that isn't listed. */
+const indexIn = (tree: TreeInstance<string>, id: string | null | undefined) =>
+  id ? (tree.getItemInstance(id).getItemMeta()?.index ?? -1) : -1;
+
 /** An item's ID is its path, with a slash at the end of a folder's. */
 function useRows({ control: { root, open }, listings, expanded, setExpanded }: Props) {
   const scroller = useRef<HTMLDivElement>(null);
@@ -47,15 +52,13 @@ function useRows({ control: { root, open }, listings, expanded, setExpanded }: P
     },
     onPrimaryAction: (item) => item.isFolder() || open(item.getId()),
     scrollToItem: (item) => rows.scrollToIndex(item.getItemMeta().index),
+    // Otherwise each of thousands of items gets its own copy of every method.
+    instanceBuilder: buildProxiedInstance,
     features: [syncDataLoaderFeature, hotkeysCoreFeature],
   });
-  useLayoutEffect(() => tree.rebuildTree(), [tree, listings, expanded]);
+  useLayoutEffect(() => tree.rebuildTree(), [tree, listings]);
   const items = tree.getItems();
-  const { focusedItem } = tree.getState();
-  const tabStop = Math.max(
-    0,
-    items.findIndex((item) => item.getId() === focusedItem),
-  );
+  const tabStop = Math.max(0, indexIn(tree, tree.getState().focusedItem));
   const rowPx = hasTouch() ? 36 : 24;
   // oxlint-disable-next-line react/incompatible-library -- Nothing that it returns is memoized.
   const rows = useVirtualizer({
@@ -76,7 +79,7 @@ function useReveal(
   tree: TreeInstance<string>,
   scrollTo: (index: number) => void,
 ): void {
-  const shown = tree.getItems().find((item) => item.getId() === active);
+  const shown = tree.getItems()[indexIn(tree, active)];
   const isListed = shown !== undefined;
   const hasItems = tree.getItems().length > 0;
   useEffect(() => {

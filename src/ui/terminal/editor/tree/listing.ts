@@ -17,7 +17,16 @@ export type Listings = ReadonlyMap<string, Listing>;
 /** Search stops at this many folders. Real mode starts a process for each. */
 const MAX_FOLDERS = 300;
 const BATCH = 8;
-const { compare } = new Intl.Collator('en', { numeric: true });
+
+/** Ignores case, and puts "2" before "10". */
+function sorted(names: readonly string[]): string[] {
+  const keyOf = (name: string) =>
+    name.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(16, '0'));
+  return names
+    .map((name) => ({ name, key: `${keyOf(name)}\0${name}` }))
+    .sort((a, b) => (a.key < b.key ? -1 : 1))
+    .map(({ name }) => name);
+}
 
 const isShown = (folder: string, name: string) =>
   name !== '.git' && !(folder === HOME && name.startsWith('.bash_'));
@@ -44,7 +53,7 @@ export async function readListing(node: string, folder: string, known?: Listing)
   )
     return known;
   return {
-    names: [...folders.sort(compare).map((name) => `${name}/`), ...files.sort(compare)],
+    names: [...sorted(folders).map((name) => `${name}/`), ...sorted(files)],
     ignores,
   };
 }

@@ -141,9 +141,9 @@ test('a file is created, opened by its path, and deleted once that is confirmed'
 });
 
 test('a folder that is opened like a file becomes the tree', async () => {
-  openFile('node1', '/root/shop/web/src/../.');
+  openFile('node1', '/root/shop/web/dist/../src/.');
   render(<EditorPane />);
-  await expectRows('dist src Dockerfile');
+  await expectRows('a.js');
   expect(textsOf('tab')).toEqual([]);
 });
 
