@@ -22,7 +22,10 @@ function handsFor({ id, path }: Lab): Hands[] {
 }
 
 const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 844 } };
-const LABS = pathLabIds().map(ownLab);
+/** ship.spec.ts plays the course. */
+const LABS = pathLabIds()
+  .map(ownLab)
+  .filter(({ project }) => !project);
 /** The start of the beginner path. */
 const ON_A_PHONE = [
   '01-first-container',

@@ -56,6 +56,8 @@ function StepByStep({ adviser }: { readonly adviser: ReactNode }) {
   // What followed from another setting comes before the text about the lab's own run.
   const isAdviserFirst =
     progress.isDifferent && !progress.isOffTrack && step && openCard(step, progress) > 0;
+  // A chapter's commands need the files that the learner has yet to choose.
+  const awaitsFiles = preparation === 'asks' && lab.chapter !== undefined;
   const setup = preparation !== undefined && <Preparation />;
   return (
     <>
@@ -68,7 +70,7 @@ function StepByStep({ adviser }: { readonly adviser: ReactNode }) {
         {isForeign && lab.id !== DRAFT && !lab.source && progress.step === 0 && step && (
           <Lacks lab={lab} />
         )}
-        {step && (
+        {step && !awaitsFiles && (
           <StepText
             key={`${lab.id} ${progress.step}`}
             lab={lab}

@@ -10,6 +10,8 @@ import { Prose } from '../text/Prose.tsx';
 import { editsOnBranch, goBack, letHappen } from './happen.ts';
 import { causeOf, type DrillStop } from './run-drills.ts';
 
+const reveal = (element: HTMLElement | null) => void element?.scrollIntoView({ block: 'nearest' });
+
 interface Props {
   readonly stop: DrillStop;
   /** Whether the cluster is still the one that failed. */
@@ -44,7 +46,7 @@ export function DrillFailure({ stop, isCurrent }: Props) {
         </p>
         {causes === 'asking' && <p>{t`Looking for the cause…`}</p>}
         {typeof causes === 'object' && (
-          <div className="drill-why">
+          <div className="drill-why" ref={reveal}>
             {causes.map((text, i) => (
               <p key={i}>
                 <CodeText text={text} />

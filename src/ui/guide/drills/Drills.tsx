@@ -85,30 +85,32 @@ export function Drills({ step, progress: { results } }: Props) {
           );
         })}
       </ol>
-      {!running && !isHappening && <Unsaved />}
-      {isStale && <p role="status">{stale}</p>}
-      {currentMode() === 'real' ? (
-        <p>{drillText({ kind: 'unknown', at: 0, doubt: { kind: 'unplayable' } })}</p>
-      ) : isHappening ? (
-        <WayBack />
-      ) : (
-        <button
-          type="button"
-          className={
-            running || (!isStale && stateOf(drills.at(-1)!.i) === 'passed') ? '' : 'primary'
-          }
-          aria-disabled={isOff && !running}
-          title={isPast ? t`Go back to now first` : undefined}
-          // The second click of a double click would cancel the run.
-          onClick={({ detail }) => {
-            if (detail > 1) return;
-            if (running) cancelDrills();
-            else if (!isOff) void runDrills();
-          }}
-        >
-          {running ? t`Cancel` : t`Run the drills`}
-        </button>
-      )}
+      <div className="drill-actions">
+        {!running && !isHappening && <Unsaved />}
+        {isStale && <p role="status">{stale}</p>}
+        {currentMode() === 'real' ? (
+          <p>{drillText({ kind: 'unknown', at: 0, doubt: { kind: 'unplayable' } })}</p>
+        ) : isHappening ? (
+          <WayBack />
+        ) : (
+          <button
+            type="button"
+            className={
+              running || (!isStale && stateOf(drills.at(-1)!.i) === 'passed') ? '' : 'primary'
+            }
+            aria-disabled={isOff && !running}
+            title={isPast ? t`Go back to now first` : undefined}
+            // The second click of a double click would cancel the run.
+            onClick={({ detail }) => {
+              if (detail > 1) return;
+              if (running) cancelDrills();
+              else if (!isOff) void runDrills();
+            }}
+          >
+            {running ? t`Cancel` : t`Run the drills`}
+          </button>
+        )}
+      </div>
     </section>
   );
 }

@@ -69,9 +69,13 @@ export async function runDrills(): Promise<void> {
         useDrills.setState({ running: { index, line, share: at / drill.length } });
       });
       const result = { ...resultOf(verdict), stamp };
-      // The earlier verdicts stand until this run has one.
-      const isNew = verdict.kind !== 'unknown' || index > drills[0]!.index;
-      if (isNew) setResults(step, (i) => (i === index ? result : i > index ? NOT_YET : undefined));
+      const earlier = useLab.getState().progress.results[index]?.stamp;
+      // If this run is canceled or has no verdict, the last one's stand, unless they are stale.
+      const keepsRest = verdict.kind !== 'failed' && earlier === stamp;
+      if (verdict.kind !== 'unknown' || !keepsRest)
+        setResults(step, (i) =>
+          i === index ? result : i > index && !keepsRest ? NOT_YET : undefined,
+        );
       if (verdict.kind !== 'passed')
         return useDrills.setState({ stop: { index, verdict, stamp, copy } }, true);
     }
