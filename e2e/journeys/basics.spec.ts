@@ -153,7 +153,7 @@ test('nodes are operated by mouse and by keyboard', async ({ page, context }) =>
     await page.locator('.react-flow__node').nth(1).click({ button: 'right' });
     await page.getByRole('menuitem', { name: /Fill the disk/ }).click();
     await expect(page.locator('.machine').nth(1)).toContainText('disk full');
-    await page.getByRole('link', { name: 'chaos disk-full node2' }).click();
+    await (await openStory(page)).getByRole('link', { name: 'chaos disk-full node2' }).click();
     await expect(page.locator('.inspector h2')).toHaveText('chaos disk-full node2');
     await page.locator('.react-flow__pane').click({ button: 'right', position: { x: 20, y: 10 } });
     await page.getByRole('menuitem', { name: /Undo the last fault/ }).click();
@@ -238,10 +238,12 @@ test('the story and the layers show what happened on a host', async ({ page }) =
     await enter(page, 'docker run --name job alpine sh -c "sleep 1; exit 3"');
     const story = page.getByRole('region', { name: 'What happened' });
     const job = page.locator('[data-object="container:job"]');
-    await expect(story.getByRole('listitem').last()).toContainText('job exits with code 3');
+    await expect(story.locator('.story-sentence')).toContainText('job exits with code 3');
     await prompt(page);
     const told = await story.locator('ol').textContent();
-    const beat = story.getByRole('button', { name: 'Container job starts' });
+    const beat = story
+      .locator('.story-marks')
+      .getByRole('button', { name: 'Container job starts' });
     await beat.click();
     await expect(job).toContainText('running');
     await expect(job).toHaveAttribute('data-in-focus');
@@ -249,11 +251,9 @@ test('the story and the layers show what happened on a host', async ({ page }) =
       'data-out-of-focus',
     );
     await page.getByRole('button', { name: 'Back to now' }).click();
-    await expect(story.getByRole('link', { name: 'docker run' })).toBeVisible();
+    await expect((await openStory(page)).getByRole('link', { name: 'docker run' })).toBeVisible();
     await expect(page.getByRole('button', { name: 'Why, step by step' })).toBeVisible();
-    // The command comes first, and then its beats.
     await beat.press('Home');
-    await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Enter');
     await expect(job).toHaveCount(0);
     await page.keyboard.press('Escape');
