@@ -31,7 +31,7 @@ interface Paper {
 type Piece = ReturnType<typeof piecesOf>['pieces'][number];
 
 const KEPT_SETTING =
-  /^\s*((format|title|minutes|machines|nodes|seed|engine|container-start|start|views?|controls)\s*:|path: *incidents)/i;
+  /^\s*((format|title|minutes|machines|nodes|seed|engine|container-start|start|views?|controls|project)\s*:|path: *incidents)/i;
 const KEPT_BLOCKS = new Set([
   'run',
   'type',
@@ -167,7 +167,8 @@ function arranged(step: readonly Piece[]): Piece[] {
     /^(question|task|run|type|file)$/.test(kindOf(piece)!),
   );
   // In a step with goals but no task block, that text may be the instructions.
-  const isDiscussed = kindOf(step[last]) === 'question' && (has('task') || !has('check'));
+  const isDiscussed =
+    kindOf(step[last]) === 'question' && (has('task') || !(has('check') || has('drill')));
   const kept = step.filter(({ kind }, i) => !(isDiscussed && i > last && kind === 'prose'));
   const rank = (piece: Piece) => Number(kindOf(piece) === 'solution');
   return kept.sort((a, b) => rank(a) - rank(b));
@@ -190,6 +191,7 @@ function blockText(block: Block, { nodes, format = 1 }: Lab, { hasKey }: Paper):
   const keep = (isKept: (line: string) => boolean) =>
     fenced(`${block.block} ${block.rest}`, block.lines.filter(isKept));
   if (block.block === 'show') return keep((line) => KEPT_SHOW.test(line));
+  if (block.block === 'drill') return keep((line) => !/^\s*hint /.test(line));
   if (block.block === 'check') {
     const reading = { problems: new Problems(''), beside: new Map(), nodes, format, shells: [] };
     return keep((line) => readChecks({ ...block, lines: [line] }, reading).every(checksBehavior));

@@ -37,7 +37,7 @@ export type DrillLine = DrillAction | DrillCheck;
 export interface DrillCheck extends LabScript {
   readonly kind: 'check';
   /** Markdown for a learner whose failure Why? can't explain. */
-  readonly hint?: string;
+  readonly hint?: string | undefined;
 }
 
 /** Whether a check is decided by playing failures on a copy of the cluster. */

@@ -2,7 +2,7 @@
  * The settings under which a student takes one lab of an assignment, such as whether hints are allowed. They
  * are stored as an extra file of the lab, so they are saved and restored with the student's run.
  */
-import type { Lab, LabAct } from '../lab/lab.ts';
+import type { Check, Lab, LabAct } from '../lab/lab.ts';
 
 export const TERMS_FILE = '.drydock-assignment.json';
 
@@ -53,12 +53,20 @@ export const stampOf = ({ id, part, variant }: Terms): LabAct => ({
   file: { node: 'node1', path: '/etc/drydock-assignment', text: `${id} ${part} ${variant}\n` },
 });
 
+function withoutHints(check: Check): Check {
+  const drill = check.drill?.map((line) =>
+    line.kind === 'check' ? { ...line, hint: undefined } : line,
+  );
+  return drill ? { ...check, drill } : check;
+}
+
 /** Returns the lab without its hints or solutions, if the assignment doesn't allow them. */
 export function withTerms(lab: Lab, terms: Terms | undefined): Lab {
   if (!terms) return lab;
   const steps = lab.steps.map((step) => ({
     ...step,
     hints: terms.allowsHints ? step.hints : [],
+    checks: terms.allowsHints ? step.checks : step.checks.map(withoutHints),
     solution: terms.allowsSolutions ? step.solution : [],
   }));
   return { ...lab, steps, setup: [stampOf(terms), ...lab.setup] };

@@ -105,7 +105,8 @@ export async function chooseVariation(
   const none: Variation = { names: [], ports: [], nodes: [] };
   const written = read(files).lab!;
   // Vary nothing if the lab starts from a saved run, because that run contains the original names.
-  const all = written.run === undefined ? await candidatesIn(written) : none;
+  // So do the files that a student carries into a project.
+  const all = written.run === undefined && !written.project ? await candidatesIn(written) : none;
   const tried = new Set([JSON.stringify(none)]);
   for (const variation of [all, { ...all, nodes: [] }, { ...all, names: [] }]) {
     if (tried.has(JSON.stringify(variation))) continue;

@@ -137,7 +137,9 @@ export async function* findWays(lab: Lab, cluster: ForkableCluster, rehearsal: R
       reports.push({ way, commands, findings: await findingsOf(copy, lines) });
     }
     const harmless = await harmlessReport(labeler);
-    if (own.length === 0) reports.push(harmless, await nearMissReport(start, effects));
+    if (own.length === 0) reports.push(harmless);
+    // In a project, the guide doesn't compare settings.
+    if (own.length === 0 && !lab.project) reports.push(await nearMissReport(start, effects));
     yield { title, reports };
     if (learner.unmet.length > 0) return;
     learner.next();

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { playsOf } from '../../labs/authoring/plays.ts';
 import { verifyLab } from '../../labs/authoring/verify.ts';
 import { inSandbox, playDrill } from '../../labs/checks/drills.ts';
+import { examFiles } from '../../labs/class/exam-paper.ts';
 import { Examination } from '../../labs/class/examination.ts';
 import { partsOf, variantOf, type SubmittedPart } from '../../labs/class/index.ts';
 import { Replayer } from '../../labs/class/replayer.ts';
@@ -54,6 +55,13 @@ test.each([
   ['Title\ncheck service web 2/2\ncheck node1$ true', 'not understood'],
 ])('the drill %j is refused', (drill, message) => {
   expect(labWith(drill).problems).toMatchObject([{ text: expect.stringContaining(message) }]);
+});
+
+test('an exam keeps its drills, without their hints or an earlier chapter’s files', () => {
+  const paper = new Map(examFiles([['lab.md', TEXT]], '')).get('lab.md')!;
+  const { steps, chapter } = parseLab('x', paper);
+  expect([steps[0]!.checks.length, chapter]).toEqual([2, undefined]);
+  expect(paper).not.toContain('hint');
 });
 
 test('an earlier format shows a drill as code', () => {

@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import type { BackgroundCopy, DrillOrder } from '../../../host/index.ts';
 import { playDrill, resultOf, type DrillVerdict } from '../../../labs/checks/drills.ts';
 import { NOT_YET, textOf, type CheckResult, type LabStep } from '../../../labs/index.ts';
+import { allowsHelp } from '../../lab-state/allowed-help.ts';
 import { recordProgress, useLab } from '../../lab-state/lab-store.ts';
 import { simulated } from '../../state/cluster.ts';
 import { syncState } from '../../state/cluster-waits.ts';
@@ -68,7 +69,8 @@ export async function runDrills(): Promise<void> {
         if (next.kind === 'command' || next.kind === 'chaos') line = textOf(next);
         useDrills.setState({ running: { index, line, share: at / drill.length } });
       });
-      const result = { ...resultOf(verdict), stamp };
+      const { reason, ...bare } = resultOf(verdict);
+      const result = { ...bare, stamp, ...(reason && allowsHelp('observation') && { reason }) };
       const earlier = useLab.getState().progress.results[index]?.stamp;
       // If this run is canceled or has no verdict, the last one's stand, unless they are stale.
       const keepsRest = verdict.kind !== 'failed' && earlier === stamp;
