@@ -1,7 +1,7 @@
 /** A rehearsal: the record of what each line of a lab's solution did when it was played. */
 import { Fingerprint } from '../../lib/base/index.ts';
 import { isSameCommand } from '../progress/command-attempts.ts';
-import { isChallenge, shownSolution, textOf } from '../lab/lab.ts';
+import { isChallenge, isOpenEnded, shownSolution, textOf } from '../lab/lab.ts';
 import type { Lab, LabStep, SolutionLine } from '../lab/lab.ts';
 import type { Action } from './actions.ts';
 import type { ObjectId } from './object-id.ts';
@@ -77,8 +77,7 @@ const MAX_LINES = 2000;
 
 /** Whether the guide needs a rehearsal: the lab shows commands, or its steps build on each other. */
 export function needsRehearsal(lab: Lab): boolean {
-  // Any solution of a project counts, so the author's is no model for the learner's.
-  if (lab.project) return false;
+  if (isOpenEnded(lab)) return false;
   const { length } = lab.steps.flatMap(playedLines);
   const hasCards = lab.steps.some(({ parts }) => parts.some(({ kind }) => kind === 'command'));
   return length > 0 && length <= MAX_LINES && (hasCards || !(lab.isExam || isChallenge(lab)));

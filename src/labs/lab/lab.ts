@@ -47,6 +47,9 @@ export const isPlayed = ({ survival, store, drill }: Check): boolean =>
 export const hasDrills = (step: LabStep | undefined): boolean =>
   step?.checks.some(({ drill }) => drill) ?? false;
 
+/** Any solution that survives a lab's drills counts, so the guide doesn't compare it with the author's. */
+export const isOpenEnded = ({ steps }: Lab): boolean => steps.some(hasDrills);
+
 export interface LabScript {
   readonly node: string;
   readonly text: string;

@@ -17,6 +17,7 @@ import { blameText, repairsFor, repairStep, runsBehind } from '../guide/telling.
 import { settingText, troubleText } from '../guide/telling.ts';
 import { isSameCommand } from '../progress/command-attempts.ts';
 import {
+  isOpenEnded,
   shellName,
   textOf,
   type Check,
@@ -412,7 +413,6 @@ export class CarelessLearner extends Learner {
 
   situation() {
     const { lab, rehearsal, progress } = this;
-    // The page's guide has none for a project.
-    return { lab, rehearsal: lab.project ? [] : rehearsal, progress, view: this.view() };
+    return { lab, rehearsal: isOpenEnded(lab) ? [] : rehearsal, progress, view: this.view() };
   }
 }

@@ -9,7 +9,7 @@ import { adviceTexts } from '../advice/index.ts';
 import { isSameCommand } from '../progress/command-attempts.ts';
 import { partsOfLines, type Effect, type Rehearsal } from '../effects/rehearsal.ts';
 import { oneLine } from '../guide/words.ts';
-import { textOf, type Lab, type SolutionLine } from '../lab/lab.ts';
+import { isOpenEnded, textOf, type Lab, type SolutionLine } from '../lab/lab.ts';
 import { CarelessLearner, type ForkableCluster } from '../slips/careless-learner.ts';
 import { missedChanges, nearMisses } from './flags.ts';
 import { WAYS, withLabel } from './ways.ts';
@@ -138,8 +138,7 @@ export async function* findWays(lab: Lab, cluster: ForkableCluster, rehearsal: R
     }
     const harmless = await harmlessReport(labeler);
     if (own.length === 0) reports.push(harmless);
-    // In a project, the guide doesn't compare settings.
-    if (own.length === 0 && !lab.project) reports.push(await nearMissReport(start, effects));
+    if (own.length === 0 && !isOpenEnded(lab)) reports.push(await nearMissReport(start, effects));
     yield { title, reports };
     if (learner.unmet.length > 0) return;
     learner.next();
