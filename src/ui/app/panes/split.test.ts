@@ -42,7 +42,7 @@ test('a file leaves ten rows and a diagram five, or more in a tall window', () =
   expect([rows({}, 'file'), rows({ needed: 900 }, 'file'), rows({}, 'diagram')]).toEqual([
     10, 10, 5,
   ]);
-  expect(rows({ height: 1035 }, 'file')).toBe(14);
+  expect([rows({ height: 855 }, 'file'), rows({ height: 1035 }, 'diagram')]).toEqual([15, 14]);
 });
 
 test('a dragged divider holds, and leaves a useful picture in a smaller window', () => {

@@ -35,6 +35,8 @@ export const ROWS = {
 const USEFUL_PX = 260;
 /** The picture and the timeline on a laptop. The height beyond them and the usual rows is spare. */
 const LAPTOP_PICTURE_PX = 375;
+/** An editor of 25 lines, with the timeline. The height beyond that goes to the terminals first. */
+const TALL_FILE_PX = 550;
 const SPARE_SHARES = { picture: 0, usual: 0.4, even: 0.6, terminal: 0.8 };
 /** In a window that is lower than a laptop's, both panes shrink. */
 const LOW_WINDOW_SHARE = 0.48;
@@ -98,7 +100,8 @@ export function terminalsHeight(frame: Frame, work?: Work): number {
   if (work === 'file') {
     // The file needs the height, whatever the view beside it would ask for.
     const usual = restingHeight({ ...frame, needed: 0, fitted: undefined });
-    return Math.min(usual, Math.max(left, heightOf(ROWS.belowFile, frame)));
+    const spare = inWholeRows(frame.height - TALL_FILE_PX, frame);
+    return Math.min(usual, Math.max(spare, heightOf(ROWS.belowFile, frame)));
   }
   return Math.max(resting, Math.min(heightOf(ROWS.program, frame), besidePicture(frame)));
 }

@@ -79,10 +79,9 @@ function controlsOf(lab: Lab, steps: readonly LabStep[], hasTime: boolean): read
   const uses = (...verbs: string[]) => faults.some(([verb = '']) => verbs.includes(verb));
   // In a swarm, timeouts take a while, and elections and updates are worth watching twice.
   const isCluster = lab.nodes > 1;
-  const canRewind = (isCluster && hasTime) || editsProject(lab, steps);
   const needs = {
-    clock: canRewind || SPEED.test(text),
-    rewind: canRewind || /\brewind/i.test(text),
+    clock: (isCluster && hasTime) || SPEED.test(text),
+    rewind: (isCluster && hasTime) || editsProject(lab, steps) || /\brewind/i.test(text),
     faults:
       isCluster &&
       (uses('cut', 'partition') || /\bcut links\b|\bchaos (cut|partition)\b/i.test(text)),

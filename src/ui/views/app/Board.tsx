@@ -82,7 +82,7 @@ export function Board({ map }: { readonly map: AppMap }) {
 
 function Flow({ map }: { readonly map: AppMap }) {
   const width = useViewportStore((s) => s.width);
-  const isUpright = width < UPRIGHT_BELOW;
+  const isUpright = useViewportStore((s) => width < UPRIGHT_BELOW || s.height > width);
   const isLow = useViewportStore((s) => isUpright && s.height < LOW_BELOW);
   const layout = useLayout(map, width - 2 * SIDE_PX, isUpright, { isLow });
   useNeededHeight(isUpright ? 0 : Math.min(MAX_NEEDED_PX, HEAD_PX + MIN_FIT * layout.height));

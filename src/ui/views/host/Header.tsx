@@ -98,7 +98,8 @@ function partsOf(
   const hasArrows =
     layout.hasArrows && model.containers.some((c) => c.needs.length > 0 && !isRemoved(c));
   const legend = hasArrows && take(`→ ${t`depends on`}`);
-  const about = take(facts) || (room > 160 && take(fitText(facts, room - GAP)));
+  const about =
+    take(facts) || (room > 160 && !layout.isStacked && take(fitText(facts, room - GAP)));
   const hasAddress = take(address, codeWidth);
   return { box, isTwoLines, group, counted, own, note, legend, about, hasAddress, marks };
 }

@@ -7,6 +7,7 @@ import { type Action } from '../../kit/controls/action.ts';
 import { allowsHelp } from '../../lab-state/allowed-help.ts';
 import { currentModel, useCluster } from '../../state/cluster-store.ts';
 import { isSimulated, TIME_ACTIONS } from '../../state/page-actions.ts';
+import { useOffers } from '../../state/screen-store.ts';
 import { faultAction } from '../../views/menu/actions.ts';
 import { Clock } from '../Clock.tsx';
 import { SPEEDS, runAt } from './speeds.ts';
@@ -16,6 +17,7 @@ export function TimeControls({ canRewind }: { readonly canRewind: boolean }) {
   const paused = useCluster((s) => s.clock.paused);
   const current = useCluster((s) => s.clock.speed);
   const hasRequests = useCluster((s) => s.requests !== undefined);
+  const offersClock = useOffers('clock');
   const speeds = SPEEDS.map(({ speed, label, hint }) => ({
     label,
     hint,
@@ -42,6 +44,7 @@ export function TimeControls({ canRewind }: { readonly canRewind: boolean }) {
       <Clock />
       <MenuButton
         className="timeline-speed"
+        data-minor={!offersClock && !hasRequests && current === 1}
         label={t`Speed: ${speed}`}
         title={isSimulated() ? undefined : t`Real engines can't be paused, sped up or rewound`}
         items={() => [...speeds, ...rewind, ...trafficItems()]}
