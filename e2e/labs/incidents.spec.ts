@@ -32,7 +32,7 @@ test('going on call draws an incident that its seed opens again', async ({ page 
   await openPage(page, './?nodes=1#labs');
   await page.getByRole('tab', { name: /^Troubleshooting/ }).click();
   await page.getByRole('button', { name: /^Go on call/ }).click();
-  await page.waitForURL(/\?oncall=v2\.\d+&lab=[\w-]+&variation=\d$/);
+  await page.waitForURL(/\?oncall=v3\.\d+&lab=[\w-]+&variation=\d$/);
   const address = page.url();
   const report = await page.locator('.guide-body blockquote').innerText();
   await page.goto(address.split('&')[0]!);

@@ -44,6 +44,10 @@ const CAUSES: readonly (readonly [debrief: string, said: RegExp])[] = [
   ['so it never matched', /4789\/udp.*-A INPUT -i eth0 -j DROP.*comes later/],
   ['An outbound rule', /4789\/udp.*-A OUTPUT .*1024:5000/],
   ['off from gossip', /gossip.*7946.*7000:7999/],
+  ['then named the interpreter', /start.sh` has Windows \(CRLF\) line endings/],
+  ['as another option', /start.sh` has Windows \(CRLF\) line endings/],
+  ['has no emulator', /another CPU architecture/],
+  ['Swarm schedules a task only', /doesn't support the platform of `?node1/],
 ];
 
 const causesOf = ({ recap }: Lab) => CAUSES.filter(([debrief]) => recap!.includes(debrief));

@@ -12,7 +12,7 @@ const LABS = allLabs();
 const PLAYS = LABS.filter(isIncident).flatMap(({ id }) => ownPlays(id));
 const VARIATIONS = PLAYS.filter(({ name }) => /^variation \d+$/.test(name)).map(({ lab }) => lab);
 const CAUSES =
-  /firewall|iptables|vxlan|gossip|4789|7946|2377|subnet|pool|inode|symlink|mount|permission|read-only|ipv6|clock|certificate|live-restore|credential|registry|login|secret|config/i;
+  /firewall|iptables|vxlan|gossip|4789|7946|2377|subnet|pool|inode|symlink|mount|permission|read-only|ipv6|clock|certificate|live-restore|credential|registry|login|secret|config|crlf|line ending|windows|arm64|architecture|platform/i;
 
 test('every variation follows the rules, and names no cause before its hints', () => {
   for (const lab of VARIATIONS) {
@@ -31,10 +31,13 @@ test('a seed always draws the same incident, and the seeds cover every variation
   );
 });
 
-test('released seeds draw the variations that they always drew', () => {
-  const drawn = Array.from({ length: 200 }, (_, seed) => drawIncident(String(seed)));
+test.each([
+  ['', '5346524522623516143644465'],
+  ['v2.', '14353515247653477'],
+])('released seeds with the prefix "%s" draw what they always drew', (prefix, variations) => {
+  const drawn = Array.from({ length: 200 }, (_, seed) => drawIncident(prefix + seed));
   const numbers = drawn
     .filter(({ id }) => id === '40-cannot-join')
     .map(({ variation }) => variation);
-  expect(numbers.join('')).toBe('5346524522623516143644465');
+  expect(numbers.join('')).toBe(variations);
 });

@@ -30,6 +30,7 @@ it.each([
   ['33-false-alarm', 'ipv6'],
   ['34-database-down', 'version'],
   ['40-cannot-join', 'clock'],
+  ['works-on-my-laptop', 'container'],
 ])('limits only the variations of %s whose cause is %s', (id, cause) => {
   for (let number = 1; number <= ownLab(id).variation!.count; number++) {
     const { values } = ownVariation(id, number).variation!;

@@ -1,0 +1,1 @@
+chapter: A teammate's release
