@@ -33,12 +33,15 @@ test('learners, teachers and speakers need at most two clicks', async ({ page })
   await page.goto(site.address);
   for (const [name, target] of [
     [/^Break Raft/, /^Elect a leader/],
-    [/^Start a rumor/, /^Fool the failure detector/],
+    [/^Break Raft/, /^Fool the failure detector/],
   ] as const) {
     await link(page, name).click();
     await expect(link(page, target)).toBeVisible();
     await goHome(page);
   }
+  await link(page, /^Ship an app/).click();
+  await expect(page.locator('.guide-body h1')).toHaveText('Meet the app');
+  await goHome(page);
   await link(page, 'Teach').click();
   await link(page, 'Teach this course').first().click();
   await expect(page.getByLabel('Link for your students')).toBeVisible();

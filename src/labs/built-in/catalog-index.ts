@@ -9,8 +9,23 @@ declare const DRYDOCK_LAB_CARDS: readonly LabCard[];
 
 const CARDS = DRYDOCK_LAB_CARDS;
 
+/** The titles and summaries of the paths, in the catalog's order. */
+const knownPaths = () =>
+  new Map([
+    ['containers', [t`New to Docker`, t`Containers, images, volumes, Compose`]],
+    ['swarm', [t`Know Docker, new to Swarm`, t`Services, updates, stacks, secrets`]],
+    ['inside', [t`Here for Raft and gossip`, t`Elections, quorum, failure detection`]],
+    ['ship', [t`Ship it`, t`One app, from source code to a swarm`]],
+    ['challenges', [t`Challenges`, t`A goal, and no commands`]],
+    ['incidents', [t`Troubleshooting`, t`Real incidents: find the cause`]],
+  ]);
+
+const PATH_IDS = [...new Set([...knownPaths().keys(), ...CARDS.map(({ path }) => path)])];
+
 /** The labs of the learning paths, in teaching order. */
-export const LAB_INDEX: readonly LabCard[] = CARDS.filter(({ kind }) => kind !== 'practice');
+export const LAB_INDEX: readonly LabCard[] = PATH_IDS.flatMap((id) =>
+  CARDS.filter(({ kind, path }) => path === id && kind !== 'practice'),
+);
 
 /** One task for each skill. Its `requires` lists the labs that teach the skill. */
 export const PRACTICE_TASKS: readonly LabCard[] = CARDS.filter(({ kind }) => kind === 'practice');
@@ -23,16 +38,6 @@ export interface LabPath {
   readonly summary: string;
   readonly labs: readonly LabCard[];
 }
-
-const knownPaths = () =>
-  new Map([
-    ['containers', [t`New to Docker`, t`Containers, images, volumes, Compose`]],
-    ['swarm', [t`Know Docker, new to Swarm`, t`Services, updates, stacks, secrets`]],
-    ['inside', [t`Here for Raft and gossip`, t`Elections, quorum, failure detection`]],
-    ['ship', [t`Ship it`, t`One app, from source code to a swarm`]],
-    ['challenges', [t`Challenges`, t`A goal, and no commands`]],
-    ['incidents', [t`Troubleshooting`, t`Real incidents: find the cause`]],
-  ]);
 
 /** The learning paths in teaching order. An unknown one has its ID as the title. */
 export const LAB_PATHS: readonly LabPath[] = localized(() =>

@@ -29,9 +29,9 @@ test('each learning path ends with a project and a review quiz', () => {
     ['containers', 'project', 'review'],
     ['swarm', 'project', 'review'],
     ['inside', 'project', 'review'],
+    ['ship', 'lesson', 'lesson'],
     ['challenges', 'challenge', 'challenge'],
     ['incidents', 'challenge', 'challenge'],
-    ['ship', 'lesson', 'lesson'],
   ]);
 });
 

@@ -18,6 +18,8 @@ export interface LabCard {
   readonly title: string;
   readonly kind: 'lesson' | 'challenge' | 'project' | 'review' | 'practice';
   readonly path: string;
+  /** The lab's number in a course whose files carry over. */
+  readonly chapter?: number;
   readonly minutes: number;
   readonly summary: string;
   readonly keywords: readonly string[];
@@ -76,6 +78,7 @@ export function cardOf(lab: Lab): LabCard {
     title,
     kind,
     path,
+    ...(lab.chapter && { chapter: lab.chapter }),
     minutes,
     summary,
     keywords,

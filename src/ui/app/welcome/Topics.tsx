@@ -1,4 +1,4 @@
-/** The first page's four ways in: Raft, gossip, image layers and an incident. */
+/** The first page's four ways in: the course, Raft, image layers and an incident. */
 import { t } from '../../../i18n/index.ts';
 import {
   Box,
@@ -25,11 +25,19 @@ const RAFT = (
   </>
 );
 
-/** A 1 is a node that has heard the rumor. */
-const GOSSIP = each(['11111101000', '11111100010', '11111010000', '11110000100'], (row, y) =>
-  each(row.split(''), (heard, x) => (
-    <Dot x={10 + 14 * x} y={10 + 15 * y} radius={4.5} tone={heard === '1' ? 'violet' : 'line'} />
-  )),
+/** Source code, its image, and three nodes. */
+const SHIP = (
+  <>
+    <Box at={[4, 12, 34, 40]} tone="slate" />
+    {each([22, 14, 18], (width, i) => (
+      <Box at={[10, 20 + 10 * i, width, 4]} tone="slate" look="solid" />
+    ))}
+    <Wire d="M43 32H57m-4 -3l4 3l-4 3M105 32H119m-4 -3l4 3l-4 3" tone="accent" look="thick" />
+    <Layers at={[62, 15, 38, 34]} count={3} />
+    {each([3, 24, 45], (y) => (
+      <Box at={[124, y, 32, 16]} tone="teal" />
+    ))}
+  </>
 );
 
 const LAYERS = (
@@ -54,8 +62,8 @@ export function Topics() {
   // A link doesn't run commands on real nodes.
   const layersUrl = hasBackend() ? '?lab=03-copy-on-write' : '?nodes=1&example=layers';
   const topics = [
+    ['?lab=ship-run', SHIP, t`Ship an app`, t`A course: from source code to a swarm.`],
     ['?puzzles', RAFT, t`Break Raft`, t`Puzzles: lose a write, elect two leaders.`],
-    ['?puzzle=ping-only', GOSSIP, t`Start a rumor`, t`Puzzles: fool the failure detector.`],
     [layersUrl, LAYERS, t`Open an image`, t`Layers and copy-on-write.`],
     ['?oncall', OUTAGE, t`Go on call`, t`A broken cluster. Find the cause.`],
   ] as const;

@@ -15,7 +15,7 @@ import type { ClusterModel } from '../../../model/index.ts';
 import { currentModel } from '../../state/cluster-store.ts';
 import { builtRows } from './built.ts';
 import { Picture } from '../challenge/Picture.tsx';
-import { challengeAfter, nextLab } from './next-lab.ts';
+import { challengeAfter, chapterAfter, courseAfter, nextLab } from './next-lab.ts';
 import { ExperimentCard } from '../text/ExperimentCard.tsx';
 import { GoOnCall } from '../incident/GoOnCall.tsx';
 import { ReplayCause } from '../incident/ReplayCause.tsx';
@@ -88,9 +88,12 @@ function NextLab({ id, isSkipped }: { readonly id: string; readonly isSkipped: b
   const isForeign = useLab((s) => s.isForeign);
   const isCluster = useLab((s) => s.lab.nodes > 1);
   const sequel = isForeign ? undefined : labCard(SEQUELS.get(id)?.id ?? '');
-  const next = sequel ?? nextLab(readRecords(), isSkipped ? id : undefined);
+  const chapter = isForeign ? undefined : chapterAfter(id);
+  const next = sequel ?? chapter ?? nextLab(readRecords(), isSkipped ? id : undefined);
   const elsewhere = isCluster ? t`Up next, on a new cluster` : t`Up next, with a fresh start`;
-  const heading = sequel ? t`Up next, on this cluster` : elsewhere;
+  const inCourse = chapter?.chapter ? t`Next chapter, with your files` : t`Now on your own`;
+  const heading = sequel ? t`Up next, on this cluster` : chapter ? inCourse : elsewhere;
+  const course = isForeign ? undefined : courseAfter(id, readRecords());
   const challenge = isForeign ? undefined : challengeAfter(id, readRecords());
   const isOnCall = urlOption('oncall') !== null && urlOption('lab') === id;
   // Otherwise the class's link would start this lab over.
@@ -105,6 +108,9 @@ function NextLab({ id, isSkipped }: { readonly id: string; readonly isSkipped: b
       {challenge && <UpNext heading={t`Now on your own`} lab={challenge} />}
       {next && next !== challenge && !isOnCall && (
         <UpNext heading={heading} lab={next} isSequel={sequel !== undefined} />
+      )}
+      {course && course !== next && (
+        <UpNext heading={t`Or take one app from source code to a swarm`} lab={course} />
       )}
     </>
   );

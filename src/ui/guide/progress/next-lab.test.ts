@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest';
 import { LAB_INDEX, LAB_PATHS } from '../../../labs/built-in/catalog-index.ts';
 import type { LabRecord } from '../../lab-state/lab-records.ts';
-import { challengeAfter, formatMinutes, leftLab, nextLab } from './next-lab.ts';
+import {
+  challengeAfter,
+  chapterAfter,
+  courseAfter,
+  formatMinutes,
+  leftLab,
+  nextLab,
+} from './next-lab.ts';
 
 const record = (touched: number, change: Partial<LabRecord> = {}): LabRecord => ({
   step: 1,
@@ -38,6 +45,18 @@ test('the store lab offers its challenge until that is done', () => {
   expect(
     challengeAfter('replicate-it-yourself', { 'diverging-replicas': done(1) }),
   ).toBeUndefined();
+});
+
+test('the first lab offers the course until that is begun', () => {
+  expect(courseAfter('01-first-container', {})?.id).toBe('ship-run');
+  expect(courseAfter('01-first-container', { 'ship-run': record(1) })).toBeUndefined();
+  expect(courseAfter('01-swarm', {})).toBeUndefined();
+});
+
+test('each chapter of the course leads to the next, and the last to its challenge', () => {
+  const ids = LAB_PATHS.find(({ id }) => id === 'ship')!.labs.map(({ id }) => id);
+  expect(ids.map((id) => chapterAfter(id)?.id)).toEqual([...ids.slice(1), undefined]);
+  expect(chapterAfter('01-first-container')).toBeUndefined();
 });
 
 test('formats long durations in hours', () => {

@@ -34,6 +34,18 @@ export function challengeAfter(id: string, records: LabRecords): LabCard | undef
   return card && statusOf(card.id, records) !== 'done' ? card : undefined;
 }
 
+/** The lab that follows a chapter of a course, even if the learner has begun or done it before. */
+export function chapterAfter(id: string): LabCard | undefined {
+  const at = LAB_INDEX.findIndex((lab) => lab.id === id && lab.chapter !== undefined);
+  return at < 0 ? undefined : LAB_INDEX[at + 1];
+}
+
+/** The first chapter of the course that needs only this lab, until the learner has begun it. */
+export function courseAfter(id: string, records: LabRecords): LabCard | undefined {
+  const first = LAB_INDEX.find(({ chapter, requires }) => chapter === 1 && requires.includes(id));
+  return first && statusOf(first.id, records) === 'open' ? first : undefined;
+}
+
 function newest(records: LabRecords, status: LabStatus): LabCard | undefined {
   const touched = ({ id }: LabCard) => records[id]!.touched;
   return LAB_INDEX.filter(({ id }) => statusOf(id, records) === status).toSorted(
