@@ -17,5 +17,5 @@ export * from './import/scenario-file.ts';
 export { realVariation } from './built-in/real-limits.ts';
 export { stepToResume } from './progress/released-steps.ts';
 export { SENTENCES } from '../sim/conditions/index.ts';
-export { parseScript, problemText } from '../sim/script/index.ts';
+export { problemText } from '../sim/script/index.ts';
 export * from './format/po-files.ts';

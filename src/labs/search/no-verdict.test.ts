@@ -102,6 +102,19 @@ it.each([
   expect(result.kind === 'not-ready' && problemText(result.problem)).toContain(reason);
 });
 
+it('plays a later trial again if Swarm replaced a replica', { tags: ['slow'] }, async () => {
+  const { screens } = searchOn(deployStore('last-writer.js'));
+  const { recording } = lostWrite({ requests: [], finalReads: [] });
+  const step = async ({ trial }: { trial: TrialOrder }): Promise<{ trial: TrialResult }> => ({
+    trial:
+      trial.events[0]!.kind === 'limit' && trial.events[1]!.atUs === 0
+        ? { kind: 'no-verdict', doubt: { kind: 'majority-down', node: 'node3' } }
+        : { kind: 'played', recording },
+  });
+  const open = () => ({ step, close: async () => {} });
+  expect(await breakStore(durable(), { screens, open })).toMatchObject({ count: 60, doubts: [] });
+});
+
 const PHP = `<?php
 $file = '/data/' . basename($_SERVER['REQUEST_URI']);
 if ($_SERVER['REQUEST_METHOD'] === 'PUT') file_put_contents($file, file_get_contents('php://input'));

@@ -24,6 +24,8 @@ export { SEARCH_TRIALS };
 const MAX_NODES = 10;
 /** The search gives up after this many trials without a verdict. */
 const MAX_DOUBTS = 3;
+/** Less than half the time between a node's heartbeats. */
+const POSTPONE_US = 2_000_000;
 
 /** A copy of the cluster: a `Sandbox` or a `BackgroundCopy`. */
 export interface TrialCopy {
@@ -110,6 +112,12 @@ function trialsFor(
   return [...trials, ...seeded].slice(0, count);
 }
 
+/** Whether Swarm gives up on a node during a long fault depends on the time of its last heartbeat. */
+const postponed = (events: readonly TrialEvent[]): TrialEvent[] =>
+  events.map((event) =>
+    event.kind === 'limit' ? event : { ...event, atUs: event.atUs + POSTPONE_US },
+  );
+
 const UNPLAYABLE = { kind: 'not-ready', problem: { kind: 'unplayable' } } as const;
 
 async function search(goal: StoreGoal, options: SearchOptions, count: number, shrinks: boolean) {
@@ -157,7 +165,10 @@ async function search(goal: StoreGoal, options: SearchOptions, count: number, sh
   try {
     return await playAll(plan(), aimed, async ({ events }, number) => {
       onProgress?.({ kind: 'playing', number, of: count });
-      const outcome = await play(events);
+      let outcome = await play(events);
+      const isReplaced = outcome.kind === 'no-verdict' && outcome.doubt.kind === 'majority-down';
+      if (isReplaced && number > goal.trials.length + CHECK_TRIALS)
+        outcome = await play(postponed(events));
       return outcome.kind === 'failed' && shrinks ? shrunk(outcome, number) : outcome;
     });
   } finally {
