@@ -240,6 +240,7 @@ test('the story and the layers show what happened on a host', async ({ page }) =
     const job = page.locator('[data-object="container:job"]');
     await expect(story.locator('.story-sentence')).toContainText('job exits with code 3');
     await prompt(page);
+    await expect(await openStory(page)).toContainText('Why?');
     const told = await story.locator('ol').textContent();
     const beat = story
       .locator('.story-marks')
@@ -251,7 +252,7 @@ test('the story and the layers show what happened on a host', async ({ page }) =
       'data-out-of-focus',
     );
     await page.getByRole('button', { name: 'Back to now' }).click();
-    await expect((await openStory(page)).getByRole('link', { name: 'docker run' })).toBeVisible();
+    await expect(story.getByRole('link', { name: 'docker run' })).toBeVisible();
     await expect(page.getByRole('button', { name: 'Why, step by step' })).toBeVisible();
     await beat.press('Home');
     await page.keyboard.press('Enter');

@@ -10,6 +10,8 @@ export function useRoom<T extends Element>() {
   useEffect(() => {
     const element = ref.current!;
     return observeSize(element, ({ width }) => {
+      // A closed list has no width to fit its words to.
+      if (width === 0) return;
       const style = getComputedStyle(element);
       setRoom(width / parseFloat(style.fontSize));
       setLines(Number(style.getPropertyValue('--story-lines')) || 3);
