@@ -95,14 +95,15 @@ export const CONSEQUENCE_CLAIMS: Claims<Consequence> = {
 
 /** The learner's value was typed or is in the object, and a value that is "left out" isn't in it. */
 export const settingClaim: Claim<{ difference: Difference; setting: Setting }> = async (
-  { difference: { id, own: isSet }, setting: { own, lab } },
+  { difference: { id, aspect, own: isSet }, setting: { own, lab } },
   { now, commands },
 ) => {
   // A container that was removed at once has only its command.
   const isPassing = id.startsWith('container||');
   const spec = isPassing ? '' : await now.describe(objectOf(id));
   if (spec === undefined || own === lab) return false;
-  if (own === '') return !spec.includes(`"${lab}"`);
+  // A mount's target is often the working directory's path too.
+  if (own === '') return !spec.includes(`${aspect === '--workdir' ? 'Dir": ' : ''}"${lab}"`);
   const known = [spec, ...commands.map(textOfCommand)].join('\n');
   return (
     !isSet || own === 'true' || (own.match(/\w+/g) ?? []).every((word) => known.includes(word))
