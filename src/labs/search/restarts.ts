@@ -40,7 +40,7 @@ const answerOf = (node: string, peer: string, count = 1): FaultCue => ({
   count,
 });
 
-/** Splits the other replicas in two, so that `near` and `far` each need `pivot` for a majority. Returns the sides. */
+/** Splits the other replicas into two sides, so that `near` and `far` each need `pivot` for a majority. */
 function split(plan: Plan, pivot: string, near: string, far: string, forMs: number) {
   const rest = plan.replicas.filter((node) => ![pivot, near, far].includes(node));
   const nearSide = [near, ...rest.splice(0, Math.ceil(rest.length / 2))];
@@ -61,7 +61,7 @@ function crashAfterAnswer(plan: Plan, node: string, peer: string, count = 1): Fa
   return cue;
 }
 
-/** A replica takes writes, restarts cut off from its peers, and is used at once. With `downMs`, it misses a write. */
+/** A replica restarts cut off from its peers, and is used at once. With `downMs`, it has missed a write. */
 function usedAlone(plan: Plan, node: string, peer: string, downMs = 0): void {
   for (let count = 0; count < 2; count++) {
     plan.write(node);
