@@ -89,7 +89,8 @@ export async function expectCalmSteps(page: Page, id: keyof typeof SLIPS): Promi
       await next.click();
     });
   await expect(page.getByText('What you built')).toBeInViewport();
-  await expect(page.locator('.guide-onward')).toBeInViewport({ ratio: 1 });
+  for (const end of [page.locator('.guide-onward').first(), page.locator('.guide-onward').last()])
+    await expect(end).toBeInViewport({ ratio: 1 });
 }
 
 const UNCOUNTED = [

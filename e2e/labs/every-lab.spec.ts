@@ -67,7 +67,7 @@ for (const [lab, hands, screen, language] of ALL) {
     await learner.open(lab);
     await play(learner, lab, `${screen}-${language}`);
     await expect(page.locator('.guide-body h1')).toHaveText(say(language, 'Lab finished'));
-    if (neverScrolls) await expectActionInView(page.locator('.guide-onward'));
+    if (neverScrolls) await expectActionInView(page.locator('.guide-onward').first());
     await expect(page.locator('.guide-recap')).toHaveCount(lab.recap === undefined ? 0 : 1);
     // A lab's sequel is also played in a separate test, where the sequel's own setup prepares the nodes.
     const sequel = hands === 'typing' ? SEQUELS.get(lab.id) : undefined;

@@ -57,6 +57,6 @@ test('the next lab is in view above a missed prediction', async ({ page }) => {
   await expect(page.locator('.ask-again')).toBeVisible();
   for (const screen of [LAPTOP, PHONE]) {
     await setScreen(page, screen);
-    await expectActionInView(page.locator('.guide-onward'));
+    await expectActionInView(page.locator('.guide-onward').first());
   }
 });

@@ -33,7 +33,7 @@ test('learners, teachers and speakers need at most two clicks', async ({ page })
   await page.goto(site.address);
   for (const [name, target] of [
     [/^Break Raft/, /^Elect a leader/],
-    [/^Break Raft/, /^Fool the failure detector/],
+    [/^Break Raft/, /^Beat a single ping/],
   ] as const) {
     await link(page, name).click();
     await expect(link(page, target)).toBeVisible();

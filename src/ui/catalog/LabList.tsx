@@ -10,6 +10,8 @@ import type { LabRecords } from '../lab-state/lab-records.ts';
 import './lab-list.css';
 import { LabLink } from './LabLink.tsx';
 import { formatStep, statusOf } from '../guide/progress/next-lab.ts';
+import { chosenLab } from '../guide/setup/open-lab.ts';
+import { suggestedLab } from './suggested-lab.ts';
 import { Thumbnail } from './thumbnail/Thumbnail.tsx';
 import { topicIcon } from './thumbnail/topic-icons.ts';
 
@@ -63,9 +65,13 @@ const missingLabs = (lab: LabCard, records: LabRecords) =>
 
 function ChapterEntry({ lab, above, records }: LabProps & { readonly above: readonly Item[] }) {
   const icon = records[lab.id]?.isDone ? Check : topicIcon(lab);
-  // The order of the chapters already shows the prerequisites within a path. A chapter names any other once.
+  // The order of the chapters already shows the prerequisites within a path. A chapter names any other once,
+  // unless the catalog already leads with it.
+  const isNamed = (id: string) =>
+    id === suggestedLab(records, chosenLab())?.id ||
+    above.some((item) => item.lab.requires.includes(id));
   const elsewhere = missingLabs(lab, records).filter(
-    ({ id, path }) => path !== lab.path && !above.some((item) => item.lab.requires.includes(id)),
+    ({ id, path }) => path !== lab.path && !isNamed(id),
   );
   return (
     <>
