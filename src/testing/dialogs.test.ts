@@ -10,7 +10,7 @@ const COMPUTED: Readonly<Record<string, string>> = {
   'guide/break-it/FolderOptions.tsx': "dialog('Options for ",
   'kit/controls/confirm-loss.tsx': "'alertdialog', { name: 'Delete it?'",
   'state/registry/dialogs.tsx': "dialog('Download packages')",
-  'terminal/editor/tree/PathDialog.tsx': "dialog('Rename ",
+  'terminal/tree/PathDialog.tsx': "dialog('Rename ",
   'views/board/Card.tsx': "card = page.getByRole('dialog'",
   'views/large/Starting.tsx': "dialog('Starting ",
   'views/what-if/RunsDialog.tsx': "'Compare both runs'",

@@ -21,7 +21,7 @@ export function useProjectFiles(isWanted: boolean): ProjectFiles | undefined {
   if (isWanted && !isAsked) setAsked(true);
   useEffect(() => {
     if (!isAsked || !host().can.own) return;
-    void Promise.all([frontProject(), import('../../terminal/editor/tree/listing.ts')])
+    void Promise.all([frontProject(), import('../../terminal/tree/listing.ts')])
       .then(async ([project, { filesOf }]) =>
         setFound({ ...project, files: await filesOf(project) }),
       )

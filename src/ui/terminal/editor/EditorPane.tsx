@@ -22,7 +22,7 @@ import { HOME, nameOf, parentOf, projectAround, type Project } from './project.t
 import { useStepFile } from './step-file.ts';
 import './editor.css';
 
-const FileTree = lazyPart(() => import('./tree/FileTree.tsx').then((m) => m.FileTree));
+const FileTree = lazyPart(() => import('../tree/FileTree.tsx').then((m) => m.FileTree));
 
 /** A tab names its folder and its node only where the file's name isn't enough. */
 function tabOf(file: OpenFile, files: readonly OpenFile[], isUnsaved: boolean): Tab<string> {

@@ -1,4 +1,4 @@
-/** The editor's two places: a column above the terminals, or beside them on a phone, on the stage and in embeds. */
+/** The editor's two places: above the terminals, or beside them on a phone, on the stage and in embeds. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { t } from '../../../i18n/index.ts';

@@ -1,8 +1,8 @@
 /** The tree of a project's files. It reads only the folders that are open, and only while it is shown. */
 import { CornerLeftUp, Ellipsis } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { t } from '../../../../i18n/index.ts';
-import { MenuButton } from '../../../kit/controls/Menu.tsx';
+import { t } from '../../../i18n/index.ts';
+import { MenuButton } from '../../kit/controls/Menu.tsx';
 import {
   isWithin,
   keepFolder,
@@ -11,8 +11,8 @@ import {
   showFolder,
   useEditor,
   type OpenFile,
-} from '../editor-store.ts';
-import { lineageOf, nameOf, parentOf } from '../project.ts';
+} from '../editor/editor-store.ts';
+import { lineageOf, nameOf, parentOf } from '../editor/project.ts';
 import { PathDialog, type PathQuestion } from './PathDialog.tsx';
 import { Rows } from './Rows.tsx';
 import { rootActions, type TreeControl } from './tree-actions.ts';
@@ -35,11 +35,8 @@ const withFoldersAbove = (open: readonly string[], path: string | undefined) => 
   ]),
 ];
 
-export function FileTree({ root: { node, path }, staysOpen }: Props) {
-  const root = { node, path };
-  const active = useEditor((s) =>
-    s.active && isWithin(s.active, root) ? s.active.path : undefined,
-  );
+/** The open folders. Those above a file open when it becomes the active one. */
+function useExpanded(node: string, active: string | undefined) {
   const [expanded, setExpanded] = useState(() =>
     withFoldersAbove(remembered.get(node) ?? [], active),
   );
@@ -49,6 +46,15 @@ export function FileTree({ root: { node, path }, staysOpen }: Props) {
     setExpanded(withFoldersAbove(expanded, active));
   }
   useEffect(() => void remembered.set(node, expanded), [node, expanded]);
+  return [expanded, setExpanded] as const;
+}
+
+export function FileTree({ root: { node, path }, staysOpen }: Props) {
+  const root = { node, path };
+  const active = useEditor((s) =>
+    s.active && isWithin(s.active, root) ? s.active.path : undefined,
+  );
+  const [expanded, setExpanded] = useExpanded(node, active);
   const { listings, problem } = useListings(root, expanded);
   const [question, ask] = useState<PathQuestion>();
   const [told, tell] = useState('');
@@ -92,7 +98,13 @@ export function FileTree({ root: { node, path }, staysOpen }: Props) {
           <Ellipsis size={14} aria-hidden />
         </MenuButton>
       </header>
-      <Rows {...{ control, listings, active, expanded, setExpanded }} />
+      <Rows
+        control={control}
+        listings={listings}
+        active={active}
+        expanded={expanded}
+        setExpanded={setExpanded}
+      />
       <p role="status">
         {problem ||
           told ||

@@ -1,9 +1,9 @@
 /** The dialog that asks for a file's name or path. */
 import { useState, type FormEvent } from 'react';
-import { t, translated } from '../../../../i18n/index.ts';
-import { cleanPath } from '../../../../lib/go-compat/index.ts';
-import { Dialog } from '../../../kit/controls/Dialog.tsx';
-import { HOME } from '../project.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { cleanPath } from '../../../lib/go-compat/index.ts';
+import { Dialog } from '../../kit/controls/Dialog.tsx';
+import { HOME } from '../editor/project.ts';
 
 export interface PathQuestion {
   readonly title: string;

@@ -1,11 +1,11 @@
 /** The menus of the file tree. */
-import { t, translated } from '../../../../i18n/index.ts';
-import { plainKeys } from '../../../kit/controls/action.ts';
-import type { MenuItem } from '../../../kit/controls/Menu.tsx';
-import { downloadFrom } from '../downloads.ts';
-import { showFolder, type OpenFile } from '../editor-store.ts';
-import { kindAt } from '../machine-files.ts';
-import { nameOf, parentOf } from '../project.ts';
+import { t, translated } from '../../../i18n/index.ts';
+import { plainKeys } from '../../kit/controls/action.ts';
+import type { MenuItem } from '../../kit/controls/Menu.tsx';
+import { downloadFrom } from '../editor/downloads.ts';
+import { showFolder, type OpenFile } from '../editor/editor-store.ts';
+import { kindAt } from '../editor/machine-files.ts';
+import { nameOf, parentOf } from '../editor/project.ts';
 import { create, remove, rename } from './file-changes.ts';
 import { folderOf, withoutSlash } from './listing.ts';
 import type { PathQuestion } from './PathDialog.tsx';

@@ -1,10 +1,10 @@
 /** The listings of a tree's open folders, kept up to date while it is mounted. */
 import { useEffect, useRef, useState } from 'react';
-import { translated } from '../../../../i18n/index.ts';
-import type { OpenFile } from '../editor-store.ts';
-import { followFiles } from '../follow-files.ts';
-import { onFileWritten } from '../machine-files.ts';
-import { pathIn } from '../project.ts';
+import { translated } from '../../../i18n/index.ts';
+import type { OpenFile } from '../editor/editor-store.ts';
+import { followFiles } from '../editor/follow-files.ts';
+import { onFileWritten } from '../editor/machine-files.ts';
+import { pathIn } from '../editor/project.ts';
 import { readAbove, readListing, withoutSlash, type Listing, type Listings } from './listing.ts';
 
 const EVERY_MS = 1000;

@@ -1,8 +1,8 @@
 /** The entries of a project's folders, as the tree and Search show them. */
-import { IgnoreRules } from '../../../../labs/folders/index.ts';
-import type { OpenFile } from '../editor-store.ts';
-import { readFile, readFolder } from '../machine-files.ts';
-import { HOME, lineageOf, parentOf, pathIn } from '../project.ts';
+import { IgnoreRules } from '../../../labs/folders/index.ts';
+import type { OpenFile } from '../editor/editor-store.ts';
+import { readFile, readFolder } from '../editor/machine-files.ts';
+import { HOME, lineageOf, parentOf, pathIn } from '../editor/project.ts';
 
 export interface Listing {
   /** Folders first. A folder's name ends with a slash. */

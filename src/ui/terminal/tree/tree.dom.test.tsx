@@ -12,14 +12,14 @@ import {
   expectText,
   textsOf,
   user,
-} from '../../../../testing/dom.ts';
-import { StandIns } from '../../../../labs/folders/index.ts';
-import { host, simulated, startSession } from '../../../state/cluster.ts';
-import { syncState } from '../../../state/cluster-waits.ts';
-import { downloadFrom } from '../downloads.ts';
-import { keepDraft, openFile, useEditor } from '../editor-store.ts';
-import { EditorPane } from '../EditorPane.tsx';
-import { projectAround } from '../project.ts';
+} from '../../../testing/dom.ts';
+import { StandIns } from '../../../labs/folders/index.ts';
+import { host, simulated, startSession } from '../../state/cluster.ts';
+import { syncState } from '../../state/cluster-waits.ts';
+import { downloadFrom } from '../editor/downloads.ts';
+import { keepDraft, openFile, useEditor } from '../editor/editor-store.ts';
+import { EditorPane } from '../editor/EditorPane.tsx';
+import { projectAround } from '../editor/project.ts';
 import { filesOf } from './listing.ts';
 
 const EMPTY = useEditor.getState();

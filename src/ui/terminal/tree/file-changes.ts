@@ -1,9 +1,9 @@
 /** Creating, renaming and deleting a node's files. Each is a shell command, and an input to the run. */
-import { t } from '../../../../i18n/index.ts';
-import { singleQuote as quote } from '../../../../lib/base/index.ts';
-import { confirmLoss } from '../../../kit/controls/confirm-loss.tsx';
-import { currentMode, simulated } from '../../../state/cluster.ts';
-import { askRealShell } from '../../real-shell.ts';
+import { t } from '../../../i18n/index.ts';
+import { singleQuote as quote } from '../../../lib/base/index.ts';
+import { confirmLoss } from '../../kit/controls/confirm-loss.tsx';
+import { currentMode, simulated } from '../../state/cluster.ts';
+import { askRealShell } from '../real-shell.ts';
 import {
   closeFile,
   draftKey,
@@ -11,9 +11,9 @@ import {
   moveFiles,
   useEditor,
   type OpenFile,
-} from '../editor-store.ts';
-import { checkRunning, kindAt } from '../machine-files.ts';
-import { nameOf, parentOf } from '../project.ts';
+} from '../editor/editor-store.ts';
+import { checkRunning, kindAt } from '../editor/machine-files.ts';
+import { nameOf, parentOf } from '../editor/project.ts';
 
 const PATIENCE_MS = 20_000;
 
