@@ -11,7 +11,7 @@ import { isIncident, isPractice, type Lab, type LabStep } from '../lab/lab.ts';
 /** The image lab and the Swarm lab with their sequels, which the quick tests play. */
 export const MAIN_LABS = ['02-images', '02-images-in-layers', '01-swarm', '01-swarm-at-work'];
 
-/** incident-plays.test.ts plays the incidents, practice.test.ts the practice tasks, and ship.test.ts the course. */
+/** Incidents, practice tasks and the course have tests of their own in labs/built-in. */
 export const LABS = allLabs().filter((lab) => !isIncident(lab) && !isPractice(lab) && !lab.project);
 
 export async function expectSolvable(lab: Lab, engine?: string): Promise<void> {
