@@ -53,6 +53,7 @@ const BLOCK_DETAILS: Readonly<Record<(typeof BLOCKS)[number], string>> = localiz
   reject: t`a wrong fix that the checks must reject`,
   vary: t`choices that make variations of the lab`,
   trial: t`requests and faults that test a store`,
+  drill: t`something that happens to the learner’s app`,
   whatif: t`two copies of the cluster, side by side`,
   'lesson-page': t`the start of an imported lesson’s page`,
   'lesson-headings': t`the headings above a step of an imported lesson`,
