@@ -23,7 +23,11 @@ function receive(key, entry) {
 // A peer answers with its clock.
 function deliver(node, key) {
   const body = JSON.stringify(store[key]);
-  fetch(`http://${node}:8000/copy/${key}`, { method: 'POST', body, signal: AbortSignal.timeout(500) })
+  fetch(`http://${node}:8000/copy/${key}`, {
+    method: 'POST',
+    body,
+    signal: AbortSignal.timeout(500),
+  })
     .then((response) => response.json())
     .then((time) => (clock = Math.max(clock, time)))
     .catch(() => setTimeout(deliver, 1000, node, key));

@@ -25,7 +25,7 @@ test('the tab comes with the first call, and a list and a sentence say who waits
   offerAll(true);
   render(
     <>
-      <ViewBar />
+      <ViewBar isOnePane={false} />
       <AppView />
     </>,
   );
