@@ -40,7 +40,7 @@ function* usesOf(texts: readonly string[], random: RandomStream) {
       const releases = loader === 'stack' ? RELEASES : RELEASES.slice(1);
       const projects = releases
         .map((release): Project => ({ loader, release, files: [PATH], cwd: '/root', env: {} }))
-        .filter((project) => !verdictOn(project, reading(text)).error);
+        .filter((project) => !diagnose(project, reading(text)).error);
       for (let round = 0; round < ROUNDS && projects.length > 0; round++)
         yield { text, project: projects[random.below(projects.length)]! };
     }

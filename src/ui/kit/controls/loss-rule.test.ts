@@ -12,11 +12,13 @@ const filesWhere = (holds: (text: string) => boolean) =>
 /** A label, as opposed to a sentence, that starts with a destructive verb. */
 const DESTROYS =
   /\bt`(Delete|Remove|Reset|Discard|Erase|Forget|Overwrite|Replace|Clear the|Close without|Leave the class)\b[^`]*(?<!\.)`/;
-const ASKS = /\b(confirmLoss|LossButton|askAndReset|askToLeaveClass|askAndDelete|removeNode)\b/;
+const ASKS =
+  /\b(confirmLoss|LossButton|askAndReset|askToLeaveClass|askAndDelete|closeSafely|removeNode)\b/;
 
 const HARMLESS = {
   'class/teacher/Assign.tsx': 'unpicks a lab in a form',
   'embed/figure/texts.ts': 'a figure keeps no work',
+  'guide/drills/DrillFailure.tsx': 'the edits stay on a saved branch',
   'views/layers/FileTools.tsx': 'types an ordinary command',
   'views/menu/container-actions.ts': 'types an ordinary command',
   'views/menu/object-actions.ts': 'types an ordinary command',

@@ -61,7 +61,7 @@ export async function rename(from: OpenFile, path: string): Promise<void> {
 }
 
 /** Asks first. */
-export async function remove(file: OpenFile, isFolder: boolean): Promise<void> {
+export async function askAndDelete(file: OpenFile, isFolder: boolean): Promise<void> {
   const { node, path } = file;
   const isUnsaved = openWithin(file).some((open) => draftKey(open) in useEditor.getState().drafts);
   const loss = isFolder

@@ -6,7 +6,7 @@ import { downloadFrom } from '../editor/downloads.ts';
 import { showFolder, type OpenFile } from '../editor/editor-store.ts';
 import { kindAt } from '../editor/machine-files.ts';
 import { nameOf, parentOf } from '../editor/project.ts';
-import { create, remove, rename } from './file-changes.ts';
+import { create, askAndDelete, rename } from './file-changes.ts';
 import { folderOf, withoutSlash } from './listing.ts';
 import type { PathQuestion } from './PathDialog.tsx';
 
@@ -75,7 +75,7 @@ export function entryActions(control: TreeControl, id: string): MenuItem[] {
     run: (to) => rename({ node, path }, to).then(() => reveal(to)),
   };
   const deleting = () =>
-    void remove({ node, path }, isFolder).then(
+    void askAndDelete({ node, path }, isFolder).then(
       () => reveal(path),
       (error: Error) => tell(translated(error.message)),
     );
