@@ -132,7 +132,8 @@ test('a service is explained, sent traffic and forked', async ({ page }) => {
     );
     await speed(page, '1×');
     await page.getByRole('button', { name: 'Send traffic to port 80' }).click();
-    await expect(page.getByRole('region', { name: 'Requests to port 80' })).toContainText('nginx');
+    const strip = page.getByRole('region', { name: 'Requests to port 80' });
+    await expect(strip).toContainText(/:80 [1-9]\d+ answered/);
     await chooseOnTimeline(page, 'Stop traffic');
   });
 

@@ -107,10 +107,10 @@ test("engines report which peers they consider alive, and kernels report a reque
 async function sendTraffic(page: Page): Promise<void> {
   const strip = page.getByRole('region', { name: 'Requests to port 80' });
   await page.getByRole('button', { name: 'Send traffic to port 80', exact: true }).first().click();
-  await expect(strip).toContainText('nginx:1.12');
+  await expect(strip).toContainText(/:80 [1-9]\d* answered/);
   const update = 'docker service update -d --update-order start-first --image nginx:1.13 mesh';
   await type(page, 'node1', update, /\nmesh\n/);
-  await expect(strip).toContainText('nginx:1.13');
+  await expect(strip.getByRole('listitem')).toContainText(['nginx:1.12', 'nginx:1.13']);
   await type(
     page,
     'node1',

@@ -16,7 +16,7 @@ test('sends traffic to a port, and rewinds to a failed request', async ({ page }
   const strip = page.getByRole('region', { name: 'Requests to port 8080' });
   await expect(strip).toBeHidden();
   await page.getByRole('button', { name: 'Send traffic to port 8080' }).click();
-  await expect(strip).toContainText('nginx:1.25');
+  await expect(strip).toContainText(/:8080 [1-9]\d* answered/);
   await type(page, 'node2', 'chaos traffic reset; sleep 2; chaos crash node1');
   await strip
     .getByRole('button', { name: /failed \(timeout\)/ })

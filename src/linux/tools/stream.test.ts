@@ -191,6 +191,6 @@ const PAUSING = [
   'gzip -1 </dev/urandom | gunzip',
 ];
 
-test.each(sample(PAUSING, 3))('%s keeps its speed, in constant memory', (script) => {
+test.each(PAUSING)('%s keeps its speed, in constant memory', { tags: ['slow'] }, (script) => {
   expect(runEndless(script, [3, 4]).calls).toBeGreaterThan(1000);
 });
