@@ -59,7 +59,7 @@ test('requests move, wait at a dead node, and fail into a badge that opens one',
   await expect.poll(() => hasDots(page), { intervals: [70] }).toBe(true);
 
   await type(page, 'node1', 'chaos crash node2');
-  const badge = page.getByRole('button', { name: /^Requests at node2: \d+ timed out/ });
+  const badge = page.getByRole('button', { name: /^Requests at node2: \d+ timeout/ });
   await expect(badge).toBeVisible();
   await page.locator('.timeline-controls [data-main]').click();
   await expect(page.locator('[data-mark="waiting"]')).toHaveCount(6);

@@ -7,11 +7,6 @@ import { ScenePicture } from '../../views/diagram/ScenePicture.tsx';
 import { stillsOf, type Still } from './stills.ts';
 
 const MAX_WORDS = 40;
-/** These beats have several badges, and each must say why its requests failed. */
-const LONGER: Readonly<Record<string, number>> = {
-  'overloaded-survivors 4': 45,
-  'overloaded-survivors 5': 42,
-};
 
 /** Leaves out the description for screen readers, which isn't drawn. */
 const drawingOf = (still: Still) =>
@@ -75,9 +70,8 @@ test('every beat draws what its caption names, in few words', () => {
       const count = `${demo.title} ${still.seconds || ''} ${still.text} ${textOf(svg)}`.match(
         /\S*\w\S*/g,
       )!.length;
-      const beat = `${demo.name} ${i + 1}`;
-      if (count > (LONGER[beat] ?? MAX_WORDS)) missing.push(`${count} words`);
-      return missing.map((words) => `${beat}: ${words}`);
+      if (count > MAX_WORDS) missing.push(`${count} words`);
+      return missing.map((words) => `${demo.name} ${i + 1}: ${words}`);
     }),
   );
   expect(problems).toEqual([]);

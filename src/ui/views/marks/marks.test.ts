@@ -106,7 +106,7 @@ test('badges lose their words and merge as room shrinks, keep their sum, and fad
     { ...badge, reason: 'refused', count: 3 },
   ];
   const texts = (width: number) => drawn(0, { failures }, { width }).badges.map(({ text }) => text);
-  expect([240, 90, 40].map(texts)).toEqual([['4 timed out', '3 refused'], ['4', '3'], ['7']]);
+  expect([240, 90, 40].map(texts)).toEqual([['4 timeouts', '3 refused'], ['4', '3'], ['7']]);
   const opacities = [0, BADGE_US / MS - 500, BADGE_US / MS].map(
     (ms) => drawn(ms, { failures }).badges[0]?.opacity,
   );

@@ -144,7 +144,7 @@ export function timerWords(timer: TimerFacts, now: number): TimerWords {
 }
 
 const FAILURES: Wording<{ readonly kind: FailureBadge['reason']; readonly count: number }> = {
-  timeout: ({ count }) => plural(count, form`${count} timed out`, form`${count} timed out`),
+  timeout: ({ count }) => plural(count, form`${count} timeout`, form`${count} timeouts`),
   refused: ({ count }) => plural(count, form`${count} refused`, form`${count} refused`),
   reset: ({ count }) => plural(count, form`${count} reset`, form`${count} reset`),
   '5xx': ({ count }) => plural(count, form`${count} server error`, form`${count} server errors`),
@@ -154,7 +154,7 @@ const FAILURES: Wording<{ readonly kind: FailureBadge['reason']; readonly count:
   unreachable: ({ count }) => plural(count, form`${count} unreachable`, form`${count} unreachable`),
 };
 
-/** "4 timed out" */
+/** "4 timeouts" */
 export const badgeText = ({ reason, count }: FailureBadge): string =>
   word(FAILURES, { kind: reason, count });
 
@@ -163,7 +163,7 @@ function placeText({ node, name, cutFrom }: RequestPlace): string {
   return name ? inContext('a task on a node')`${name} on ${node}` : node;
 }
 
-/** "Requests at node2: 4 timed out." */
+/** "Requests at node2: 4 timeouts." */
 export const badgeSentence = (badge: FailureBadge): string =>
   t`Requests at ${placeText(badge.place)}: ${badgeText(badge)}.`;
 
