@@ -32,7 +32,9 @@ function mentionsIn(code: string): Mention[] {
 }
 
 const namedIn = (markdown: string) =>
-  [...markdown.matchAll(/`([^`]+)`/g)].flatMap(([, code]) => mentionsIn(code!.replace(/\n/g, ' ')));
+  [...markdown.matchAll(/(`+)([^`]+)\1/g)].flatMap(([, , code]) =>
+    mentionsIn(code!.replace(/\n/g, ' ')),
+  );
 
 /** An answer's explanation comes too late for the step's own exercise. */
 function taughtBy(part: LabPart, isPast: boolean): Mention[] {
