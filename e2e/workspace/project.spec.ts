@@ -17,7 +17,7 @@ const COMPOSE = [
   '  db: { image: redis:7-alpine }',
 ].join(String.raw`\n`);
 
-test('one pane stands beside the editor, which keeps 16 lines above 10 rows', async ({ page }) => {
+test('one pane is next to the editor, which keeps 16 lines above 10 rows', async ({ page }) => {
   await openPage(page, '/?nodes=1');
   await run(
     page,

@@ -10,7 +10,7 @@ export type DrillOrder =
   /** Returns the copy to the instant at which it was made, with fresh limits. */
   | { readonly kind: 'begin' }
   | { readonly kind: 'act'; readonly action: DrillAction }
-  /** A bash script, which is told how the last typed command ended. */
+  /** A bash script. It receives the result of the last typed command. */
   | ({ readonly kind: 'check' } & NodeCommand)
   | { readonly kind: 'read' };
 
