@@ -54,6 +54,7 @@ const CLAIMS: readonly Rule[] = [
   [/\bpending\b/g, '"task:pending"'],
   [/\brollback\b/g, '>rolling back<'],
   [/\bis drained\b/g, '>Drain'],
+  [/\bhas no image\b/g, '>rejected: no image<'],
   [/\bRequests (?:fail|.* time out)/g, '>[1-9]\\d* failed<'],
 ];
 

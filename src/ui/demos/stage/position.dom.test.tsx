@@ -1,7 +1,7 @@
 /** The stage under random keys: its position alone decides the cluster, the picture and the caption. */
 import { fireEvent, render, waitFor } from '@testing-library/react';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { click, expectText } from '../../../testing/dom.ts';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { click, downloaded, expectText, fill } from '../../../testing/dom.ts';
 import { readGolden } from '../../../testing/compatibility/golden.ts';
 import { fc } from '../../../testing/properties.ts';
 import { demoNamed } from '../../../host/index.ts';
@@ -13,11 +13,12 @@ import {
   stageSettled,
   useStage,
 } from '../../lab-state/stage-store.ts';
+import { Share } from '../../sharing/Share.tsx';
 import { followBranches } from '../../state/branches.ts';
 import { simulated, startSession } from '../../state/cluster.ts';
 import { currentModel, useCluster } from '../../state/cluster-store.ts';
 import { sleep, syncState } from '../../state/cluster-waits.ts';
-import { setStage } from '../../state/page-store.ts';
+import { setStage, showError } from '../../state/page-store.ts';
 import { momentIn } from '../../state/run/moment.ts';
 import { readRun } from '../../state/run/read-run.ts';
 import type { SharedRun } from '../../state/run/run-link.ts';
@@ -268,6 +269,39 @@ test('the address opens a demo at its beat', SLOW, async () => {
   render(<Stage />);
   await vi.waitFor(() => expect(caption()).toContain('still counts six'), 30_000);
   expect(location.search).toBe('?stage=worker-crash&beat=4');
+});
+
+test('the address of an unknown demo opens the list', SLOW, async () => {
+  await putOn(undefined);
+  history.replaceState(null, '', '/?stage=no-such-demo');
+  render(<Stage />);
+  await waitFor(() => expect(useStage.getState().panel).toBe('programme'));
+  showError('');
+});
+
+/** Returns the caption in the SVG that the image is drawn from, because happy-dom draws no pixels. */
+async function exportedCaption(): Promise<string | undefined> {
+  const canvas = HTMLCanvasElement.prototype;
+  const decode = vi.spyOn(HTMLImageElement.prototype, 'decode').mockResolvedValue();
+  const spies = [
+    decode,
+    vi.spyOn(canvas, 'getContext').mockReturnValue({ drawImage() {} } as never),
+    vi.spyOn(canvas, 'toBlob').mockImplementation((done) => done(new Blob())),
+  ];
+  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
+  await downloaded('Export image');
+  const svg = decodeURIComponent((decode.mock.contexts.at(-1) as HTMLImageElement).src);
+  return /class="stage-caption[^>]*><p[^>]*>([^<]*)<\/p><\/div>/.exec(svg)?.[1];
+}
+
+test('an exported image has the caption that was typed', SLOW, async () => {
+  await open('worker-crash');
+  await pressAll('ArrowRight');
+  const scripted = (await seen()).caption;
+  render(<Share />);
+  expect(await exportedCaption()).toBe(scripted);
+  await fill('Caption', 'Watch node2');
+  expect([await exportedCaption(), caption()]).toEqual(['Watch node2', scripted]);
 });
 
 /** Opens the moment as a page does that has never seen its run. */

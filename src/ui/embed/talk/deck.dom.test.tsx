@@ -292,3 +292,14 @@ test('an embed names each wrong attribute', () => {
     'veiw: there is no such attribute; did you mean "view"?',
   ]);
 });
+
+test('an embed reports an initial command that fails', SLOW, async () => {
+  await pressAll('Home');
+  await CALLS.reset();
+  useMistakes.setState([], true);
+  const query = new URLSearchParams({ commands: `true\n${TYPO}` });
+  await begin(embedOptions({ search: `?${query}`, hash: '' }));
+  expect(useMistakes.getState()).toEqual([
+    { attribute: 'commands', text: expect.stringMatching(/^line 2: this command exits with 1/) },
+  ]);
+});
