@@ -58,7 +58,9 @@ test('a lab is assigned, followed live, handed in and graded', async ({
 
   await test.step('the teacher sends a hint and a fault', async () => {
     await teacher.getByRole('rowheader', { name: /Ann/ }).click();
-    await teacher.getByLabel('Hint for Ann').fill('Read the <port> again');
+    const hint = teacher.getByLabel('Hint for Ann');
+    await hint.fill('Read the <port> again');
+    expect((await hint.boundingBox())!.width).toBeGreaterThan(240);
     await button(teacher, 'Send a hint').click();
     await expect(student.getByText('Your teacher: Read the <port> again')).toBeVisible();
     await button(teacher, 'Send a fault to everyone').click();
@@ -112,6 +114,8 @@ test('a teacher returns to an earlier release’s gradebook and course', async (
     await page.getByRole('link', { name: /^Week 1:/ }).click();
     await button(page, 'Assign or grade').click();
     await expect(button(page, 'Download file')).toBeVisible();
+    for (const name of ['Correct a lab', 'Reuse in a new term', 'Make another assignment'])
+      await expect(button(page, name)).toBeInViewport({ ratio: 1 });
     await page.goto(await page.getByLabel('Link for your students').inputValue());
     await page.getByLabel('Your name').fill('Ann');
     await page.keyboard.press('Enter');
