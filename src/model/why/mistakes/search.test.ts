@@ -32,6 +32,8 @@ const web = (lines: string) =>
 const PORTS = web('ports:|  - "80:80"');
 
 const memory = (value: string) => web(`deploy:|  resources:|    limits:|      memory: ${value}`);
+const needing = (line: string) =>
+  `${web(`depends_on:|  db:|    condition: service_started|${line}`)}  db:\n    image: redis\n`;
 const LONG_BUILD = 'build:|  context: .|  dockerfile: Dockerfile.dev';
 
 type Case = readonly [broken: string, says: string, fixed: string | undefined];
@@ -132,6 +134,12 @@ const COMPOSE_CASES: readonly Case[] = [
   ],
   [web('restart: false'), 'Write `"no"`.', web('restart: "no"')],
   [web('restart: true'), 'Use one of these: `no, always, on-failure, unless-stopped`.', undefined],
+  [
+    needing('    restart: unless-stopped'),
+    '7: Docker reads `restart` as part of `db`. It belongs under `web`',
+    needing('restart: unless-stopped'),
+  ],
+  [needing('    restart: maybe'), 'invalid boolean: maybe', undefined],
   [memory('512'), '7: `512` has no unit, so it would mean bytes. Write `512M`.', memory('512M')],
   [memory('2'), 'Write `2G`.', memory('2G')],
   [memory('536870912'), 'takes a string', memory('"536870912"')],

@@ -30,6 +30,7 @@ import {
 import { schemaOf } from './shapes.ts';
 import { spellingRepairs } from './spelling.ts';
 import {
+  isStrayPolicy,
   rowsLike,
   settingsLike,
   valueRemark,
@@ -356,7 +357,8 @@ class Search {
         if (!inner?.body) continue;
         const suspect = { rows, at: each, row: inner, schema };
         const outer = rows[parentOf(rows, each)];
-        const isMisplaced = plain.reading === 'no-image' || (outer && isComplete(outer));
+        const isMisplaced =
+          plain.reading === 'no-image' || (outer && isComplete(outer)) || isStrayPolicy(suspect);
         repairs.push(
           ...spellingRepairs(suspect),
           ...(isMisplaced ? placementRepairs(suspect) : []),

@@ -88,9 +88,21 @@ function shapeAt({ rows, at, row, schema }: Suspect) {
   return isItem && key ? shapeUnder(shape, key) : shape;
 }
 
+/** A dependency has a `restart` too, but that one is a Boolean. */
+const isInDependency = ({ rows, at }: Suspect) =>
+  lineage(rows, at).some((each) => keyAt(rows, each) === 'depends_on');
+
+/** A service's restart policy that was indented into one of its dependencies. */
+export const isStrayPolicy = (suspect: Suspect): boolean =>
+  suspect.row.key === 'restart' &&
+  isInDependency(suspect) &&
+  RESTART_POLICIES.some((policy) => unquoted(suspect.row.value).startsWith(policy));
+
 /** The only values that the row takes. The schemas leave restart policies to the daemon. */
 const choicesAt = (suspect: Suspect) =>
-  suspect.rows[suspect.at]?.key === 'restart' ? RESTART_POLICIES : shapeAt(suspect)?.words;
+  suspect.row.key === 'restart' && !isInDependency(suspect)
+    ? RESTART_POLICIES
+    : shapeAt(suspect)?.words;
 
 /** A name in the row that the error calls undefined, and the top-level key that should declare it. */
 function referenceAt({ rows, at, row, schema }: Suspect, error: string) {
