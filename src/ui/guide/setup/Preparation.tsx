@@ -65,7 +65,13 @@ function SetupRequest() {
       ) : (
         <>
           <p>{t`This lab wants to run the following setup on your real nodes:`}</p>
-          {listing}
+          {isForeign ? (
+            listing
+          ) : (
+            <div className="guide-setup" tabIndex={0}>
+              {listing}
+            </div>
+          )}
         </>
       )}
       <button type="button" onClick={() => prepareStep(true)}>{t`Allow setup`}</button>
