@@ -1,4 +1,7 @@
-/** `node tools/measure-figures.ts`: runs the benchmarks behind docs/benchmarks.md, and records their results. */
+/**
+ * `node tools/measure-figures.ts`: runs the benchmarks behind docs/reference/benchmarks.md, and records their
+ * results.
+ */
 import { availableParallelism, cpus, totalmem, type } from 'node:os';
 import about from '../package.json' with { type: 'json' };
 import { ALL } from './bench/all.ts';
@@ -11,7 +14,7 @@ const BENCHMARKS: string[] = [...new Set(FIGURE_NAMES.map((name) => FIGURES[name
 
 const USAGE = `Usage:  node tools/measure-figures.ts [BENCHMARK... | --no-measure]
 
-Run benchmarks (all by default), and update their rows in docs/benchmarks.md. Use an idle computer.
+Run benchmarks (all by default), and update their rows in docs/reference/benchmarks.md. Use an idle computer.
 BENCHMARK is one of: ${BENCHMARKS.join(', ')}
 
 Options:

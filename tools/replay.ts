@@ -57,7 +57,7 @@ async function replay(run: string, screens: boolean): Promise<void> {
     const missing = await host.missingPack();
     if (missing)
       throw new Error(
-        `This run needs the pack ${missing.pack}. See "Missing packs" in docs/troubleshooting.md.`,
+        `This run needs the pack ${missing.pack}. See "Missing packs" in docs/reference/troubleshooting.md.`,
       );
     const hash = await host.traceHash();
     if (screens) await printScreens(host, run);

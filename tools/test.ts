@@ -1,4 +1,4 @@
-/** `npm test`: runs the steps that docs/testing.md describes, and adds up their counts. */
+/** `npm test`: runs the steps that docs/develop/testing.md describes, and adds up their counts. */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';

@@ -152,7 +152,7 @@ test('every npm script is documented, and every documented one exists and is run
   expect(about.scripts.build).toBe('vite build --configLoader native');
   expect(Object.keys(about.scripts).length).toBeLessThanOrEqual(30);
   const scripts = Object.keys(about.scripts).filter((name) => name !== 'prepare');
-  const documented = scriptsIn(read('CONTRIBUTING.md') + read('docs/scripts.md'));
+  const documented = scriptsIn(read('CONTRIBUTING.md') + read('docs/develop/testing.md'));
   expect(documented).toEqual(expect.arrayContaining(scripts));
   const pages = globSync(['*.md', 'docs/**/*.md'], { cwd: root });
   const named = pages.flatMap((file) => scriptsIn(read(file)));

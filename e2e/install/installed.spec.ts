@@ -89,7 +89,7 @@ test('the installed package runs a user’s tests, and the labs of earlier relea
 // Each of the following tests installs all dependencies and builds from nothing, which takes minutes.
 
 test('the manual’s line installs the command from a git URL', async ({ page }) => {
-  const manual = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
+  const manual = readFileSync(join(ROOT, 'docs/operate/install.md'), 'utf8');
   const [, args] = /^ {4}npm (install .*)git\+https:\S+$/m.exec(manual)!;
   const prefix = join(installed.folder, 'prefix');
   const url = `git+${pathToFileURL(ROOT).href}`;

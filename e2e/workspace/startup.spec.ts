@@ -1,4 +1,4 @@
-/** What the page downloads, and when (docs/build.md#startup). */
+/** What the page downloads, and when (docs/develop/internals.md#startup). */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { serveSlowly } from '../../tools/slow-site.ts';

@@ -1,4 +1,7 @@
-/** The texts of the notices for Docker's options. docs/support.md lists the options that raise each one. */
+/**
+ * The texts of the notices for Docker's options. docs/reference/support.md lists the options that raise each
+ * one.
+ */
 import { english } from '../lib/base/index.ts';
 export const NOTICES = {
   annotations: english`The image gets no annotations.`,

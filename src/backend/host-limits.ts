@@ -44,7 +44,7 @@ const THREADS_EACH = 150;
 /** Connections per node: enough for gossip, Raft, and two minutes of calling a service in a loop. */
 const CONNECTIONS_EACH = 500;
 const MEMORY_EACH = 100 * 2 ** 20;
-/** Measured with `npm run real:load` (docs/real-options.md). */
+/** Measured with `npm run real:load` (docs/operate/real-options.md). */
 const STUDENTS_PER_CORE = 5;
 /** The inotify instances and threads allowed for the host's own processes, on top of what the nodes need. */
 const WATCHERS_OWN = 64;

@@ -1,6 +1,6 @@
 /**
- * Benchmark of the course page in docs/embed.md: the time until its three clusters, started together, reach
- * their initial states, and the heap sizes of the page and of their shared worker.
+ * Benchmark of the course page in docs/reference/embed.md: the time until its three clusters, started together,
+ * reach their initial states, and the heap sizes of the page and of their shared worker.
  */
 import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,6 @@
 /**
- * The rows of docs/benchmarks.md, in order. To add one, list it here and set `figure` on the benchmark's row.
- * `node tools/measure-figures.ts` measures them.
+ * The rows of docs/reference/benchmarks.md, in order. To add one, list it here and set `figure` on the
+ * benchmark's row. `node tools/measure-figures.ts` measures them.
  */
 interface Figure {
   /** The name that `npm run bench` takes. */

@@ -1,6 +1,6 @@
 /**
- * Benchmark of what-if comparisons (docs/present.md), which play a fault on copies of a cluster: the time to clone
- * a five-manager swarm, and to record one virtual minute of the clone.
+ * Benchmark of what-if comparisons (docs/teach/present.md), which play a fault on copies of a cluster: the time
+ * to clone a five-manager swarm, and to record one virtual minute of the clone.
  */
 import { demoNamed } from '../../src/host/index.ts';
 import { createHost } from '../../src/host/create.ts';

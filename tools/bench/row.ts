@@ -10,7 +10,7 @@ export interface Row {
   readonly value: string;
   /** The benchmark's target value, in the same unit as `value`; '' if there is no target. */
   readonly aim: string;
-  /** The row of docs/benchmarks.md that shows `value`. */
+  /** The row of docs/reference/benchmarks.md that shows `value`. */
   readonly figure?: FigureName;
 }
 

@@ -1,4 +1,7 @@
-/** Benchmarks of the search for a run that breaks a store (docs/stores.md): its cost, and what it finds. */
+/**
+ * Benchmarks of the search for a run that breaks a store (docs/reference/stores.md): its cost, and what it
+ * finds.
+ */
 import { createHost } from '../../src/host/create.ts';
 import { installWorkers } from '../../src/host/node/worker-threads.ts';
 import { CURRENT_BUILD } from '../../src/host/older/builds.ts';

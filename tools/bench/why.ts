@@ -1,4 +1,4 @@
-/** Benchmark of explanations (docs/why.md): the time to build a chain, and to try its fix on a copy. */
+/** Benchmark of explanations (docs/learn/why.md): the time to build a chain, and to try its fix on a copy. */
 import { createHost } from '../../src/host/create.ts';
 import { explain, sourceOn, tryFixes } from '../../src/model/why/index.ts';
 import { BROKEN_SHOP } from '../../src/testing/broken-shop.ts';

@@ -60,7 +60,7 @@ describe.each(['index.html', 'stage.html'])('%s', (page) => {
 
 test('the message and the manual name the versions that the build targets', () => {
   const { chrome, firefox, safari } = BROWSERS;
-  for (const text of [tooOld, read('docs/install.md')])
+  for (const text of [tooOld, read('docs/operate/install.md')])
     expect(text).toContain(`Chrome ${chrome}, Firefox ${firefox} or Safari ${safari}, or later`);
 });
 

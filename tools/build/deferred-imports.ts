@@ -4,7 +4,7 @@
  * - `// deferred` moves the imported code to the deferred chunk. Use the names only inside functions.
  * - `// precomputed` replaces the imported constants with their values, which must be JSON data.
  *
- * See docs/build.md#startup.
+ * See docs/develop/internals.md#startup.
  */
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Preload links for everything that the page's first render needs (docs/build.md#startup). */
+/** Preload links for everything that the page's first render needs (docs/develop/internals.md#startup). */
 import { normalizePath, type HtmlTagDescriptor, type Plugin } from 'vite';
 import { SOON } from './first-chunks.ts';
 

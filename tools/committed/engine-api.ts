@@ -10,7 +10,7 @@ versions 1.24 to 1.55 is either supported or returns status 501 with the reason.
 Docker 28 and 29 respond with the fields of the API version that the client requests.
 Docker 29 requires 1.40 or later.
 
-To connect a client, see [Real Docker clients](clients.md).
+To connect a client, see [Real Docker clients](../operate/clients.md).
 
 | Endpoints | Status |
 |---|---|
@@ -45,5 +45,5 @@ export function engineApiFiles(): Files {
   const lines = [...groups.values()].map(
     ({ status, endpoints }) => `| ${endpoints.join(', ')} | ${status} |\n`,
   );
-  return { 'docs/engine-api.md': generatedPage('engine-api', HEAD + lines.join('')) };
+  return { 'docs/reference/engine-api.md': generatedPage('engine-api', HEAD + lines.join('')) };
 }

@@ -26,7 +26,7 @@ test('each figure is listed under the machine that measured it', () => {
   const page = figuresFiles({
     speed: { value: '12', machine: 'a laptop' },
     rewind: { value: '34 ms', machine: 'a server' },
-  })['docs/benchmarks.md']!;
+  })['docs/reference/benchmarks.md']!;
   const tableOf = (caption: string) => page.split(`${caption}:\n\n`)[1]!.split('\n\n')[0]!;
   expect(tableOf('on a laptop')).toMatch(/\| 12 \| `npm run bench -- cluster` \|$/);
   expect(tableOf('on a server')).toMatch(/\| 34 ms \| `npm run bench -- scale:rewind` \|\n?$/);

@@ -10,6 +10,6 @@ ${terminalText(subjects).replaceAll('\\', '\\\\')}\`;
 `;
   return {
     'src/sim/node/limits/list.ts': source,
-    'docs/not-simulated.md': generatedPage('limits', docsPage(subjects)),
+    'docs/reference/not-simulated.md': generatedPage('limits', docsPage(subjects)),
   };
 }

@@ -12,15 +12,15 @@ interface Generator {
 
 const GENERATORS: Readonly<Record<string, Generator>> = {
   limits: {
-    description: 'Update docs/not-simulated.md and the list that `chaos limits` prints.',
+    description: 'Update docs/reference/not-simulated.md and the list that `chaos limits` prints.',
     generate: async () => (await import('./limits.ts')).limitsFiles(),
   },
   support: {
-    description: 'Update docs/support.md from the option tests in e2e/support.',
+    description: 'Update docs/reference/support.md from the option tests in e2e/support.',
     generate: async () => (await import('./support.ts')).supportFiles(),
   },
   'engine-api': {
-    description: 'Update docs/engine-api.md from the API routers.',
+    description: 'Update docs/reference/engine-api.md from the API routers.',
     generate: async () => (await import('./engine-api.ts')).engineApiFiles(),
   },
   'pip-names': {

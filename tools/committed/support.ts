@@ -5,5 +5,5 @@ import { generatedPage, type Files } from './generator.ts';
 
 export function supportFiles(): Files {
   const entries = entriesOf(readSuites().flatMap(({ cases }) => cases));
-  return { 'docs/support.md': generatedPage('support', supportPage(entries)) };
+  return { 'docs/reference/support.md': generatedPage('support', supportPage(entries)) };
 }

@@ -1,4 +1,4 @@
-/** The format of a built-in lab's `listing.yml`, which docs/extending.md describes. */
+/** The format of a built-in lab's `listing.yml`, which docs/develop/extending.md describes. */
 import * as lucide from 'lucide-react';
 import { parse } from 'yaml';
 import * as z from 'zod';

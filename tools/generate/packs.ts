@@ -41,7 +41,7 @@ export async function makeMissingPacks(only?: readonly string[]): Promise<boolea
   const missing = all.filter(isMissing).map(withoutDigest);
   if (missing.length > 0)
     console.error(
-      `Missing packs: ${someOf(missing)}. See "Missing packs" in docs/troubleshooting.md.`,
+      `Missing packs: ${someOf(missing)}. See "Missing packs" in docs/reference/troubleshooting.md.`,
     );
   else if (length > 0) console.error('All packs are ready.');
   return missing.length === 0;

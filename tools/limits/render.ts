@@ -1,4 +1,7 @@
-/** Renders the list of what is not simulated, as plain text for `chaos limits` and as `docs/not-simulated.md`. */
+/**
+ * Renders the list of what is not simulated, as plain text for `chaos limits` and as
+ * `docs/reference/not-simulated.md`.
+ */
 import type { Subject } from './list.ts';
 import { GAP } from './not-simulated.ts';
 import { WORDING } from './wording.ts';

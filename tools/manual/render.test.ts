@@ -10,9 +10,7 @@ const CONTENTS = `# All pages
 
 ## Learn
 
-| Page | Topic |
-|---|---|
-| [Guide](guide.md) | See also [the license](../LICENSE) |
+- [Guide](guide.md), and [the license](../LICENSE)
 `;
 
 function project(guide: string, more: Record<string, string> = {}): string {
@@ -43,7 +41,7 @@ test('headings get the anchors that GitHub gives them, even with a BOM and CRLF'
   expect(ids).toEqual(['guide', 'docker-run---rm-why', 'labs', 'labs-1']);
 });
 
-test('the navigation has the first link of each row, and marks the current page', () => {
+test('the navigation has the first link of each item, and marks the current page', () => {
   expect(rendered('# Guide')).toContain(
     '<h2>Learn</h2><ul><li><a href="guide.html" aria-current="page">Guide</a></li></ul></nav>',
   );

@@ -1,19 +1,21 @@
 /** The manual's source files, parsed into pages with GitHub's heading anchors. */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { join, posix, sep } from 'node:path';
 import Slugger from 'github-slugger';
 import MarkdownIt, { type Token } from 'markdown-it';
 
 export const markdown = new MarkdownIt({ html: true });
 
 export const README = 'README.md';
-/** The page that lists all others. Its tables become the navigation. */
+/** The page that lists all others. Its lists become the navigation. */
 export const CONTENTS = 'docs/contents.md';
 /** Plain text files that every page links to in its footer. */
 export const LEGAL = { LICENSE: 'License', NOTICE: 'Notice' };
 const TOP_LEVEL = [README, 'ARCHITECTURE.md', 'CONTRIBUTING.md', 'SECURITY.md'];
+/** The site has no folders, so a page's file name must be unique. */
+const GUIDES = 'docs/{learn,teach,operate,reference,develop}/*.md';
 /** Files that the guides refer to. They become pages too, because a reader may have no checkout. */
-const EXAMPLES = 'docs/examples';
+const EXAMPLES = 'docs/examples/*.*';
 
 export interface Section {
   readonly anchor: string;
@@ -41,16 +43,16 @@ export interface Group {
 }
 
 export function readPages(root: string): Page[] {
-  const filesIn = (folder: string) =>
-    (existsSync(join(root, folder)) ? readdirSync(join(root, folder), { withFileTypes: true }) : [])
-      .filter((entry) => entry.isFile() && !entry.name.startsWith('.'))
-      .map((entry) => `${folder}/${entry.name}`);
+  const filesIn = (pattern: string) =>
+    globSync(pattern, { cwd: root })
+      .map((path) => path.replaceAll(sep, '/'))
+      .sort();
   const read = (kind: Page['kind'], paths: readonly string[]) =>
     paths
       .filter((path) => existsSync(join(root, path)))
       .map((path) => parsePage(path, readFileSync(join(root, path), 'utf8'), kind));
   return [
-    ...read('guide', [...TOP_LEVEL, ...filesIn('docs').filter((path) => path.endsWith('.md'))]),
+    ...read('guide', [...TOP_LEVEL, ...filesIn('docs/*.md'), ...filesIn(GUIDES)]),
     ...read('legal', Object.keys(LEGAL)),
     ...read('example', filesIn(EXAMPLES)),
   ];
@@ -102,13 +104,13 @@ export function targetOf(from: string, address: string) {
   return { path: file === '' ? from : posix.join(folder, file), anchor };
 }
 
-/** The groups on the contents page, one for each heading. Each table row's first link is an entry. */
+/** The groups on the contents page, one for each heading. Each list item's first link is an entry. */
 export function navigationOf(pages: readonly Page[]): Group[] {
   const contents = pages.find(({ path }) => path === CONTENTS);
   if (!contents) throw new Error(`${CONTENTS}, which lists the pages, is missing`);
   return contents.sections.slice(1).map(({ heading, body }) => {
-    const cells = body.filter((_token, at) => body[at - 2]?.type === 'tr_open');
-    return { title: heading, links: cells.flatMap(firstLink) };
+    const items = body.filter((_token, at) => body[at - 2]?.type === 'list_item_open');
+    return { title: heading, links: items.flatMap(firstLink) };
   });
 }
 

@@ -1,4 +1,4 @@
-/** Measures how many public projects come up in the simulator. See docs/evidence.md#public-projects. */
+/** Measures how many public projects come up in the simulator. See docs/reference/evidence.md#public-projects. */
 import {
   appendFileSync,
   existsSync,

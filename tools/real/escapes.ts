@@ -1,5 +1,5 @@
 /**
- * Escape attempts by root in a node, and the guards that stop them (docs/real-server.md#containment). Each
+ * Escape attempts by root in a node, and the guards that stop them (docs/operate/real-server.md#containment). Each
  * command runs twice: in a node, where it must be visibly refused, and without its guard, where it must
  * succeed.
  */

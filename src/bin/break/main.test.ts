@@ -98,7 +98,7 @@ it('names what a store lacks, and refuses a misspelled --include before any sear
 it("prints the manual's failure, with a link that replays it", { tags: ['slow'] }, async () => {
   const { text, exitCode } = await run('docs/store', '-e', 'PEERS={peers}');
   const [verdict = ''] = text.split(/http:\S+/);
-  expect(readFileSync('docs/stores.md', 'utf8')).toContain(verdict);
+  expect(readFileSync('docs/reference/stores.md', 'utf8')).toContain(verdict);
   expect(exitCode).toBe(1);
   const shared = readRun(text);
   if (typeof shared === 'string') return expect.unreachable(shared);

@@ -12,7 +12,7 @@ const MAX_PRINTED_LINK = 6000;
 
 const HINT = 'To set the port, the peers or the requests, see "drydock break --help".';
 
-/** docs/file-formats.md describes the fields. */
+/** docs/reference/file-formats.md describes the fields. */
 export interface Outcome {
   readonly folder: string;
   readonly verdict: 'failure' | 'no-failure' | 'no-verdict';

@@ -1,4 +1,6 @@
-/** `drydock compare LAB-OR-RUN`: plays commands on the simulator and on real engines (docs/real-mode.md). */
+/**
+ * `drydock compare LAB-OR-RUN`: plays commands on the simulator and on real engines (docs/operate/real-mode.md).
+ */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';

@@ -5,10 +5,10 @@ import { isCluster, readTalk } from '../../ui/embed/talk/read-talk.ts';
 import { playSlides } from './play-slides.ts';
 
 const read = (file: string) => readFileSync(file, 'utf8');
-const [, indented] = /`my-talk\.md`:\n\n((?: {4}.*\n|\n)+)/.exec(read('docs/present.md'))!;
+const [, indented] = /`my-talk\.md`:\n\n((?: {4}.*\n|\n)+)/.exec(read('docs/teach/present.md'))!;
 
 describe.each([
-  ['docs/present.md', indented!.replace(/^ {4}/gm, '')],
+  ['docs/teach/present.md', indented!.replace(/^ {4}/gm, '')],
   ['docs/examples/talk.md', read('docs/examples/talk.md')],
 ])('the talk in %s', (file, text) => {
   test('has a cluster, and reads without a warning', () => {

@@ -7,7 +7,7 @@ import { labAt } from '../../labs/built-in/lab-id.ts';
 // In a component test, Vite would turn `new URL(path, import.meta.url)` into a web address.
 export const CONTENT = join(fileURLToPath(import.meta.url), '../../../labs/content');
 
-/** The file next to `lab.md` that has a built-in lab's chapter, icon and so on (docs/extending.md). */
+/** The file next to `lab.md` that has a built-in lab's chapter, icon and so on (docs/develop/extending.md). */
 export const LISTING_FILE = 'listing.yml';
 
 const entriesIn = (folder: string) =>

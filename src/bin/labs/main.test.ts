@@ -144,7 +144,9 @@ test.skipIf(spawnSync('jq', ['--version']).status !== 0).each([
   ['an unreadable one', Buffer.from(`${WORKING}\nLe caf\xe9.\n`, 'latin1'), /UTF-8/],
   ['one with a wrong comment', `${WORKING}\n<!-- drydock: skipp -->\n`, /unknown comment/],
 ])("the manual's CI recipe judges %s", async (_, lesson, reason) => {
-  const filter = /run: jq -e '(.*)' verdicts/.exec(readFileSync('docs/lab-tools.md', 'utf8'))![1]!;
+  const filter = /run: jq -e '(.*)' verdicts/.exec(
+    readFileSync('docs/reference/lab-tools.md', 'utf8'),
+  )![1]!;
   const { output } = await run({ 'w1/a.md': WORKING, 'w2/b.md': lesson }, '--type', '--json');
   expect(spawnSync('jq', ['-e', filter], { input: output }).status).toBe(reason ? 1 : 0);
   const { lessons } = JSON.parse(output) as { lessons: { error?: object }[] };

@@ -1,6 +1,6 @@
 /**
  * Simulator builds of saved runs. Every release keeps its own build as static files, so that a saved run
- * always shows the same output (docs/saved-runs.md).
+ * always shows the same output (docs/reference/controls.md).
  */
 
 /** The simulator build for the oldest saved runs, which don't record the name of their build. */

@@ -166,7 +166,7 @@ test('an unrecognized check suggests one about the same kind of object', () => {
 });
 
 test('the manual documents every kind of sentence', () => {
-  const manual = readFileSync('docs/check-sentences.md', 'utf8');
+  const manual = readFileSync('docs/reference/check-sentences.md', 'utf8');
   const examples = ALL_CONDITIONS.map(([example]) => example);
   expect(examples.filter((example) => !manual.includes(`\`${example}\``))).toEqual([]);
   for (const [example, pattern] of ALL_CONDITIONS) expect(example).toMatch(pattern);

@@ -1,4 +1,4 @@
-/** The students' copy of an assignment, and the steps that can count in an exam (docs/courses.md). */
+/** The students' copy of an assignment, and the steps that can count in an exam (docs/reference/courses.md). */
 import { english } from '../../i18n/index.ts';
 import { oncePer } from '../../lib/base/index.ts';
 import { isSameCommand } from '../progress/command-attempts.ts';

@@ -1,4 +1,7 @@
-/** Entry point for classes: assignments, submissions, grading and the live protocol. See docs/file-formats.md. */
+/**
+ * Entry point for classes: assignments, submissions, grading and the live protocol. See
+ * docs/reference/file-formats.md.
+ */
 export * from './assigned-columns.ts';
 export * from './assigned-lab.ts';
 export * from './assignment.ts';

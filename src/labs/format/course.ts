@@ -1,4 +1,6 @@
-/** A course as the site serves it. `bin/course` makes one from a folder of Markdown (docs/courses.md). */
+/**
+ * A course as the site serves it. `bin/course` makes one from a folder of Markdown (docs/reference/courses.md).
+ */
 
 export const COURSES = 'courses';
 /** Lists the site's courses. `drydock site` adds to it after the build. */

@@ -1,7 +1,7 @@
 /**
- * A lab's variations (docs/lab-syntax.md#variations). A `vary` block lists the choices, and a variation takes one
- * choice from each line. The text is filled in before it is parsed, and every line keeps its number.
- * Untranslated: its messages are for lab authors.
+ * A lab's variations (docs/reference/lab-syntax.md#variations). A `vary` block lists the choices, and a
+ * variation takes one choice from each line. The text is filled in before it is parsed, and every line keeps its
+ * number. Untranslated: its messages are for lab authors.
  */
 import type { LabVariation } from '../lab/lab.ts';
 import { fenceLike } from './fences.ts';

@@ -1,5 +1,6 @@
 /**
- * The format versions of labs, demos and talks, and the version that introduced each name (docs/lab-syntax.md).
+ * The format versions of labs, demos and talks, and the version that introduced each name
+ * (docs/reference/lab-syntax.md).
  *
  * A file without a `format` setting has format 1. The vocabularies of formats 1 and 2 are closed: a new name would
  * change the meaning of files that use it as plain text. Give every new name 3. In an older format it then stays

@@ -1,5 +1,6 @@
 /**
- * Entry point for the gradebook, which the teacher's page and the `drydock` command share. See docs/gradebook.md.
+ * Entry point for the gradebook, which the teacher's page and the `drydock` command share. See
+ * docs/reference/gradebook.md.
  */
 export * from './answer-words.ts';
 export { answerAuthor } from './authors.ts';

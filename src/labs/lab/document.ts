@@ -1,4 +1,4 @@
-/** The model of an imported lesson as a document: its pages, boxes and pictures (docs/lab-syntax.md). */
+/** The model of an imported lesson as a document: its pages, boxes and pictures (docs/reference/lab-syntax.md). */
 import type { Lab, LabStep, LessonHeading, LessonPage } from './lab.ts';
 
 export const BOX_KINDS = ['note', 'tip', 'warning', 'details', 'tab'] as const;

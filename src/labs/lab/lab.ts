@@ -1,6 +1,6 @@
 /**
  * The lab data model: steps with prose, commands, files, questions, and checks on the cluster's state. Labs
- * contain no code of their own. `readLab` builds one from text (docs/lab-syntax.md).
+ * contain no code of their own. `readLab` builds one from text (docs/reference/lab-syntax.md).
  */
 import type { DrillAction } from '../../host/index.ts';
 import type { Topic } from '../../model/host/topics.ts';
@@ -378,7 +378,7 @@ export const isProjectFile = ({ project }: Lab, act: LabAct): act is LabAct & { 
 export const isIncident = ({ path }: { readonly path?: string | undefined }): boolean =>
   path === 'incidents';
 
-/** Whether a lab is a single task that tests one skill (docs/practice.md). */
+/** Whether a lab is a single task that tests one skill (docs/learn/practice.md). */
 export const isPractice = ({ path }: { readonly path?: string | undefined }): boolean =>
   path === 'practice';
 

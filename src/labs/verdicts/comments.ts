@@ -1,5 +1,5 @@
 /**
- * The comment with which a lesson's author could settle a verdict (docs/lesson-comments.md).
+ * The comment with which a lesson's author could settle a verdict (docs/reference/lessons.md).
  * Untranslated: it is lesson syntax.
  */
 import { authorsObjects, blanksIn } from '../import/lesson/templates.ts';

@@ -1,6 +1,6 @@
 /**
  * The sentences that lab checks can state about the cluster. To add a kind of sentence, add one entry to
- * `SENTENCES`; its example goes in docs/check-sentences.md.
+ * `SENTENCES`; its example goes in docs/reference/check-sentences.md.
  */
 import {
   plainImage,

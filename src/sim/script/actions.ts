@@ -1,4 +1,4 @@
-/** The actions of the script language (docs/lab-syntax.md#scripts), as plain data. */
+/** The actions of the script language (docs/reference/lab-syntax.md#scripts), as plain data. */
 
 /** The target of typed input: `node1`, or `node1:2` for a second shell on that node. */
 export interface Shell {

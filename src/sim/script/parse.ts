@@ -1,5 +1,5 @@
 /**
- * The parser of the script language (docs/lab-syntax.md#scripts). Solutions, demos, what-ifs, embeds and
+ * The parser of the script language (docs/reference/lab-syntax.md#scripts). Solutions, demos, what-ifs, embeds and
  * transcript tests all use it. Each can add directives of its own, such as a solution's `write`.
  */
 import { shellOf, type Action, type Shell } from './actions.ts';

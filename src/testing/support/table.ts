@@ -1,4 +1,7 @@
-/** The generator of docs/support.md. Each entry comes from a test case, so every listed option is tested. */
+/**
+ * The generator of docs/reference/support.md. Each entry comes from a test case, so every listed option is
+ * tested.
+ */
 import { NOTICES, type NoticeName } from '../../api/index.ts';
 import { DAEMON_OPTIONS } from '../../sim/node/dockerd/options.ts';
 import type { Case, Option, Status } from './cases.ts';

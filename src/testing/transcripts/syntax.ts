@@ -4,7 +4,7 @@ export const SYNTAX = String.raw`Settings:
   The line "slow: true" there leaves the file out of the gate.
   The stand-in images are the small ones that the recordings of real engines were made with.
 
-A transcript is a script (docs/lab-syntax.md#scripts), with lines such as "node1$ COMMAND",
+A transcript is a script (docs/reference/lab-syntax.md#scripts), with lines such as "node1$ COMMAND",
 "chaos LINE" and "wait CONDITION". They start in the first column. A transcript can also have:
   node1^                  Read a terminal's new output
   file node1 PATH [MODE]  Write the indented lines that follow to a file (default mode 644)

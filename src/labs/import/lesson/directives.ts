@@ -1,5 +1,5 @@
 /**
- * The comments with which an author corrects the importer's guesses (docs/lesson-comments.md).
+ * The comments with which an author corrects the importer's guesses (docs/reference/lessons.md).
  * Untranslated: its messages are for lab authors.
  */
 export interface Directives {

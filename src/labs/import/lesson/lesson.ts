@@ -1,5 +1,5 @@
 /**
- * Importer for lessons in ordinary Markdown (docs/own-course.md). Several pages become one lab.
+ * Importer for lessons in ordinary Markdown (docs/teach/own-course.md). Several pages become one lab.
  * Untranslated: its messages are for lab authors.
  */
 import { readCollection } from '../../format/collection.ts';

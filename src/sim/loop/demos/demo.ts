@@ -39,8 +39,8 @@ export interface Demo {
   readonly setup: readonly ScriptLine[];
   readonly beats: readonly Beat[];
   /**
-   * The source text of the demo's what-if comparison (docs/present.md), which runs on two copies of the cluster as
-   * it is after `setup`; '' if the demo has none.
+   * The source text of the demo's what-if comparison (docs/teach/present.md), which runs on two copies of the
+   * cluster as it is after `setup`; '' if the demo has none.
    */
   readonly whatIf: string;
 }

@@ -1,6 +1,6 @@
 /**
- * A figure: a cluster with one picture and up to two controls (docs/articles.md). It is plain data, because an
- * article's HTML carries it. Untranslated: commands.
+ * A figure: a cluster with one picture and up to two controls (docs/reference/embed.md). It is plain data,
+ * because an article's HTML carries it. Untranslated: commands.
  */
 
 export interface Option {

@@ -1,4 +1,7 @@
-/** The practice schedule of one skill (docs/practice.md). It counts calendar days in the browser's time zone. */
+/**
+ * The practice schedule of one skill (docs/learn/practice.md). It counts calendar days in the browser's time
+ * zone.
+ */
 import type { PracticeRecord } from '../../lab-state/lab-records.ts';
 
 /** The days until a task comes back, by level. */

@@ -1,4 +1,4 @@
-/** The file that carries lab progress to another browser (docs/file-formats.md). */
+/** The file that carries lab progress to another browser (docs/reference/file-formats.md). */
 import { form, plural, t } from '../../../i18n/index.ts';
 import { EDITION } from '../../../labs/index.ts';
 import {

@@ -12,16 +12,16 @@ export const SECTIONS = {
   labSyntax: 'lab-syntax',
   tryStack: 'try',
   breakFolder: 'stores#options',
-  puzzles: 'puzzles',
+  puzzles: 'practice#puzzles-1',
   present: 'present',
   troubleshooting: 'troubleshooting',
-  accessibility: 'accessibility',
-  translating: 'translating',
+  accessibility: 'controls#accessibility',
+  translating: 'extending#translate-drydock',
   notices: 'limits#notices',
   placeholders: 'own-project#placeholders',
   realMode: 'real-mode',
   builtInImages: 'real-mode#images',
-  compatibility: 'saved-runs#compatibility',
+  compatibility: 'controls#compatibility',
 } as const;
 
 export type ManualSection = keyof typeof SECTIONS;

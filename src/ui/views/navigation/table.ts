@@ -1,4 +1,4 @@
-/** The table of views. docs/extending.md lists the other entries that a new view needs. */
+/** The table of views. docs/develop/extending.md lists the other entries that a new view needs. */
 import { localized, t } from '../../../i18n/index.ts';
 import type { BeyondPart } from './beyond-store.ts';
 import { watchOutages } from '../spread/outages.ts';
