@@ -12,7 +12,7 @@ export const SECTIONS = {
   labSyntax: 'lab-syntax',
   tryStack: 'try',
   breakFolder: 'stores#options',
-  puzzles: 'practice#puzzles-1',
+  puzzles: 'practice#puzzles',
   present: 'present',
   troubleshooting: 'troubleshooting',
   accessibility: 'controls#accessibility',
