@@ -8,7 +8,7 @@ import { readSnapshots } from './snapshots/read.ts';
 import { isHostName, parseRange } from './online/address-rule.ts';
 
 /** Each flag's name, value placeholder, default and one line of help. */
-const FLAGS = [
+export const FLAGS = [
   ['port', 'PORT', '4180', 'Port to listen on'],
   ['listen', 'ADDRESS', '127.0.0.1', 'Address to listen on; use 0.0.0.0 for a class'],
   ['host', 'ADDRESS', '', 'Alias for --listen'],
@@ -37,7 +37,7 @@ const FLAGS = [
     'How long to keep a powered-off cluster. If disk space is short, the oldest are deleted earlier, but not within 8 days unless you set this option',
   ],
   ['on-interrupt', 'HOW', 'ask', 'What Ctrl-C does with clusters: ask, keep or delete'],
-  ['images', 'FOLDER', '', 'Folder of "docker save" archives to load on every node'],
+  ['images', 'FOLDER', '', 'Folder of "docker save" archives with images for all clusters'],
   [
     'repo',
     'NAME=FOLDER',

@@ -5,10 +5,12 @@ import { figuresFiles, readResults } from './figures.ts';
 import { staleMessages } from './generator.ts';
 import { pipNamesFiles } from './pip-names.ts';
 import { supportFiles } from './support.ts';
+import { tablesFiles } from './tables.ts';
 
 test.each([
   ['support', supportFiles],
   ['engine-api', engineApiFiles],
+  ['tables', tablesFiles],
   ['pip-names', pipNamesFiles],
   ['gen:figures -- --no-measure', () => figuresFiles(readResults())],
 ])('the files of %s are up to date', (script, generate) => {

@@ -23,6 +23,10 @@ const GENERATORS: Readonly<Record<string, Generator>> = {
     description: 'Update docs/reference/engine-api.md from the API routers.',
     generate: async () => (await import('./engine-api.ts')).engineApiFiles(),
   },
+  tables: {
+    description: "Update the manual's tables of chaos commands and of real mode's options.",
+    generate: async () => (await import('./tables.ts')).tablesFiles(),
+  },
   'pip-names': {
     description: 'Update the list of bundled Python packages and their programs (own.json).',
     generate: async () => (await import('./pip-names.ts')).pipNamesFiles(),
