@@ -1,4 +1,4 @@
-/** The learner's project as each chapter of a course left it (docs/reference/file-formats.md). */
+/** The learner's project as each chapter of a course left it. */
 import { openDB } from 'idb';
 import * as z from 'zod/mini';
 import { PROJECTS } from './lab-records.ts';

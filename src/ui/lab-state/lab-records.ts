@@ -42,6 +42,7 @@ export type LabRecords = Readonly<Record<string, LabRecord>>;
 const KEY = ownKey('drydock.labs');
 /** The lab from the last visit. The page needs it before it starts the cluster. */
 export const LAST_LAB = ownKey('drydock.lab');
+/** The run of each external lab, by its URL or a hash of its link. A built-in lab's run is in its record. */
 export const EXTERNAL_RUNS = ownKey('drydock.external-runs');
 /** The start of the keys of written answers (written-store.ts). */
 export const WRITTEN = ownKey('drydock.written.');

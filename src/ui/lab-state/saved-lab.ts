@@ -1,6 +1,6 @@
 /**
- * The lab state that is saved with a run (docs/reference/file-formats.md). It may come from a link or an earlier
- * release, so reading it validates every field, and finds its steps again in a lab that has since been edited.
+ * The lab state that is saved with a run. It may come from a link or an earlier release, so reading it
+ * validates every field, and finds its steps again in a lab that has since been edited.
  */
 import * as z from 'zod/mini';
 import { english } from '../../i18n/index.ts';

@@ -17,6 +17,7 @@ const assignment = document.getElementById('assignment')!.textContent;
 const terms = JSON.parse(assignment) as LmsTerms;
 const api = findApi(window);
 const session = api && LmsSession.start(api, terms, isReachable);
+// The prefix of all keys and databases, so that students who share a browser don't share work.
 const scope = `drydock-lms/${terms.id}/${encodeURIComponent(session?.studentId ?? '')}/`;
 window.drydockPackage = { assignment, scope, session };
 

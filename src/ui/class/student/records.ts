@@ -22,11 +22,13 @@ export const NAME = 'drydock.name.';
 export const STARTED = 'drydock.started.';
 /** A hash of the work in the file that the student last saved. */
 export const SAVED = 'drydock.saved.';
+/** Followed by `ID.VARIANT.LAB`: a `WorkRecord`. */
 export const WORK = 'drydock.work.';
 /** For each assignment, the seat whose copy on the class server this browser has taken. */
 export const TAKEN = 'drydock.taken.';
 // untranslated: in place of a seat, once the student has removed the work
 export const REMOVED = 'removed';
+/** Followed by `ID.LABEL/VARIANT.LAB`: an earlier attempt in an LMS or, before 1.5, another student's work. */
 export const ASIDE = 'drydock.aside.';
 /** The teacher's messages that the student hasn't closed. */
 export const MESSAGES = 'drydock.messages';

@@ -18,7 +18,9 @@ interface Left {
   readonly view: unknown;
 }
 
+/** In sessionStorage: the run and view that the tab had before a reload. */
 const LEFT = ownKey('drydock.left');
+/** In localStorage: the run to resume on the next visit. */
 const LAST = ownKey('drydock.last-run');
 /** URL parameters that ask for a specific cluster. */
 const ASKS = ['lab', 'nodes', 'managers', 'seed', 'engine', 'container-start'];
