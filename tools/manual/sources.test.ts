@@ -9,6 +9,7 @@ import { CONTENTS, README, addressOf, navigationOf, readPages, targetOf } from '
 const ROOT = join(import.meta.dirname, '../..');
 const WORDS_MAX = 90_000;
 const README_PAGES_MAX = 16;
+const NEWS_LINES_MAX = 5;
 
 const pages = readPages(ROOT);
 const guides = pages.filter(({ kind }) => kind === 'guide');
@@ -54,6 +55,15 @@ test('every page is in the navigation once', () => {
   expect([README, CONTENTS, ...listed].filter((path) => !others.includes(path)).toSorted()).toEqual(
     guides.map(({ path }) => path).toSorted(),
   );
+});
+
+test(`each release opens with 1 to ${NEWS_LINES_MAX} lines of news, and then its upgrade steps`, () => {
+  const { text } = pages.find(({ path }) => path === 'docs/changelog.md')!;
+  const [, ...releases] = text.split(/^## /m);
+  expect(releases).not.toEqual([]);
+  const opening = new RegExp(`^[\\d.]+\n\n(- .+\n){1,${NEWS_LINES_MAX}}\n### Upgrade steps\n`);
+  const others = releases.filter((release) => !opening.test(release));
+  expect(others.map((release) => release.split('\n')[0])).toEqual([]);
 });
 
 test.each(Object.values(SECTIONS))('the page links to %s, which exists', (section) => {
