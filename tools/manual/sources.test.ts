@@ -7,7 +7,7 @@ import { manualFiles } from './render.ts';
 import { CONTENTS, README, addressOf, navigationOf, readPages, targetOf } from './sources.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const WORDS_MAX = 90_000;
+const WORDS_MAX = 72_000;
 const README_PAGES_MAX = 16;
 const NEWS_LINES_MAX = 5;
 
