@@ -44,7 +44,7 @@ export const fanout: Verb = {
   run(words, { names }) {
     const peers = words.skip('off')
       ? DOCKER_FANOUT
-      : words.value('count from 1 to 8', '2', (word) =>
+      : words.value('count', '2, from 1 to 8', (word) =>
           /^[1-8]$/.test(word) ? Number(word) : undefined,
         );
     words.end();
