@@ -18,7 +18,9 @@ const VERSION = 1;
 
 interface Shape extends DBSchema {
   runs: { key: string; value: KeptRun };
+  /** The inputs, in chunks. After a rewind, a new chunk replaces the inputs that it overlaps. */
   pieces: { key: [run: string, number: number]; value: RunPiece };
+  /** The large files of the inputs, stored once by digest (contents.ts). */
   contents: { key: string; value: Uint8Array };
 }
 

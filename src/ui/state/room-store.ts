@@ -24,6 +24,7 @@ interface RoomState {
   readonly divider: Divider | undefined;
 }
 
+/** The position to which the user dragged the divider above the terminals. */
 const KEY = 'drydock.divider';
 
 function storedDivider(): Divider | undefined {

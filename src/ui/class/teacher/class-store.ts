@@ -53,6 +53,7 @@ export function setTab(tab: TeachTab): void {
   useClass.setState({ tab });
 }
 
+/** In sessionStorage, so that the teacher's secret survives a reload but not the tab. */
 const SECRET = 'drydock.teacher';
 const AWAY = english`The class server can’t be reached. Students can keep working, and will catch up.`;
 const COPY_TIMEOUT_MS = 30_000;

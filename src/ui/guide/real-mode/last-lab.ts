@@ -3,6 +3,7 @@ import { ownKey } from '../../kit/own-storage.ts';
 import { LAST_LAB, store, stored } from '../../lab-state/lab-records.ts';
 import { canResetNodes } from './kept-nodes.ts';
 
+/** The ID and the variation of the last visit's lab. */
 const VARIATION = ownKey('drydock.variation');
 
 /** Does nothing in the simulator, or while a teacher views a student's cluster. */
