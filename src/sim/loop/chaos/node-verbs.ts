@@ -42,7 +42,7 @@ export const crash = powerVerb({
 
 const reboot = powerVerb({
   usage: 'restart NODE...',
-  summary: 'crash a node and start it again at once, with no downtime',
+  summary: 'crash a node and start it again at once',
   details: 'For downtime, run "chaos crash NODE; sleep 30; chaos start NODE" on another node.',
   objection: () => undefined,
   actions: (node) => (hasPower(node) ? ['crash', 'boot'] : ['boot']),
