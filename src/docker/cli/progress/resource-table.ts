@@ -34,11 +34,6 @@ export class ResourceTable {
     return this.drawn > 0;
   }
 
-  /** Makes the next frame start at the cursor, because other output has followed the last one. */
-  startBelow(): void {
-    this.drawn = 0;
-  }
-
   add(event: Event, nowUs: number): void {
     const { id, parent } = event;
     if (parent) {

@@ -51,11 +51,9 @@ export class ResourceWriter implements Writer {
       yield* err(`${event.id} ${colored(status, state, colors)} ${details}\n`);
       return;
     }
-    // The current frame stays above the build's output, so bring it up to date.
-    if (state === 'Building' && this.table.isOnScreen) {
-      yield* this.draw();
-      this.table.startBelow();
-    }
+    // The current frame stays above the build's output, so bring it up to date. The next frame overprints
+    // the build's last lines, as in real Compose 5.5 (the recording compose-31-v5).
+    if (state === 'Building' && this.table.isOnScreen) yield* this.draw();
     this.isBuilding = state === 'Building';
     this.table.add(event, (yield* sys.clock()).monotonicUs);
   }
