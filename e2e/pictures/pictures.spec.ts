@@ -78,6 +78,18 @@ test('a practice task', async ({ page }) => {
   save('practice', [await page.screenshot()]);
 });
 
+test('a failed drill', async ({ page }) => {
+  test.setTimeout(400_000);
+  const patience = { timeout: 300_000 };
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openPage(page, './?lab=ship-front-end&step=will-it-last-a-week');
+  await page.locator('.drills button[aria-disabled="false"]').click(patience);
+  await page.locator('.drill-card').waitFor(patience);
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(2000);
+  save('drill', [await page.screenshot()]);
+});
+
 test('a solved puzzle', async ({ page }) => {
   await page.goto('./?puzzle=double-vote&moves=t2-t3-dv21t2-dv31t2');
   await page.getByText('Solved in 4 moves').waitFor();
