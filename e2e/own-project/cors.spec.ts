@@ -39,4 +39,9 @@ test('the server, the console and the page see what they see with Chromium', asy
     logged.push(...messages.slice(0, 1));
     await expect(errors).toHaveText(logged);
   }
+  // The list keeps following its newest row once it is full.
+  await app.evaluate(async () => {
+    for (let i = 0; i < 260; i++) await fetch(`/?row=${i}`);
+  });
+  await expect(page.locator('.web-console').getByText('row=259')).toBeInViewport();
 });

@@ -51,11 +51,15 @@ function Rows({ rows, origin }: { readonly rows: readonly Row[]; readonly origin
   const scrolledTo = useRef(0);
   useLayoutEffect(() => {
     const element = list.current!;
-    const end = element.scrollHeight - element.clientHeight;
-    // The user has scrolled back to read.
-    if (element.scrollTop < Math.min(scrolledTo.current, end) - SLACK_PX) return;
-    scrollToNews(element);
-    scrolledTo.current = element.scrollTop;
+    // Measuring forces a layout, so a burst of requests is measured only once per frame.
+    const frame = requestAnimationFrame(() => {
+      const end = element.scrollHeight - element.clientHeight;
+      // The user has scrolled back to read.
+      if (element.scrollTop < Math.min(scrolledTo.current, end) - SLACK_PX) return;
+      scrollToNews(element);
+      scrolledTo.current = element.scrollTop;
+    });
+    return () => cancelAnimationFrame(frame);
   }, [rows]);
   return (
     <ol ref={list} tabIndex={0} aria-label={t`Console and requests`}>
