@@ -44,12 +44,12 @@ test('clients that give up leave no more than the backlog behind', { tags: ['slo
     cluster.runFor(seconds * SECOND_US);
     return countObjects(cluster.machine('node1'));
   };
-  // The lists of recent connections are full by then.
-  const before = sizeAfter(30);
+  // The lists of recent connections and of held packets are full by then.
+  const before = sizeAfter(60);
   const after = sizeAfter(30);
   expect(after - before).toBeLessThan(100);
   expect(queueOf(cluster)).toEqual([21, 20]);
-  expect(sumOfCounts(cluster.requests()!.failed)).toBeGreaterThan(1190);
+  expect(sumOfCounts(cluster.requests()!.failed)).toBeGreaterThan(1790);
   expect(cluster.chaos('traffic').text).toContain('backlog of 20 waiting connections is full');
 });
 
