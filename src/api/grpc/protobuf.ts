@@ -2,7 +2,7 @@
  * The subset of the Protocol Buffers wire format that BuildKit's messages need (proto3: varints and
  * length-delimited fields). Zero-valued fields are omitted, as in Go's gogo/protobuf.
  */
-import { NO_BYTES, concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
 
 const VARINT = 0;
 const FIXED64 = 1;
@@ -11,7 +11,7 @@ const FIXED32 = 5;
 
 /** Encodes numbers up to 2^53 as a varint, and negative numbers as 64-bit two's complement. */
 export function varint(value: number): number[] {
-  if (value < 0) return negativeVarint(value);
+  if (value < 0) return bigVarint(BigInt(value));
   const out: number[] = [];
   let rest = value;
   while (rest >= 128) {
@@ -22,8 +22,8 @@ export function varint(value: number): number[] {
   return out;
 }
 
-function negativeVarint(value: number): number[] {
-  let rest = BigInt.asUintN(64, BigInt(value));
+function bigVarint(value: bigint): number[] {
+  let rest = BigInt.asUintN(64, value);
   const out: number[] = [];
   while (rest >= 128n) {
     out.push(Number(rest & 127n) | 128);
@@ -34,16 +34,16 @@ function negativeVarint(value: number): number[] {
 }
 
 export class ProtoWriter {
-  private readonly parts: Uint8Array[] = [];
+  private readonly parts: ArrayLike<number>[] = [];
 
   private key(field: number, type: number): void {
-    this.parts.push(Uint8Array.from(varint(field * 8 + type)));
+    this.parts.push(varint(field * 8 + type));
   }
 
   number(field: number, value: number): this {
     if (value === 0) return this;
     this.key(field, VARINT);
-    this.parts.push(Uint8Array.from(varint(value)));
+    this.parts.push(varint(value));
     return this;
   }
 
@@ -54,14 +54,7 @@ export class ProtoWriter {
   nanoseconds(field: number, us: number): this {
     if (us === 0) return this;
     this.key(field, VARINT);
-    const out: number[] = [];
-    let rest = BigInt.asUintN(64, BigInt(Math.round(us)) * 1000n);
-    while (rest >= 128n) {
-      out.push(Number(rest & 127n) | 128);
-      rest >>= 7n;
-    }
-    out.push(Number(rest));
-    this.parts.push(Uint8Array.from(out));
+    this.parts.push(bigVarint(BigInt(Math.round(us)) * 1000n));
     return this;
   }
 
@@ -80,12 +73,18 @@ export class ProtoWriter {
   /** Writes an embedded message, even if it is empty. */
   message(field: number, value: Uint8Array): this {
     this.key(field, LENGTH);
-    this.parts.push(Uint8Array.from(varint(value.length)), value);
+    this.parts.push(varint(value.length), value);
     return this;
   }
 
   finish(): Uint8Array {
-    return concatBytes(this.parts);
+    const out = new Uint8Array(this.parts.reduce((sum, { length }) => sum + length, 0));
+    let at = 0;
+    for (const part of this.parts) {
+      out.set(part, at);
+      at += part.length;
+    }
+    return out;
   }
 }
 

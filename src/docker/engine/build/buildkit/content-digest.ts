@@ -9,7 +9,7 @@ import {
   shellPattern,
   type IgnoreRules,
 } from '../../../../api/index.ts';
-import { descend, down, encodeUtf8, type Descent } from '../../../../lib/base/index.ts';
+import { descend, down, encodeUtf8, memoized, type Descent } from '../../../../lib/base/index.ts';
 import type { FileSystem } from '../../../../linux/kernel/index.ts';
 import type { HashedFile } from '../dockerfile/cache-cause.ts';
 import { BuildFailure } from '../dockerfile/failure.ts';
@@ -117,6 +117,9 @@ function missing({ fs, showsMount }: HashedFiles, path: string): BuildFailure {
   return new BuildFailure(`${JSON.stringify(resolved)} not found: not found`).because(reason);
 }
 
+/** Every build of a folder hashes mostly the same headers again. */
+const headerDigest = memoized<string, string>(20_000, digestOf);
+
 /** For a directory, the digest covers its metadata and all its contents. */
 function* entryDigest(files: HashedFiles, found: Found, relative: string): Descent<string> {
   const { fs, modes } = files;
@@ -128,8 +131,9 @@ function* entryDigest(files: HashedFiles, found: Found, relative: string): Desce
   const counted = type === 'dir' ? (modes.get(path) ?? mode) : mode;
   const header = [type, counted, uid, gid, type === 'file' ? size : 0, link, rdev, content];
   if (type !== 'dir') {
-    files.looked?.set(path, { digest: digestOf(header.join('\0')), mode, content: content + link });
-    return digestOf([name, ...header].join('\0'));
+    const text = header.join('\0');
+    files.looked?.set(path, { digest: headerDigest(text), mode, content: content + link });
+    return headerDigest(`${name}\0${text}`);
   }
   const parts = [[name, ...header].join('\0')];
   const names = fs
