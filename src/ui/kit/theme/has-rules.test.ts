@@ -3,7 +3,15 @@
  * together end in. One rule that ends in `span` makes every update restyle the whole page.
  */
 import { globSync, readFileSync } from 'node:fs';
+import { preprocessCSS, resolveConfig } from 'vite';
 import { expect, test } from 'vitest';
+
+/** This version of Chrome has no nesting, so each nested rule gets its whole selector. */
+const lightningcss = { targets: { chrome: 110 << 16 } };
+const config = await resolveConfig(
+  { configFile: false, css: { transformer: 'lightningcss', lightningcss } },
+  'build',
+);
 
 /** Splits a selector at the separators that are outside parentheses. */
 function split(selector: string, separator: RegExp): string[] {
@@ -23,8 +31,8 @@ function endsInClass(selector: string): boolean {
   return choices ? split(choices, /,/).every(endsInClass) : /^\w*\./.test(last);
 }
 
-const costlyIn = (css: string): string[] =>
-  [...css.replace(/\/\*.*?\*\//gs, '').matchAll(/[^{};]+(?=\{)/g)]
+const costlyIn = async (css: string, file = 'a.css'): Promise<string[]> =>
+  [...(await preprocessCSS(css, file, config)).code.matchAll(/[^{};]+(?=\{)/g)]
     .flatMap(([selectors]) => split(selectors, /,/))
     .filter((one) => partsOf(one).slice(0, -1).join().includes(':has(') && !endsInClass(one))
     .map((one) => one.trim());
@@ -35,15 +43,19 @@ test.each([
   ['.a:has(.b) [data-c]:not(.d)', 1],
   ['.a:has(> b) :is(.c, p .d)', 0],
   ['.a li:has(b, i)', 0],
-])('%s has %i costly selectors', (selector, count) => {
-  expect(costlyIn(`.z,\n${selector} {\n  color: red;\n}`)).toHaveLength(count);
+])('%s has %i costly selectors', async (selector, count) => {
+  expect(await costlyIn(`.z,\n${selector} {\n  color: red;\n}`)).toHaveLength(count);
 });
 
-test('a rule that depends on an ancestor with :has() ends in a class', () => {
+test('a nested rule counts', async () => {
+  expect(await costlyIn('.a:has(.b) { .c > :first-child { color: red } }')).toHaveLength(1);
+});
+
+test('a rule that depends on an ancestor with :has() ends in a class', async () => {
   const files = globSync('src/ui/**/*.css');
   expect(files).not.toEqual([]);
-  const found = files.flatMap((file) =>
-    costlyIn(readFileSync(file, 'utf8')).map((selector) => `${file}: ${selector}`),
+  const found = files.map(async (file) =>
+    (await costlyIn(readFileSync(file, 'utf8'), file)).map((selector) => `${file}: ${selector}`),
   );
-  expect(found).toEqual([]);
+  expect((await Promise.all(found)).flat()).toEqual([]);
 });
