@@ -56,6 +56,7 @@ test('reinstalls the versions in the lock file', () => {
   expect(run('npm ci').stderr).toMatch(
     /Invalid: lock file's debug@4\S+ does not satisfy debug@\^3/,
   );
+  run('sed -i "s/\\^3.4/^4.4/" package.json');
 });
 
 test('installs from files and directories, and runs install scripts', () => {
