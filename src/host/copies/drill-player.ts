@@ -2,7 +2,7 @@
  * The player of drills. It types their commands into terminals of its own, so they run as they do in a learner's.
  * Its limits count simulation steps and virtual time, so a drill gets equally far on every computer.
  */
-import { SECOND_US, singleQuote } from '../../lib/base/index.ts';
+import { deepClone, oncePer, SECOND_US, singleQuote } from '../../lib/base/index.ts';
 import { leaderOf, parseCondition } from '../../sim/conditions/index.ts';
 import type { Exported } from '../../sim/loop/index.ts';
 import {
@@ -53,19 +53,22 @@ interface Ended {
   readonly output: string;
 }
 
-const starts = new WeakMap<Copy, Kept>();
-const players = new WeakMap<Copy, DrillPlayer>();
+/** What a player knows besides its copy. It is plain data, so that it can be kept with the copy's snapshot. */
+interface Playing {
+  readonly lastStep: number;
+  readonly endsAt: number;
+  readonly firstInput: number;
+  /** The open terminals, each with its output since the last keys, and the time of the latest. */
+  readonly terminals: Map<string, { text: string; at: number }>;
+  readonly printed: Record<string, string>;
+  last: Ended;
+}
+
+const playerOf = oncePer((copy: Copy) => new DrillPlayer(copy));
 
 export async function playDrillLine(copy: Copy, order: DrillOrder): Promise<DrillAnswer> {
-  if (order.kind === 'begin') {
-    const start = starts.get(copy);
-    if (start) copy.restore(start);
-    else starts.set(copy, copy.keepUntilClosed());
-    players.set(copy, new DrillPlayer(copy));
-    return { now: copy.loop.edge() };
-  }
   try {
-    const answer = await players.get(copy)!.play(order);
+    const answer = await playerOf(copy).play(order);
     return { ...answer, now: copy.loop.edge() };
   } catch (error) {
     if (!(error instanceof NoVerdict)) throw error;
@@ -75,31 +78,49 @@ export async function playDrillLine(copy: Copy, order: DrillOrder): Promise<Dril
 
 class DrillPlayer {
   private readonly copy: Copy;
-  private readonly lastStep: number;
-  private readonly endsAt: number;
-  private readonly firstInput: number;
-  /** The open terminals, each with its output since the last keys, and the time of the latest. */
-  private readonly terminals = new Map<string, { text: string; at: number }>();
-  private readonly printed: Record<string, string> = {};
-  private last: Ended = { id: 0, status: 0, seconds: 0, output: '' };
+  private state: Playing;
+  /** The instant at which the copy was made has no number. */
+  private readonly starts = new Map<number | undefined, readonly [Kept, Playing]>();
 
   constructor(copy: Copy) {
     this.copy = copy;
-    this.lastStep = copy.steps + MAX_STEPS;
-    this.endsAt = copy.loop.edge() + MAX_US;
-    this.firstInput = copy.loop.log.newestId();
+    this.state = {
+      lastStep: copy.steps + MAX_STEPS,
+      endsAt: copy.loop.edge() + MAX_US,
+      firstInput: copy.loop.log.newestId(),
+      terminals: new Map(),
+      printed: {},
+      last: { id: 0, status: 0, seconds: 0, output: '' },
+    };
     copy.onOutput = (exported) => this.note(exported);
   }
 
-  async play(order: Exclude<DrillOrder, { kind: 'begin' }>): Promise<Partial<DrillAnswer>> {
+  async play(order: DrillOrder): Promise<Partial<DrillAnswer>> {
+    if (order.kind === 'keep') return this.keep(order.as);
+    if (order.kind === 'begin') return this.begin(order.from);
     const { loop } = this.copy;
     if (order.kind === 'read') {
       const report = reportOf(loop, await this.copy.screens());
       return { state: { report, commands: loop.commands.all() } };
     }
     const answer = await (order.kind === 'check' ? this.check(order) : this.act(order.action));
-    if (missingPackIn(loop.inputs(), this.firstInput)) throw new NoVerdict({ kind: 'no-pack' });
-    return { ...answer, failedCommand: this.last.status === 0 ? undefined : this.last.id };
+    if (missingPackIn(loop.inputs(), this.state.firstInput))
+      throw new NoVerdict({ kind: 'no-pack' });
+    const { id, status } = this.state.last;
+    return { ...answer, failedCommand: status === 0 ? undefined : id };
+  }
+
+  private keep(as: number | undefined) {
+    this.starts.set(as, [this.copy.keepUntilClosed(), deepClone(this.state)]);
+    return {};
+  }
+
+  private begin(from: number | undefined) {
+    if (this.starts.size === 0) return this.keep(undefined);
+    const [kept, state] = this.starts.get(from)!;
+    this.copy.restore(kept);
+    this.state = deepClone(state);
+    return {};
   }
 
   private async act(action: DrillAction) {
@@ -114,7 +135,7 @@ class DrillPlayer {
   }
 
   private async check({ node, text }: NodeCommand) {
-    const { status, seconds, output } = this.last;
+    const { status, seconds, output } = this.state.last;
     // untranslated: a script
     const script = `${HELPERS}\nstatus=${status} seconds=${seconds}\n${text}`;
     return { check: await this.exec(node, script, output) };
@@ -126,14 +147,14 @@ class DrillPlayer {
     const { exitCode, stdout } = await this.copy.exec(
       // untranslated: a command
       { node, command: `exec bash -c ${singleQuote(script)}`, stdin },
-      { until: this.endsAt, stops: () => this.isSpent(), maxOutput: OUTPUT_MAX },
+      { until: this.state.endsAt, stops: () => this.isSpent(), maxOutput: OUTPUT_MAX },
     );
     if (exitCode === undefined) throw new NoVerdict({ kind: 'limit' });
     return { isOk: exitCode === 0, output: stdout };
   }
 
   private isSpent(): boolean {
-    return this.copy.steps >= this.lastStep || this.copy.loop.now >= this.endsAt;
+    return this.copy.steps >= this.state.lastStep || this.copy.loop.now >= this.state.endsAt;
   }
 
   /** Resolves to whether the condition came true in time. */
@@ -165,7 +186,8 @@ class DrillPlayer {
   }
 
   private async until(sentence: string): Promise<boolean> {
-    const { copy, printed } = this;
+    const { copy } = this;
+    const { printed } = this.state;
     const evaluate = parseCondition(sentence)!;
     for (const end = copy.loop.now + TIMING.patienceUs; copy.loop.now < end;) {
       const requests = copy.loop.clients.report();
@@ -181,10 +203,10 @@ class DrillPlayer {
     const startedAt = loop.edge();
     const id = this.send(shell, terminal, keysOfLine(text));
     if (typed === 'moment') return;
-    const seen = this.terminals.get(terminal)!;
+    const seen = this.state.terminals.get(terminal)!;
     const traced = () => loop.commands.all().find((trace) => trace.id === id);
     const isOver = () => {
-      if (!this.terminals.has(terminal)) return true;
+      if (!this.state.terminals.has(terminal)) return true;
       if (!endsInPrompt(seen.text.slice(-100), loop.now - seen.at)) return false;
       // A line of output can look like a prompt.
       return typed === 'program' || (!!traced() && outcomeOf(traced()!, 0) !== undefined);
@@ -196,7 +218,7 @@ class DrillPlayer {
     const lines = stripControls(seen.text)
       .split(/\r*\n/)
       .map((line) => line.slice(line.lastIndexOf('\r') + 1));
-    this.last = {
+    this.state.last = {
       id,
       status: ends?.at(-1)?.status ?? 0,
       seconds: Math.round((loop.now - startedAt) / SECOND_US),
@@ -206,27 +228,30 @@ class DrillPlayer {
 
   private async open(shell: Shell): Promise<string> {
     const terminal = PREFIX + shellName(shell);
-    if (this.terminals.has(terminal)) return terminal;
+    if (this.state.terminals.has(terminal)) return terminal;
     const seen = { text: '', at: this.copy.loop.now };
-    this.terminals.set(terminal, seen);
+    this.state.terminals.set(terminal, seen);
     this.copy.loop.give(shell.node, { kind: 'terminal-open', terminal, cols: 500, rows: 40 });
-    await this.runFor(TIMING.patienceUs, () => seen.text !== '' || !this.terminals.has(terminal));
-    if (seen.text !== '' && this.terminals.has(terminal)) return terminal;
+    await this.runFor(
+      TIMING.patienceUs,
+      () => seen.text !== '' || !this.state.terminals.has(terminal),
+    );
+    if (seen.text !== '' && this.state.terminals.has(terminal)) return terminal;
     const failure = { kind: 'press', shell, key: '', answer: { isOk: false } } as const;
     throw new NoVerdict({ kind: 'stuck', text: failureText(failure) });
   }
 
   private send({ node }: Shell, terminal: string, data: string): number {
-    this.terminals.get(terminal)!.text = '';
+    this.state.terminals.get(terminal)!.text = '';
     return this.copy.loop.give(node, { kind: 'terminal-data', terminal, data });
   }
 
   private note({ at, node, output }: Exported): void {
-    if (output.kind === 'terminal-closed') this.terminals.delete(output.terminal);
-    const seen = 'terminal' in output && this.terminals.get(output.terminal);
+    if (output.kind === 'terminal-closed') this.state.terminals.delete(output.terminal);
+    const seen = 'terminal' in output && this.state.terminals.get(output.terminal);
     if (!seen || !('data' in output) || typeof output.data !== 'string') return;
     Object.assign(seen, { text: (seen.text + output.data).slice(-OUTPUT_MAX), at });
-    const text = (this.printed[node] ?? '') + stripControls(output.data);
-    this.printed[node] = text.slice(-OUTPUT_MAX);
+    const text = (this.state.printed[node] ?? '') + stripControls(output.data);
+    this.state.printed[node] = text.slice(-OUTPUT_MAX);
   }
 }

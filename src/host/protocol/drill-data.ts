@@ -7,8 +7,9 @@ import type { ClusterReport } from './cluster-host.ts';
 export type DrillAction = Action | { readonly kind: 'add'; readonly node: string };
 
 export type DrillOrder =
-  /** Returns the copy to the instant at which it was made, with fresh limits. */
-  | { readonly kind: 'begin' }
+  /** Returns the copy and the limits to the instant at which the copy was made, or to one that was kept. */
+  | { readonly kind: 'begin'; readonly from?: number | undefined }
+  | { readonly kind: 'keep'; readonly as: number }
   | { readonly kind: 'act'; readonly action: DrillAction }
   /** A bash script. It receives the result of the last typed command. */
   | ({ readonly kind: 'check' } & NodeCommand)

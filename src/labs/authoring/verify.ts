@@ -6,7 +6,7 @@
 import type { CommandTrace, NodeScreen, RequestReport } from '../../api/index.ts';
 import type { ClusterReport, Sandbox } from '../../host/index.ts';
 import { commandFacts } from '../../model/index.ts';
-import { inSandbox, playDrill, resultOf } from '../checks/drills.ts';
+import { DrillSeries, inSandbox, resultOf } from '../checks/drills.ts';
 import { playSurvivals } from '../checks/survival-runs.ts';
 import { clickAnswers } from '../lab/click-answers.ts';
 import { hasDrills, isPlayed, fileOf, isIncident, shellName } from '../lab/lab.ts';
@@ -286,16 +286,26 @@ export class Learner {
   /** Runs the step's open drills, or only the one with this title. Resolves to the first that doesn't pass. */
   protected async runDrills(title?: string) {
     const step = this.lab.steps[this.progress.step]!;
-    for (const [i, check] of step.checks.entries()) {
-      const { results } = this.progress;
-      if (!check.drill || results[i]!.done || check.sentence !== (title ?? check.sentence))
-        continue;
-      const sandbox = await this.machines.sandbox?.();
-      const copy = sandbox ? inSandbox(sandbox) : () => Promise.resolve(undefined);
-      const verdict = await playDrill(check.drill, copy).finally(() => sandbox?.close());
-      this.progress = { ...this.progress, results: results.with(i, resultOf(verdict)) };
-      this.onLook?.(this.progress);
-      if (verdict.kind !== 'passed') return { check, verdict };
+    const open = step.checks.filter(
+      ({ drill, sentence }, i) =>
+        drill && !this.progress.results[i]!.done && sentence === (title ?? sentence),
+    );
+    if (open.length === 0) return undefined;
+    const sandbox = await this.machines.sandbox?.();
+    const series = new DrillSeries(
+      sandbox ? inSandbox(sandbox) : () => Promise.resolve(undefined),
+      open.map(({ drill }) => drill!),
+    );
+    try {
+      for (const check of open) {
+        const verdict = await series.play(check.drill!);
+        const results = this.progress.results.with(step.checks.indexOf(check), resultOf(verdict));
+        this.progress = { ...this.progress, results };
+        this.onLook?.(this.progress);
+        if (verdict.kind !== 'passed') return { check, verdict };
+      }
+    } finally {
+      await sandbox?.close();
     }
     return undefined;
   }

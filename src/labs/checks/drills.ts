@@ -41,30 +41,63 @@ export const inSandbox =
   async (drill) =>
     (await sandbox.step({ drill, isQuick: true })).drill;
 
-/** Each drill starts from the instant at which the copy was made. */
-export async function playDrill(
-  lines: readonly DrillLine[],
-  copy: DrillCopy,
-  onLine?: (line: DrillLine, index: number) => void,
-): Promise<DrillVerdict> {
-  let answer = await copy({ kind: 'begin' });
-  const at = answer?.now ?? 0;
-  const played: DrillAction[] = [];
-  for (const [index, line] of lines.entries()) {
-    if (!answer) break;
-    const since = answer.now;
-    onLine?.(line, index);
-    answer = await copy(line.kind === 'check' ? line : { kind: 'act', action: line });
-    if (answer?.doubt) return { kind: 'unknown', at, doubt: answer.doubt };
-    if (line.kind !== 'check') played.push(line);
-    else if (answer) {
-      played.push({ kind: 'pause', seconds: (answer.now - since) / SECOND_US });
-      if (!answer.check!.isOk)
-        return { kind: 'failed', at, played, hint: line.hint, ...told(answer) };
-    }
-  }
-  return answer ? { kind: 'passed', at } : { kind: 'unknown', at, doubt: { kind: 'unplayable' } };
+type Drill = readonly DrillLine[];
+
+/** A hint doesn't affect the copy. */
+const keyOf = (line: DrillLine) => JSON.stringify({ ...line, hint: undefined });
+
+function sharedLength(a: Drill, b: Drill): number {
+  const index = a.findIndex((line, i) => !b[i] || keyOf(line) !== keyOf(b[i]));
+  return index < 0 ? a.length : index;
 }
+
+/**
+ * Plays drills on one copy, each from the instant at which the copy was made. Most of them first start the app.
+ * The copy is deterministic, so lines that open several drills are played only once, and the copy is kept there.
+ */
+export class DrillSeries {
+  private readonly copy: DrillCopy;
+  private readonly drills: readonly Drill[];
+  private readonly starts: { readonly lines: Drill; readonly played: readonly DrillAction[] }[] =
+    [];
+  private at: number | undefined;
+
+  constructor(copy: DrillCopy, drills: readonly Drill[]) {
+    this.copy = copy;
+    this.drills = drills;
+  }
+
+  async play(lines: Drill, onLine?: (index: number) => void): Promise<DrillVerdict> {
+    const { copy, drills, starts } = this;
+    const [start] = starts
+      .filter((each) => sharedLength(each.lines, lines) === each.lines.length)
+      .sort((a, b) => b.lines.length - a.lines.length);
+    const forks = drills.slice(drills.indexOf(lines) + 1).map((next) => sharedLength(lines, next));
+    let answer = await copy({ kind: 'begin', from: start && starts.indexOf(start) });
+    const at = (this.at ??= answer?.now ?? 0);
+    const played = [...(start?.played ?? [])];
+    for (let index = start?.lines.length ?? 0; answer && index < lines.length; index++) {
+      const line = lines[index]!;
+      const since = answer.now;
+      onLine?.(index);
+      answer = await copy(line.kind === 'check' ? line : { kind: 'act', action: line });
+      if (answer?.doubt) return { kind: 'unknown', at, doubt: answer.doubt };
+      if (line.kind !== 'check') played.push(line);
+      else if (answer) {
+        played.push({ kind: 'pause', seconds: (answer.now - since) / SECOND_US });
+        if (!answer.check!.isOk)
+          return { kind: 'failed', at, played, hint: line.hint, ...told(answer) };
+      }
+      if (!answer || !forks.includes(index + 1)) continue;
+      await copy({ kind: 'keep', as: starts.length });
+      starts.push({ lines: lines.slice(0, index + 1), played: [...played] });
+    }
+    return answer ? { kind: 'passed', at } : { kind: 'unknown', at, doubt: { kind: 'unplayable' } };
+  }
+}
+
+export const playDrill = (lines: Drill, copy: DrillCopy): Promise<DrillVerdict> =>
+  new DrillSeries(copy, []).play(lines);
 
 function told({ check, failedCommand }: DrillAnswer) {
   const output = stripControls(check!.output);

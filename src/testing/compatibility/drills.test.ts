@@ -6,7 +6,7 @@ import { openDB } from 'idb';
 import { expect, test } from 'vitest';
 import { playsOf } from '../../labs/authoring/plays.ts';
 import { verifyLab } from '../../labs/authoring/verify.ts';
-import { inSandbox, playDrill } from '../../labs/checks/drills.ts';
+import { DrillSeries, inSandbox, playDrill } from '../../labs/checks/drills.ts';
 import { examFiles } from '../../labs/class/exam-paper.ts';
 import { Examination } from '../../labs/class/examination.ts';
 import { partsOf, variantOf, type SubmittedPart } from '../../labs/class/index.ts';
@@ -79,6 +79,24 @@ test('a check knows how the last command ended, and the shell keeps its state', 
     seen: '1 2 late # /tmp',
     subject: { type: 'command' },
   });
+});
+
+test('drills play their common start once, and end as they would alone', async () => {
+  const start = 'node1$ cd /tmp; word=$RANDOM\ncheck node1$ sleep 1\nnode1$ echo $word; false';
+  const drills = ['touch first', 'echo $word; ls'].flatMap((line) =>
+    [`node1$ ${line}\n`, ''].map(
+      (more) =>
+        labWith(`T\n${start}\n${more}check node1$ unmet $status $output`).lab!.steps[0]!.checks[0]!
+          .drill!,
+    ),
+  );
+  const series = new DrillSeries(inSandbox(await labCluster(LAB).sandbox!()), drills);
+  const played: number[] = [];
+  for (const drill of drills)
+    expect(await series.play(drill, (index) => played.push(index))).toEqual(
+      await playDrill(drill, inSandbox(await labCluster(LAB).sandbox!())),
+    );
+  expect(played.filter((index) => index < 3)).toEqual([0, 1, 2]);
 });
 
 test.each([

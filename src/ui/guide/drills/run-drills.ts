@@ -1,7 +1,7 @@
 /** A run of the open step's drills, on a copy that takes turns with the learner's cluster. */
 import { create } from 'zustand';
 import type { BackgroundCopy, DrillOrder } from '../../../host/index.ts';
-import { playDrill, resultOf, type DrillVerdict } from '../../../labs/checks/drills.ts';
+import { DrillSeries, resultOf, type DrillVerdict } from '../../../labs/checks/drills.ts';
 import { NOT_YET, textOf, type CheckResult, type LabStep } from '../../../labs/index.ts';
 import { allowsHelp } from '../../lab-state/allowed-help.ts';
 import { recordProgress, useLab } from '../../lab-state/lab-store.ts';
@@ -63,9 +63,14 @@ export async function runDrills(): Promise<void> {
   try {
     await syncState();
     const [copy, stamp] = await Promise.all([simulated().background(signal), readStamp()]);
+    const series = new DrillSeries(
+      inBackground(copy),
+      drills.map(({ drill }) => drill),
+    );
     for (const { drill, index } of drills) {
       let line = '';
-      const verdict = await playDrill(drill, inBackground(copy), (next, at) => {
+      const verdict = await series.play(drill, (at) => {
+        const next = drill[at]!;
         if (next.kind === 'command' || next.kind === 'chaos') line = textOf(next);
         useDrills.setState({ running: { index, line, share: at / drill.length } });
       });
