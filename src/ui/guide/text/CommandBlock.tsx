@@ -13,7 +13,7 @@ import { afterFirstPrompt } from '../../state/first-prompt.ts';
 import { showError } from '../../state/page-store.ts';
 import { fillTokens, lacksToken, leaderName, showTokens } from '../../state/session.ts';
 import { nameOf } from '../../state/shells.ts';
-import { partsOf, unitsOf } from './command-wrap.ts';
+import { canContinue, partsOf, unitsOf } from './command-wrap.ts';
 import './command.css';
 import { currentLab, isBusy, noteStarted, useLab } from '../../lab-state/lab-store.ts';
 import { reportNoToken, runLabCommand } from '../../lab-state/run-command.ts';
@@ -209,7 +209,7 @@ const PLACE = /\{(worker|manager)-token\}/;
 /** Each line is a block, so that the text that wraps is indented below it. */
 function Lines({ text }: { readonly text: string }) {
   return text.split(/(?<=\n)/).map((line, i) => (
-    <span key={i} className="command-line">
+    <span key={i} className="command-line" data-continues={canContinue(line)}>
       {unitsOf(line.trimEnd()).map(({ gap, pieces }, j) => (
         <Fragment key={j}>
           {gap}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { partsOf, unitsOf } from './command-wrap.ts';
+import { canContinue, partsOf, unitsOf } from './command-wrap.ts';
 
 const wrapped = (line: string) => unitsOf(line).map(({ pieces }) => pieces.join(''));
 
@@ -25,6 +25,15 @@ test('the units add up to the line, whatever its quotes', () => {
         .map(({ gap, pieces }) => gap + pieces.flatMap(partsOf).join(''))
         .join(''),
     ).toBe(line);
+});
+
+test.each([
+  [`curl --json '{"title":"Mine","url":"https://example.com"}'`, false],
+  [`docker ps --format '{{.Names}}' -f 'name=web' -f 'status=running'`, true],
+  [`sh -c 'echo one two three four five six seven > a'`, true],
+  [`echo "it's one two three four five six seven, isn't it"`, true],
+])('a backslash can continue %s: %s', (line, expected) => {
+  expect(canContinue(line)).toBe(expected);
 });
 
 test('a long value wraps after its separators', () => {

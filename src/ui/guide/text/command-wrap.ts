@@ -38,5 +38,14 @@ export function unitsOf(line: string): Unit[] {
   return units;
 }
 
+/**
+ * Whether a backslash continues the line wherever it wraps. Inside single quotes, the shell keeps it, so it does
+ * only if that text is a script for another shell.
+ */
+export const canContinue = (line: string): boolean =>
+  [...line.matchAll(/"[^"]*"|(sh -\w*c )?('[^']*')/g)].every(
+    ([, shell, quoted = '']) => shell !== undefined || quoted.length <= MAX_QUOTED,
+  );
+
 /** The parts of a piece that is wider than a line, which end after a comma, a slash or an equals sign. */
 export const partsOf = (piece: string): string[] => piece.split(/(?<=\w[,/=])(?=[^ ])/);
