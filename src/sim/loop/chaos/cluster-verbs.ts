@@ -10,7 +10,7 @@ export const startTime: Verb = {
   run(words, { names }) {
     const containerStartUs = words.skip('off')
       ? 0
-      : words.value('duration from 10ms to 60s', '1.5s', parseContainerStart);
+      : words.value('duration', '1.5s, from 10ms to 60s', parseContainerStart);
     words.end();
     const changes = conditionChanges(names, { containerStartUs });
     if (containerStartUs === 0) return { changes, text: 'containers take the usual time to start' };
@@ -25,7 +25,7 @@ export const electionTimeout: Verb = {
   run(words, { names }) {
     const ticks = words.skip('off')
       ? SWARM_ELECTION_TICKS
-      : words.value('number of seconds from 2 to 60', '5s', (word) =>
+      : words.value('timeout', '5s, in whole seconds from 2 to 60', (word) =>
           /^([2-9]|[1-5]\d|60)s$/.test(word) ? parseInt(word) : undefined,
         );
     words.end();

@@ -35,7 +35,7 @@ export const dropMessage: Verb['run'] = (words, cluster) => {
 
 export const delayMessage: Verb['run'] = (words, cluster) => {
   const flight = messageNumber(words);
-  const us = words.value('duration from 1us to 60s', '2s', (word) => {
+  const us = words.value('duration', '2s, from 1us to 60s', (word) => {
     const given = parseDelay(word) ?? 0;
     return given > 0 && given <= MAX_DELAY_US ? given : undefined;
   });

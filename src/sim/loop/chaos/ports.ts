@@ -71,7 +71,7 @@ export const mtu: Verb = {
     const nodes = words.group();
     const pathMtu = words.skip('off')
       ? 0
-      : words.value('MTU from 576 to 1500', '1400', (word) =>
+      : words.value('MTU', '1400, from 576 to 1500', (word) =>
           /^\d+$/.test(word) && Number(word) >= 576 && Number(word) <= 1500
             ? Number(word)
             : undefined,
