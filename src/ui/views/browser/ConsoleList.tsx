@@ -1,7 +1,6 @@
 /** The list of a page's requests and console messages. It opens by itself after an error. */
 import { ChevronDown, ChevronRight, TriangleAlert, X } from 'lucide-react';
-import { memo, useLayoutEffect, useRef, useState } from 'react';
-import { useStore } from 'zustand';
+import { memo, useCallback, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { form, formatNumber, plural, t } from '../../../i18n/index.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import './console-list.css';
@@ -14,9 +13,27 @@ interface Props {
 }
 
 const SLACK_PX = 8;
+const DRAW_EVERY_MS = 100;
+
+/** A page's next request waits while this thread draws, so a burst of rows is drawn in batches. */
+function useRows({ rows }: PageLog): readonly Row[] {
+  const subscribe = useCallback(
+    (draw: () => void) => {
+      let timer: ReturnType<typeof setTimeout> | undefined;
+      return rows.subscribe(() => {
+        timer ??= setTimeout(() => {
+          timer = undefined;
+          draw();
+        }, DRAW_EVERY_MS);
+      });
+    },
+    [rows],
+  );
+  return useSyncExternalStore(subscribe, rows.getState);
+}
 
 export function ConsoleList({ log, origin }: Props) {
-  const rows = useStore(log.rows);
+  const rows = useRows(log);
   // The user's opening lasts, but a closing only until the next page.
   const [choice, choose] = useState<'open' | PageLog>();
   const count = rows.reduce((sum, row) => sum + (row.level === 'error' ? row.count : 0), 0);
