@@ -183,6 +183,8 @@ export interface Change extends Statement<Happening> {
   readonly dueTo?: readonly (readonly Trigger[])[] | undefined;
   /** For links: the nodes whose link to a manager changed. */
   readonly affects?: readonly string[];
+  /** For links: the nodes that weren't running at the time. */
+  readonly gone?: readonly string[];
   /** Set at the start of an update or a rollback of several replicas. */
   readonly pace?: Pace | undefined;
 }

@@ -7,13 +7,14 @@ import type {
   NetworkFacts,
   NodeFacts,
 } from '../cluster/facts.ts';
+import { isRunningNode } from '../cluster/find.ts';
 import { groupBy } from '../cluster/groups.ts';
 import type { Change, Happening, ResourceType } from './facts.ts';
 import { changedPairs, missingFrom } from './pairs.ts';
 
 export function* linkChanges(
   before: NetworkFacts,
-  { network: after, managers }: ClusterModel,
+  { network: after, managers, nodes }: ClusterModel,
 ): Generator<Change> {
   const isManager = (node: string) => managers.some(({ name }) => name === node);
   const pairs = changedPairs(before.faulty, after.faulty, ({ from, to }) => `${from} ${to}`);
@@ -34,7 +35,8 @@ export function* linkChanges(
         : isSplit
           ? { kind: 'partitioned', groups }
           : { kind, ...(from.length + to.length === names.length && { way: { from, to } }) };
-    yield { fact, names, affects, topic: 'cluster' };
+    const gone = nodes.filter((node) => !isRunningNode(node)).map(({ name }) => name);
+    yield { fact, names, affects, gone, topic: 'cluster' };
   }
 }
 

@@ -204,6 +204,13 @@ test('a repair that leaves its node Down says so', { tags: ['slow'] }, () => {
   expect(outcomeOf(start('chaos heal', 10)())).toEqual(['broken: node4 is still Down']);
 });
 
+test('a partition still reports a node that crashes after it', () => {
+  const { start } = swarm();
+  const partition = start('chaos partition node4', 2);
+  start('chaos crash node4', 2);
+  expect(outcomeOf(partition()).join()).toMatch(/no heartbeats/);
+});
+
 test('a partition isn’t blamed for an earlier crash, and its count adds up', () => {
   const { start } = swarm();
   start('chaos crash node5', 40);

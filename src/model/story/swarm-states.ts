@@ -70,9 +70,11 @@ function* nodeStates(
   const toldDown = touchedBy('down');
   // A fault of links names both of their ends, but does nothing to a node that was gone before.
   const isInvolved = (node: NodeFacts) =>
-    events.some(({ fact, names, affects }) =>
+    events.some(({ fact, names, affects, gone }) =>
       affects && !REPAIRS.includes(fact.kind)
-        ? affects.includes(node.name) && isRunningNode(node) && !node.isDown
+        ? affects.includes(node.name) &&
+          !node.isDown &&
+          (isRunningNode(node) || !gone?.includes(node.name))
         : names.includes(node.name),
     );
   for (const node of nodes.filter(isInvolved)) {
