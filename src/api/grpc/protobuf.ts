@@ -2,7 +2,7 @@
  * The subset of the Protocol Buffers wire format that BuildKit's messages need (proto3: varints and
  * length-delimited fields). Zero-valued fields are omitted, as in Go's gogo/protobuf.
  */
-import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
+import { NO_BYTES, concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base/index.ts';
 
 const VARINT = 0;
 const FIXED64 = 1;
@@ -34,7 +34,7 @@ function bigVarint(value: bigint): number[] {
 }
 
 export class ProtoWriter {
-  private readonly parts: ArrayLike<number>[] = [];
+  private readonly parts: (Uint8Array | number[])[] = [];
 
   private key(field: number, type: number): void {
     this.parts.push(varint(field * 8 + type));
@@ -78,13 +78,7 @@ export class ProtoWriter {
   }
 
   finish(): Uint8Array {
-    const out = new Uint8Array(this.parts.reduce((sum, { length }) => sum + length, 0));
-    let at = 0;
-    for (const part of this.parts) {
-      out.set(part, at);
-      at += part.length;
-    }
-    return out;
+    return concatBytes(this.parts);
   }
 }
 

@@ -53,7 +53,7 @@ interface Ended {
   readonly output: string;
 }
 
-/** What a player knows besides its copy. It is plain data, so that it can be kept with the copy's snapshot. */
+/** The player's own state. It is plain data, so that it can be saved with a snapshot of the copy. */
 interface Playing {
   readonly lastStep: number;
   readonly endsAt: number;
@@ -79,7 +79,7 @@ export async function playDrillLine(copy: Copy, order: DrillOrder): Promise<Dril
 class DrillPlayer {
   private readonly copy: Copy;
   private state: Playing;
-  /** The instant at which the copy was made has no number. */
+  /** Snapshots by number. The key `undefined` holds the copy as it was made. */
   private readonly starts = new Map<number | undefined, readonly [Kept, Playing]>();
 
   constructor(copy: Copy) {

@@ -57,8 +57,8 @@ export function decodeUtf8(bytes: Uint8Array): string {
   return String.fromCharCode.apply(null, bytes as unknown as number[]);
 }
 
-export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
-  if (parts.length === 1) return parts[0]!;
+export function concatBytes(parts: readonly (Uint8Array | readonly number[])[]): Uint8Array {
+  if (parts.length === 1 && parts[0] instanceof Uint8Array) return parts[0];
   let length = 0;
   for (const part of parts) length += part.length;
   const out = new Uint8Array(length);

@@ -39,8 +39,8 @@ export function unitsOf(line: string): Unit[] {
 }
 
 /**
- * Whether a backslash continues the line wherever it wraps. Inside single quotes, the shell keeps it, so it does
- * only if that text is a script for another shell.
+ * Whether a backslash continues the line wherever it wraps. It doesn't inside single quotes, unless the quoted
+ * text is a script for another shell.
  */
 export const canContinue = (line: string): boolean =>
   [...line.matchAll(/"[^"]*"|(sh -\w*c )?('[^']*')/g)].every(
