@@ -86,6 +86,8 @@ export class Autosave {
   private copyName = '';
   /** Some inputs could not be written. A warning stays until they are, even if the time can be. */
   private isBehind = false;
+  /** A restored run that goes on. Its replay pauses the page's clock, until the cluster's next update. */
+  private resuming: KeptRun | undefined;
   private readonly branches: LeftBranches;
 
   /** `before`: inputs up to this ID came from a link, and are not saved unless the user adds to them. */
@@ -97,6 +99,7 @@ export class Autosave {
 
   /** Resumes saving a run that was read from the store. */
   async adopt(run: KeptRun, { inputs, lines }: RunPiece): Promise<void> {
+    if (!run.paused) this.resuming = run;
     if (await holdRun(run.id)) {
       this.run = { ...run, owner: OWNER };
       this.kept = inputs.map(({ id, at }) => ({ id, at }));
@@ -115,7 +118,8 @@ export class Autosave {
 
   /** Starts saving every change. */
   follow(): void {
-    useCluster.subscribe(() => {
+    useCluster.subscribe(({ clock }) => {
+      if (!clock.paused) this.resuming = undefined;
       if (newestInput() !== this.seenInput) this.noteInputs();
     });
     // A command's output can appear before the cluster reports the command.
@@ -339,7 +343,7 @@ export class Autosave {
   private standing(run: KeptRun): KeptRun {
     const cluster = useCluster.getState();
     const { commands } = useCommands.getState();
-    const { speed, paused } = cluster.clock;
+    const { speed, paused } = this.resuming ?? cluster.clock;
     const isPast = cluster.knownUntil !== undefined;
     const now = Math.max(cluster.clock.now, isPast ? 0 : this.reached);
     return {

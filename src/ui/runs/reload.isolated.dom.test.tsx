@@ -120,6 +120,22 @@ describe('a name', () => {
 });
 
 describe('a reload', () => {
+  test('right after another one leaves the run going, at its speed', async () => {
+    await enter('a');
+    page.host().setSpeed(3);
+    page.host().resume();
+    await settled();
+    await page.saveRunNow();
+    // This page never hears that the cluster has resumed.
+    await reload(async () => {
+      const host = (await import('../state/cluster.ts')).host();
+      for (const method of ['setSpeed', 'resume'] as const)
+        vi.spyOn(host, method).mockReturnValue();
+    });
+    page = await reload();
+    expect(await page.simulated().clock()).toMatchObject({ paused: false, speed: 3 });
+  });
+
   test.each([
     ['before the cluster answers', () => void holdAnswers()],
     ['after the cluster has answered', () => undefined],
