@@ -79,17 +79,25 @@ function Registry({ layout, isLit }: PartProps) {
 
 /** The size of the words that say whose count it is. */
 const WHOSE = 30;
+/** The largest count that fits into a tile above those words. */
+const ABOVE_WHOSE = 36;
 
 type CountProps = Record<'x' | 'width' | 'size', number> & Record<'text' | 'whose', string>;
 
 function Count({ x, width, size, text, whose }: CountProps) {
   return (
     <>
-      <Label x={x} y={HEADER - (whose ? 15 : 0)} size={size} room={width - 24} isName>
+      <Label
+        x={x}
+        y={HEADER - (whose ? 19 : 0)}
+        size={whose ? Math.min(size, ABOVE_WHOSE) : size}
+        room={width - 24}
+        isName
+      >
         {text}
       </Label>
       {whose && (
-        <Label x={x} y={HEADER + 24} size={WHOSE} room={width - 16}>
+        <Label x={x} y={HEADER + 22} size={WHOSE} room={width - 16}>
           {whose}
         </Label>
       )}
