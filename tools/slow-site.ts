@@ -10,10 +10,11 @@ import { extname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { lookup } from 'mrmime';
+import { releasedFile } from '../src/host/node/releases.ts';
 
 const PIECE_BYTES = 16_384;
 
-/** Serves `folder` with gzip on a free port. */
+/** Serves `folder` and the files of earlier releases, with gzip, on a free port. */
 export async function serveSlowly(folder: string, bitsPerSecond: number) {
   const compressed = new Map<string, Buffer>();
   let freeAtMs = 0;
@@ -40,11 +41,13 @@ export async function serveSlowly(folder: string, bitsPerSecond: number) {
   const server = createServer((request, response) => {
     const path = new URL(request.url!, 'http://localhost').pathname.replace(/\/$/, '/index.html');
     const file = join(folder, path);
-    if (site.withheld?.test(path) || extname(file) === '' || !existsSync(file)) {
+    const content =
+      existsSync(file) && extname(file) !== '' ? readFileSync(file) : releasedFile(path.slice(1));
+    if (site.withheld?.test(path) || !content) {
       response.writeHead(404).end();
       return;
     }
-    const body = compressed.get(path) ?? gzipSync(readFileSync(file));
+    const body = compressed.get(path) ?? gzipSync(content);
     compressed.set(path, body);
     response.writeHead(200, {
       'Content-Type': lookup(file) ?? 'application/octet-stream',

@@ -40,18 +40,18 @@ test('the first import of a CPython module works offline', async ({ page }) => {
   await type(page, 'node1', command, /February 2024/);
 });
 
-test('a replay on an archived simulator build names the pack that the site lacks', async ({
-  page,
-}) => {
-  const site = await serveSlowly('dist', Infinity);
-  site.withheld = /\/packs\/express/;
-  try {
-    const { search, hash } = new URL(readGolden('332bc3f9', '03-npm-express/link.txt'));
-    await openPage(page, site.address + search + hash);
-    await expect(page.getByText(/The pack \S+ couldn’t be downloaded/)).toBeVisible({
-      timeout: 60_000,
-    });
-  } finally {
-    site.close();
-  }
-});
+for (const [what, withheld, message] of [
+  ['pack', /\/packs\/express/, /The pack \S+ couldn’t be downloaded/],
+  ['simulator build', /\/machines\//, /simulator version couldn’t be loaded/],
+] as const)
+  test(`a replay on an archived build says that the site lacks its ${what}`, async ({ page }) => {
+    const site = await serveSlowly('dist', Infinity);
+    site.withheld = withheld;
+    try {
+      const { search, hash } = new URL(readGolden('332bc3f9', '03-npm-express/link.txt'));
+      await openPage(page, site.address + search + hash);
+      await expect(page.getByText(message)).toBeVisible({ timeout: 60_000 });
+    } finally {
+      site.close();
+    }
+  });

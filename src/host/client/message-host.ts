@@ -398,7 +398,12 @@ export class MessageHost implements SimulatedHost {
       if (build !== undefined && build !== this.plan.machines && this.connectTo)
         await this.changeBuild(build, this.connectTo(build));
     } catch (error) {
-      if (!(error instanceof MissingBuild)) throw error;
+      if (!(error instanceof MissingBuild)) {
+        // Another try may work, so a stored run must not move to the current build.
+        const text = english`This run’s simulator version couldn’t be loaded. Check your connection, and reload the page.`;
+        for (const listener of this.noticeListeners) listener(text, false);
+        throw error;
+      }
       for (const { missingBuild } of this.seekHandlers) missingBuild?.(error.build, run, at);
       // The nodes may be delaying their boot until a saved run is loaded. This run's simulator build is
       // missing, so load an empty run to let them start.
