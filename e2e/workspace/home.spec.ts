@@ -110,7 +110,7 @@ test.describe('offline', () => {
       await page.getByRole('searchbox').fill(word);
       await expect(link(page, 'Containers and orchestration')).toBeVisible();
     }
-    await expect(link(page, /^Courses and exams/).first()).toBeVisible();
+    await expect(link(page, /^Courses, exams and class options/).first()).toBeVisible();
     await accessible(page);
     await page.keyboard.press('Control+Shift+K');
     await page.keyboard.type('course');

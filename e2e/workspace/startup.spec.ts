@@ -37,7 +37,7 @@ test("?host=inline runs the workers' script on the page, and starts no worker", 
   page,
 }) => {
   const hasPython = (file: string) =>
-    readFileSync(`dist/assets/${file}`).includes('UnboundLocalError');
+    readFileSync(`dist/assets/${file}`).includes('cannot access local variable');
   expect(readdirSync('dist/assets').filter(hasPython)).toHaveLength(1);
   const workers: string[] = [];
   page.on('worker', (worker) => workers.push(worker.url()));

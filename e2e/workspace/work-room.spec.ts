@@ -130,7 +130,7 @@ test('a port’s page opens beside the picture, and a read note stays away', asy
   await expect(page.locator('.web iframe')).toBeVisible();
   const view = await boxOf(page, '[data-picture]');
   expect((await boxOf(page, '.web')).x).toBeGreaterThanOrEqual(view.x + view.width);
-  await type(page, 'node1', 'docker login -u me -p secret; dokcer ps');
+  await type(page, 'node1', 'docker login -u me -p secret; dokcer ps', 'not found');
   await expect(page.locator('.adviser')).toBeVisible();
   await page.getByRole('button', { name: /^Dismiss/ }).click();
   await page.reload();
@@ -257,6 +257,8 @@ test('Back leads from the first page’s swarm to the first page, and Forward re
   await openPage(page, '/');
   await page.getByRole('button', { name: 'Just play' }).click();
   await page.getByRole('menuitem', { name: 'On this running swarm' }).click();
+  // The clock is paused until the swarm has formed.
+  await page.getByRole('button', { name: 'Pause time' }).waitFor();
   await prompt(page);
   await enter(page, 'touch mine');
   await page.goBack();
