@@ -155,7 +155,7 @@ test('a teacher follows a student who uses another language', async ({ page, bro
   await page.locator('.guide-next.primary').click();
   await button(page, 'pt-BR', 'Raise hand').click();
   await expect.poll(() => gridOf(teacher)).toEqual(['Ana: passed working none']);
-  await teacher.getByRole('button', { name: 'Ana' }).click();
+  await teacher.getByRole('button', { name: 'Ana', exact: true }).click();
   await button(teacher, 'zh-CN', 'Ask to show this cluster').click();
   await expect(button(page, 'pt-BR', 'Allow')).toBeVisible();
   await button(teacher, 'zh-CN', 'Send a fault to everyone').click();

@@ -119,6 +119,16 @@ export async function host(tour: Tour): Promise<void> {
   await tour.stop('web page', '.web');
   await chooseTool(tour.page, 'Edit a file');
   await tour.stop('editor', '.editor');
+  await tour.click('Folder actions');
+  await tour.popup('FileTree');
+  const row = tour.page.locator('.file-rows button').first();
+  await row.click({ button: 'right' });
+  await tour.popup('Rows');
+  // A question keeps the language that it appeared in.
+  await tour.speak(LANGUAGE);
+  await row.press('F2');
+  await tour.page.locator('.path-dialog').waitFor();
+  await tour.check('PathDialog');
 }
 
 const PROJECT = {

@@ -34,9 +34,13 @@ function textsIn(root: Element, verbatim: string): [text: string, place: string]
     if (!owner.checkVisibility() && getComputedStyle(owner).display !== 'contents') return [];
     // An announcement is spoken once, in the language of that moment.
     if (element.closest('.visually-hidden [aria-live]')) return [];
-    const texts = attributes.map((name) => element.getAttribute(name) ?? '');
+    const isVerbatim = element.closest(`${verbatim}, [translate=no], .notranslate`) !== null;
+    const texts = attributes
+      .map((name) => element.getAttribute(name) ?? '')
+      // A tooltip may repeat a name that is cut off.
+      .filter((text) => !isVerbatim || text !== element.textContent);
     if (element === document.body) texts.push(document.title);
-    if (!element.closest(`${verbatim}, [translate=no], .notranslate`))
+    if (!isVerbatim)
       for (const child of element.childNodes) if (child instanceof Text) texts.push(child.data);
     const place = element.closest('[class]')?.classList[0] ?? '';
     return texts
