@@ -133,6 +133,8 @@ test('a port’s page opens beside the picture, and a read note stays away', asy
   await type(page, 'node1', 'docker login -u me -p secret; dokcer ps', 'not found');
   await expect(page.locator('.adviser')).toBeVisible();
   await page.getByRole('button', { name: /^Dismiss/ }).click();
+  // The time is saved every two seconds. A run that resumes inside the command raises its note again.
+  await page.waitForTimeout(3000);
   await page.reload();
   await shows(page, 'dokcer');
   await page.waitForTimeout(2000);
