@@ -121,7 +121,7 @@ export async function host(tour: Tour): Promise<void> {
   await tour.stop('editor', '.editor');
   await tour.click('Folder actions');
   await tour.popup('FileTree');
-  const row = tour.page.locator('.file-rows button').first();
+  const row = tour.page.locator('.file-rows button', { hasText: 'Dockerfile' });
   await row.click({ button: 'right' });
   await tour.popup('Rows');
   // A question keeps the language that it appeared in.

@@ -98,7 +98,7 @@ function Item({ item, onClose }: { readonly item: MenuItem; readonly onClose: ()
         item.run();
       }}
     >
-      {item.label} {hint !== undefined && <span>{hint}</span>}
+      {item.label} {hint !== undefined && <span translate={item.shortcut && 'no'}>{hint}</span>}
       {item.isChecked && <Check size={14} aria-hidden />}
     </button>
   );
