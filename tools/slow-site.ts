@@ -38,19 +38,23 @@ export async function serveSlowly(folder: string, bitsPerSecond: number) {
     response.end();
   }
 
+  function compress(path: string): Buffer | undefined {
+    const file = join(folder, path);
+    const isBuilt = extname(file) !== '' && existsSync(file);
+    const content = isBuilt ? readFileSync(file) : releasedFile(path.slice(1));
+    return content && gzipSync(content);
+  }
+
   const server = createServer((request, response) => {
     const path = new URL(request.url!, 'http://localhost').pathname.replace(/\/$/, '/index.html');
-    const file = join(folder, path);
-    const content =
-      existsSync(file) && extname(file) !== '' ? readFileSync(file) : releasedFile(path.slice(1));
-    if (site.withheld?.test(path) || !content) {
+    const body = site.withheld?.test(path) ? undefined : (compressed.get(path) ?? compress(path));
+    if (!body) {
       response.writeHead(404).end();
       return;
     }
-    const body = compressed.get(path) ?? gzipSync(content);
     compressed.set(path, body);
     response.writeHead(200, {
-      'Content-Type': lookup(file) ?? 'application/octet-stream',
+      'Content-Type': lookup(path) ?? 'application/octet-stream',
       'Content-Encoding': 'gzip',
       'Content-Length': body.length,
       'Cache-Control': path.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
