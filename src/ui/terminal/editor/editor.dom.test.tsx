@@ -61,6 +61,20 @@ test('an unchanged editor follows its file, also through a rewind', async () => 
   await expectShown('two\n');
 });
 
+test('a reopened file shows its earlier text only if its node is down', async () => {
+  await run('echo one >again');
+  await open('again', 'one\n');
+  cleanup();
+  await run('echo two >again; sync');
+  reload();
+  expect(document.body.textContent).not.toContain('one');
+  await expectShown('two\n');
+  await inject('freeze node1');
+  reload();
+  await expectShown('two\n');
+  await inject('thaw node1');
+});
+
 test('saving keeps the latest mode, the owner and the line endings', async () => {
   await run(String.raw`printf 'one\r\n' >b`);
   await open('b', 'one\n');
