@@ -21,6 +21,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { mayRun } from '../real-mode/allowed-scripts.ts';
 import { Choices } from './Choices.tsx';
 import { tryScript } from '../checks/hidden-shell.ts';
+import { settled } from '../checks/lab-checks.ts';
 import { answerQuestion, useLab } from '../../lab-state/lab-store.ts';
 import { Prose } from '../text/Prose.tsx';
 import './question.css';
@@ -277,10 +278,18 @@ function usePrediction(step: Props['step'], at: number) {
   const progress = useLab((s) => s.progress);
   const isPrediction = step.parts[at]!.kind === 'prediction';
   const state = useCluster((s) => isPrediction && predictionState(step, progress, at, s.clock.now));
-  const [settled, setSettled] = useState(state);
+  const [isJudged, setJudged] = useState(state === 'off-track');
+  if (isJudged && state !== 'off-track') setJudged(false);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(state), state === 'off-track' ? TRACE_LAG_MS : 0);
-    return () => clearTimeout(timer);
+    if (state !== 'off-track') return undefined;
+    let isCurrent = true;
+    // On a slow computer, the guide may still be reading the cluster by then.
+    const judge = () => void settled().then(() => isCurrent && setJudged(true));
+    const timer = setTimeout(judge, TRACE_LAG_MS);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
   }, [state]);
-  return state === 'off-track' && settled !== state ? 'waiting' : state;
+  return state === 'off-track' && !isJudged ? 'waiting' : state;
 }
