@@ -40,10 +40,10 @@ test('a second tab continues with a copy, and can’t delete the first tab’s r
   await expect(beside.getByText('your changes here go to a copy')).toBeVisible();
   await type(beside, 'node1', 'wc -c work', '9 work');
   await chooseFromMenu(beside, 'My runs');
-  await expect(beside.getByRole('dialog').getByRole('listitem')).toContainText([
-    /\(copy\)/,
-    /Already open in another tab/,
-  ]);
+  // Both tabs keep saving, so either run can be the latest.
+  const runs = beside.getByRole('dialog').getByRole('listitem');
+  await expect(runs.filter({ hasText: '(copy)' })).toContainText('Open now');
+  await expect(runs.filter({ hasNotText: '(copy)' })).toContainText('Already open in another tab');
   await expect(beside.getByRole('button', { name: /^Delete / })).toHaveCount(0);
 });
 
