@@ -35,12 +35,16 @@ hint:
 hint: 	git branch -m <name>
 `;
 
-/** Creates the directories and files of an empty repository. */
-function* layOut(tool: Context, top: string, branch: string, isBare: boolean): Sys<Repository> {
-  const gitDir = isBare ? top : `${top === '/' ? '' : top}/.git`;
+function* makeFolders(gitDir: string): Sys<void> {
   const folders = ['', '/objects', '/objects/info', '/objects/pack', '/refs', '/refs/heads'];
   for (const folder of [...folders, '/refs/tags', '/info', '/hooks', '/branches'])
     yield* sys.attempt(sys.mkdir(gitDir + folder, 0o755), 'EEXIST');
+}
+
+/** Creates the directories and files of an empty repository. */
+function* layOut(tool: Context, top: string, branch: string, isBare: boolean): Sys<Repository> {
+  const gitDir = isBare ? top : `${top === '/' ? '' : top}/.git`;
+  yield* makeFolders(gitDir);
   const repo = { tool, top: isBare ? '' : top, gitDir };
   yield* writeRef(repo, 'HEAD', `ref: refs/heads/${branch}`);
   const name = "Unnamed repository; edit this file 'description' to name the repository.\n";
@@ -67,7 +71,11 @@ export function* runInit(tool: Context, args: readonly string[]): Sys<number> {
   const top = yield* sys.getcwd();
   const gitDir = `${top}/${flags.has('bare') ? '' : '.git/'}`;
   if (yield* sys.exists(`${gitDir}HEAD`)) {
-    yield* tool.print(`Reinitialized existing Git repository in ${gitDir}\n`);
+    // A copy of only the files lacks a repository's empty folders.
+    yield* makeFolders(gitDir.slice(0, -1));
+    if (values.has('b'))
+      yield* tool.say(`warning: re-init: ignored --initial-branch=${values.get('b')}\n`);
+    if (!flags.has('q')) yield* tool.print(`Reinitialized existing Git repository in ${gitDir}\n`);
     return 0;
   }
   const chosen = values.get('b') ?? (yield* setting(tool, 'init.defaultbranch'));
