@@ -91,7 +91,8 @@ async function playStep(page: Page, id: string, step: LabStep): Promise<void> {
   await expect(page.locator('.guide-body h1')).toHaveText(step.title, LONG);
   await page.locator('.guide-next[aria-disabled="false"]').waitFor(LONG);
   await shoot(page, `${id}-${step.id}`);
-  if (hasDrills(step) && step.solution.length > 0) await investigate(page, id);
+  if (step === CHAPTERS.find((lab) => lab.id === id)!.steps.find(hasDrills))
+    await investigate(page, id);
   await solve(page, step);
   if (hasDrills(step)) {
     await runDrills(page);
