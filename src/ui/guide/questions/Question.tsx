@@ -18,6 +18,7 @@ import {
 } from '../../../labs/index.ts';
 import { lazyPart } from '../../errors/lazy-part.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
+import { syncState } from '../../state/cluster-waits.ts';
 import { mayRun } from '../real-mode/allowed-scripts.ts';
 import { Choices } from './Choices.tsx';
 import { tryScript } from '../checks/hidden-shell.ts';
@@ -283,9 +284,13 @@ function usePrediction(step: Props['step'], at: number) {
   useEffect(() => {
     if (state !== 'off-track') return undefined;
     let isCurrent = true;
-    // On a slow computer, the guide may still be reading the cluster by then.
-    const judge = () => void settled().then(() => isCurrent && setJudged(true));
-    const timer = setTimeout(judge, TRACE_LAG_MS);
+    // On a slow computer, the trace or the guide's reading of it takes longer still.
+    const judge = async () => {
+      await syncState();
+      await settled();
+      if (isCurrent) setJudged(true);
+    };
+    const timer = setTimeout(() => void judge(), TRACE_LAG_MS);
     return () => {
       isCurrent = false;
       clearTimeout(timer);
