@@ -57,6 +57,9 @@ export const isWithin = ({ node, path }: OpenFile, folder: OpenFile): boolean =>
 export function openFile(node: string, path: string, { takesKeyboard = true } = {}): void {
   if (takesKeyboard) claimKeyboard();
   const file = { node, path: cleanPath(path) };
+  const { shown, drafts } = useEditor.getState();
+  // A closed editor doesn't follow its files, so the text that it kept may be out of date.
+  if (!shown && drafts[draftKey(file)] === undefined) keepDraft(file, undefined);
   useEditor.setState(({ files, opened }) => {
     const known = files.find((each) => same(each, file));
     return {

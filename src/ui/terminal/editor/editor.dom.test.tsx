@@ -6,7 +6,7 @@ import { answer, click, expectText } from '../../../testing/dom.ts';
 import { simulated, startSession } from '../../state/cluster.ts';
 import { syncState } from '../../state/cluster-waits.ts';
 import { followSeeks, seekTo, seekToPresent } from '../../state/seek.ts';
-import { openFile, restoreEditor, useEditor } from './editor-store.ts';
+import { hideEditor, openFile, restoreEditor, useEditor } from './editor-store.ts';
 import { EditorPane } from './EditorPane.tsx';
 import { Editor, EditorBeside } from './EditorPlace.tsx';
 
@@ -61,18 +61,16 @@ test('an unchanged editor follows its file, also through a rewind', async () => 
   await expectShown('two\n');
 });
 
-test('a reopened file shows its earlier text only if its node is down', async () => {
+test('a reopened file doesn’t show its earlier text', async () => {
   await run('echo one >again');
   await open('again', 'one\n');
   cleanup();
-  await run('echo two >again; sync');
-  reload();
+  hideEditor();
+  await run('echo two >again');
+  openFile('node1', '/root/again');
+  render(<EditorPane />);
   expect(document.body.textContent).not.toContain('one');
   await expectShown('two\n');
-  await inject('freeze node1');
-  reload();
-  await expectShown('two\n');
-  await inject('thaw node1');
 });
 
 test('saving keeps the latest mode, the owner and the line endings', async () => {

@@ -21,7 +21,7 @@ import {
 } from './machine-files.ts';
 
 export interface FileState {
-  /** Undefined until the file has been read, unless the editor has kept a draft. */
+  /** Undefined until the file has been read, unless the editor has kept a text. */
   readonly text: string | undefined;
   /** The file's text that the editor's text started from. */
   readonly base: string | undefined;
@@ -53,10 +53,9 @@ export class FileSession {
   constructor(file: OpenFile) {
     this.file = file;
     const { drafts, bases } = useEditor.getState();
-    const draft = drafts[draftKey(file)];
     const store = createStore<FileState>(() => ({
-      text: draft,
-      base: draft === undefined ? undefined : bases[draftKey(file)],
+      text: drafts[draftKey(file)] ?? bases[draftKey(file)],
+      base: bases[draftKey(file)],
       disk: undefined,
       problem: undefined,
       note: undefined,
@@ -137,17 +136,13 @@ export class FileSession {
       const known = this.state.getState().disk;
       this.take(await readFile(this.file.node, this.file.path, known));
     } catch (error) {
-      const state = this.state.getState();
       // What was opened turns out to be a folder.
-      if (error instanceof IsFolder && state.text === undefined) {
+      if (error instanceof IsFolder && this.state.getState().text === undefined) {
         closeFile(this.file, { keepsTree: true });
         return showFolder(this.file);
       }
       const problem = translated((error as Error).message);
-      // A kept text may be out of date, so it is shown only if the file can't be read.
-      const kept = useEditor.getState().bases[draftKey(this.file)];
-      const shown = state.text === undefined && { text: kept, base: kept };
-      if (problem !== state.problem) this.set({ ...shown, problem, note: undefined });
+      if (problem !== this.state.getState().problem) this.set({ problem, note: undefined });
     }
   }
 
