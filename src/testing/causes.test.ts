@@ -11,7 +11,7 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   cpu: /overloaded[^]*CPU limit/,
 };
 
-test.each(sample(CAUSE_CASES, 33))('$name', { timeout: 120_000 }, async (each) => {
+test.each(sample(CAUSE_CASES, CAUSE_CASES.length))('$name', { timeout: 120_000 }, async (each) => {
   const { app, service, fault, isSevere, steps } = each;
   const cluster = appAfter(app, steps);
   const { headline, borders, requests, isNoticed } = saidAbout(cluster);

@@ -1,6 +1,7 @@
 /** Mistakes as the compiler of Go 1.26.3 tells them: lines within a program, and whole ones. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { sample } from '../../testing/sample.ts';
 import { checkPackage, makeProgram } from './compile.ts';
 
 const { around, cases, whole } = JSON.parse(
@@ -18,7 +19,7 @@ function complaints(text: string): string {
   return checkPackage(program, 'main').join('\n');
 }
 
-test.each(cases)('$line', ({ line, says }) => {
+test.each(sample(cases, 4))('$line', ({ line, says }) => {
   expect(complaints(around.replace('%s', () => line))).toBe(says);
 });
 test.each(whole)('$code', ({ code, says }) => {

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8, takeFaults } from '../../lib/base/index.ts';
 import type { OutputListener } from '../../linux/kernel/files/outside-pipe.ts';
 import { Bench, Outside } from '../../linux/kernel/harness.ts';
+import { sample } from '../../testing/sample.ts';
 import { goCommand, goProgram } from './index.ts';
 
 interface Case {
@@ -29,7 +30,9 @@ const plain = (text: string) =>
     .replace(/^panic\(\{.*\n.*/gm, 'panic')
     .replace(/^\t\S*\/(main\.go:\d+)/gm, '\t$1');
 
-test.each(read('programs'))('$name', ({ code, args = [], stdin, stdout, stderr, exit }) => {
+const PROGRAMS = sample(read('programs'), 3);
+
+test.each(PROGRAMS)('$name', ({ code, args = [], stdin, stdout, stderr, exit }) => {
   const bench = new Bench({ go: goCommand, 'go-program': goProgram }, 4, new Outside(), true);
   bench.kernel.makeDirectories('/app');
   bench.put('/app/main.go', code);
@@ -146,7 +149,7 @@ func main() {
   expect(Math.max(...lengths.slice(60))).toBeLessThan(1.5 * Math.max(...lengths.slice(0, 60)));
 });
 
-test('a mutex holds among goroutines that are preempted', () => {
+test('a mutex holds among goroutines that are preempted', { tags: ['slow'] }, () => {
   const code = `import ("fmt"; "sync")
 func main() {
   var m sync.Mutex

@@ -31,7 +31,7 @@ const ALTERNATIVES = LABS.filter(({ steps }) => steps.some((step) => step.altern
   .flatMap(({ id }) => ownPlays(id))
   .filter(({ name, lab }) => (IS_GATE ? lab.steps.at(-1)!.mustFail : name !== ''));
 
-it.each(sample(ALTERNATIVES, 4).map(({ name, lab }) => [lab.id, name, lab] as const))(
+it.each(sample(ALTERNATIVES, 8).map(({ name, lab }) => [lab.id, name, lab] as const))(
   '%s %s',
   (_id, _name, lab) => expectSolvable(lab),
 );

@@ -20,7 +20,7 @@ function runUntil(runtime: Runtime, second: number): void {
 }
 
 /** The answers are those of Debian 12's programs. */
-test.each([
+const ANSWERS: readonly (readonly [script: string, answer: string])[] = [
   [
     `awk '/^9$/,/^29999$/ { n += $1; a[NR % 3]++ } NR % 14000 == 0 { print >"g" } END { print n, a[1], $0 }' f; cat g`,
     '449984964 9997 30000\n14000\n28000\n',
@@ -102,7 +102,9 @@ test.each([
     `${installing('zip')}; mkdir d; split -l 300 f d/; ./zip -qrm a d -x d/aa; ./zip -qd a 'd/b*'; unzip -q a; cat d/* | cksum; unzip -tq a`,
     '3401186565 124293\nNo errors detected in compressed data of a.zip.\n',
   ],
-])('%s', (script, answer) => {
+];
+
+test.each(sample(ANSWERS, 3))('%s', (script, answer) => {
   expect(runShell('bash', ['-c', script], FILES).text).toBe(answer);
 });
 

@@ -104,19 +104,23 @@ test('a student who went back gets the true causes', { tags: ['slow'] }, async (
   expect(output).not.toMatch(/no service is named|in step 4/);
 });
 
-test('the teacher sees the answers, and rules on them for the class', async () => {
-  const book = join(scratchFolder(), 'book.jsonl');
-  const files = ['teacher.json', 'submissions/two.json'].map((file) => pathOf('exam', file));
-  const run = (...flags: string[]) =>
-    outputOf(() => runGrade([...files, '--book', book, ...flags]));
-  expect(await run()).toMatch(/join a swarm\?\s+Key: 2377\s+1 answered "2377\/tcp": wrong/);
-  expect(await run('--accept-answer', '4=2377/TCP', '--points', '1;1;1;0,5')).toMatch(
-    / 3\/4 .*"2377\/tcp": accepted by the teacher/s,
-  );
-  expect(await outputOf(() => runGrades([book]))).toMatch(/^Student Two +2\.5 /m);
-  expect(await run('--withdraw-answer', '4=2377/tcp')).toContain(' 2/4 ');
-  await expect(run('--accept-answer', '4=2378')).rejects.toThrow('Nobody answered "2378"');
-});
+test(
+  'the teacher sees the answers, and rules on them for the class',
+  { tags: ['slow'] },
+  async () => {
+    const book = join(scratchFolder(), 'book.jsonl');
+    const files = ['teacher.json', 'submissions/two.json'].map((file) => pathOf('exam', file));
+    const run = (...flags: string[]) =>
+      outputOf(() => runGrade([...files, '--book', book, ...flags]));
+    expect(await run()).toMatch(/join a swarm\?\s+Key: 2377\s+1 answered "2377\/tcp": wrong/);
+    expect(await run('--accept-answer', '4=2377/TCP', '--points', '1;1;1;0,5')).toMatch(
+      / 3\/4 .*"2377\/tcp": accepted by the teacher/s,
+    );
+    expect(await outputOf(() => runGrades([book]))).toMatch(/^Student Two +2\.5 /m);
+    expect(await run('--withdraw-answer', '4=2377/tcp')).toContain(' 2/4 ');
+    await expect(run('--accept-answer', '4=2378')).rejects.toThrow('Nobody answered "2378"');
+  },
+);
 
 test(
   "another term's work is refused with a way to accept it, and no term is left out silently",

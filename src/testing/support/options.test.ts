@@ -7,7 +7,7 @@ import { prepare, runCase } from './run.ts';
 
 describe.each(readSuites())('$file', (suite) => {
   let base: InlineCluster | undefined;
-  for (const each of sample(suite.cases, 6))
+  for (const each of sample(suite.cases, 12))
     test(`line ${each.line}: ${each.scope} ${each.options.map(({ name }) => name).join(' ')}`, () => {
       expect(runCase((base ??= prepare(suite)), suite, each)).toBeUndefined();
     }, 120_000);
