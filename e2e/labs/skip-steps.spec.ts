@@ -1,5 +1,6 @@
 /** Browser tests that skip every step of the built-in labs. */
 import { expect, test } from '@playwright/test';
+import { hasDrills } from '../../src/labs/lab/lab.ts';
 import { labAddress, ownLab, pathLabIds } from '../../src/testing/own-labs.ts';
 import { skipPreloading } from '../helpers/preloading.ts';
 
@@ -19,7 +20,8 @@ for (const lab of ALL) {
     const failure = page.locator('.guide [role="alert"]');
     const marks = page.locator('.guide-progress i');
     const enabled = (selector: string) => page.locator(`${selector}[aria-disabled="false"]`);
-    for (const [i, { title, solution }] of lab.steps.entries()) {
+    for (const [i, step] of lab.steps.entries()) {
+      const { title, solution } = step;
       // Dispatch the event directly, because Playwright's click() would wait for several frames.
       await enabled('.guide-next').dispatchEvent('click');
       const left = marks.nth(i).and(page.locator(':not([aria-current])'));
@@ -27,9 +29,10 @@ for (const lab of ALL) {
       // The Back button is enabled once the next step's setup has run. That setup has to succeed too.
       await enabled('.step-actions nav > :first-child').or(failure).first().waitFor();
       expect(await failure.allTextContents(), title).toEqual([]);
-      // A step is labeled "solved for you" only if all its checks passed.
+      // A step is labeled "solved for you" only if all its checks passed, and Skip runs no drills.
+      const label = hasDrills(step) ? 'skipped' : 'solved for you';
       if (solution.length > 0)
-        await expect(marks.nth(i)).toHaveAttribute('title', `${title} (solved for you)`);
+        await expect(marks.nth(i)).toHaveAttribute('title', `${title} (${label})`);
     }
     await expect(page.locator('.guide-body h1')).toHaveText('Lab finished');
     expect(errors).toEqual([]);
