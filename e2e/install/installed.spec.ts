@@ -65,6 +65,7 @@ async function verifiesGoldenLabs(): Promise<void> {
     ad7eff32e: 2,
     '4c6615744': 1,
     '1cfe2aefe': 2,
+    '8a0520fe3': 1,
   })) {
     installed.copy(goldenPath(release, 'own-lab'), release);
     const labs = installed.start(`${DRYDOCK} labs ${release}`);

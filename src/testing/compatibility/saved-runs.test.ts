@@ -148,6 +148,7 @@ const CHEAPEST: Readonly<Record<string, string>> = {
   ad7eff32e: '02-article-take-over',
   '4c6615744': '01-break-it-lost-write',
   '1cfe2aefe': '04-lab-branch',
+  '8a0520fe3': '03-wrong-platform',
 };
 const runsToReplay = (release: string) => (IS_GATE ? [CHEAPEST[release]!] : runsOf(release));
 

@@ -28,6 +28,7 @@ import fourth from './testdata/7b020bd7.json' with { type: 'json' };
 import seventh from './testdata/ad7eff32e.json' with { type: 'json' };
 import eighth from './testdata/4c6615744.json' with { type: 'json' };
 import ninth from './testdata/1cfe2aefe.json' with { type: 'json' };
+import tenth from './testdata/8a0520fe3.json' with { type: 'json' };
 
 interface Offered {
   /**
@@ -64,6 +65,7 @@ it('every lab address', () => {
       ...fifth.labs,
       ...seventh.labs,
       ...eighth.labs,
+      ...tenth.labs,
     ]),
   );
 });
@@ -163,6 +165,7 @@ it.each([
   '4c6615744/own-lab/notes.md',
   '1cfe2aefe/own-lab/pantry.md',
   '1cfe2aefe/own-lab/synced.md',
+  '8a0520fe3/own-lab/guestbook.md',
 ])('%s has no syntax error', (file) => {
   const { problems } = readLab('x', readGolden(file));
   expect(problems.filter(({ isError }) => isError)).toEqual([]);
