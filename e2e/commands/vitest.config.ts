@@ -8,7 +8,8 @@ export default defineConfig({
   test: {
     dir: import.meta.dirname,
     tags: [{ name: 'slow' }],
-    testTimeout: 900_000,
+    // All benchmarks together take up to a quarter of an hour beside another command.
+    testTimeout: 1_800_000,
     maxWorkers: 1,
     maxConcurrency: 2,
   },
