@@ -2,13 +2,19 @@ import { defineConfig } from 'vitest/config';
 import { sourceConstants } from './tools/build/constants.ts';
 import { generateSources } from './tools/generate/sources.ts';
 import { BUILT_FILES, builtTests } from './tools/unit-tests/built-tests.ts';
-import { DOM_TESTS, ISOLATED_TESTS, UNIT_TESTS } from './tools/unit-tests/kinds.ts';
+import {
+  DOM_TESTS,
+  ISOLATED_DOM_TESTS,
+  ISOLATED_TESTS,
+  UNIT_TESTS,
+} from './tools/unit-tests/kinds.ts';
 import { LongestFirst } from './tools/unit-tests/longest-first.ts';
 import { skippedTests } from './tools/unit-tests/platforms.ts';
 import { v8Flags } from './tools/unit-tests/v8-flags.ts';
 
 const WORKERS = 2;
 const SETUP = 'src/testing/no-faults.ts';
+const DOM = './tools/unit-tests/dom-environment.ts';
 
 generateSources();
 const define = sourceConstants();
@@ -51,10 +57,17 @@ export default defineConfig({
           name: 'dom',
           include: [DOM_TESTS],
           exclude: [ISOLATED_TESTS],
-          environment: 'happy-dom',
+          environment: DOM,
         },
       },
-      { extends: true, test: { name: 'isolated', include: [ISOLATED_TESTS], exclude: skipped } },
+      {
+        extends: true,
+        test: { name: 'isolated', include: [ISOLATED_TESTS], exclude: [DOM_TESTS, ...skipped] },
+      },
+      {
+        extends: true,
+        test: { name: 'isolated-dom', include: [ISOLATED_DOM_TESTS], environment: DOM },
+      },
     ],
   },
 });

@@ -1,7 +1,7 @@
 /**
  * A browser tab for tests of the page's stores, with a history, navigation and Web Locks. Each page load evaluates
- * the modules of `ui` again and starts a simulated cluster, but renders nothing. The test must be listed as
- * mocking in vite.config.ts, and needs happy-dom.
+ * the modules of `ui` again and starts a simulated cluster, but renders nothing. Name the test
+ * `*.isolated.dom.test.tsx`.
  */
 import type { EvaluatedModules } from 'vitest';
 import { IDBFactory } from 'fake-indexeddb';

@@ -1,5 +1,4 @@
 /** A lab is where the learner left it, whichever way leads back. The pages are real, but aren't rendered. */
-// @vitest-environment happy-dom
 import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import {
   closeTab,

@@ -1,5 +1,4 @@
 /** Names, drafts and the last inputs survive branches and reloads. The pages are real, but aren't rendered. */
-// @vitest-environment happy-dom
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
   closeTab,

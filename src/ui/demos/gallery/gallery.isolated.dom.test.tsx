@@ -1,5 +1,4 @@
 /** The gallery's subjects, and the end of a demo. */
-// @vitest-environment happy-dom
 import { cleanup, render, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { demoGroups, demoNamed } from '../../../host/index.ts';

@@ -1,5 +1,4 @@
 /** Tests of Break it and its diagram, with a search whose results the test supplies. */
-// @vitest-environment happy-dom
 import { button, click, expectText } from '../../../testing/dom.ts';
 import { act, render, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';

@@ -1,4 +1,3 @@
-// @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
 import { openDropped } from '../../guide/lab-editor/drop-lab.ts';
 import { useDrop } from './drop-store.ts';
