@@ -132,10 +132,14 @@ const hasPacks = prerequisite('packs', 'tools/generate/all.ts');
 const plain = values.all ? [] : ['--plain'];
 const hasBuild = prerequisite('production build', 'tools/package/build.ts', ...plain);
 
+let search: Promise<string | undefined> | undefined;
+const browserPath = () =>
+  (search ??= findBrowser().catch((error) => void failed.push(String(error))));
+
 async function hasPage(): Promise<boolean> {
   if (!(await hasPacks()) || !(await hasBuild())) return false;
   process.env['DRYDOCK_DIST'] = join(root, 'dist');
-  const browser = await findBrowser().catch((error) => void failed.push(String(error)));
+  const browser = await browserPath();
   if (browser !== undefined) process.env['DRYDOCK_BROWSER'] = browser;
   return true;
 }
@@ -168,8 +172,8 @@ if (unknown !== undefined) {
   console.error(`no such step: ${unknown}\n\n${USAGE}`);
   process.exit(2);
 }
-// Making the packs takes a while on one core, so it pays to start beside the static checks.
-if (isWhole && !values.step) void hasPacks();
+// Making the packs and installing a browser each leave a core idle, so they start beside the static checks.
+if (isWhole && !values.step) void Promise.all([hasPacks(), browserPath()]);
 for (const name of names) if (keepsGoing || failed.length === 0) await STEPS[name]!();
 
 if (!isWhole && !values.step)

@@ -7,9 +7,13 @@ const FLAGS = [
   // Keep property accesses fast where they see many kinds of objects, such as system calls and messages.
   '--max-valid-polymorphic-map-count=12',
   // Collect garbage less often, and keep the code that a later test file will need.
+  '--min-semi-space-size=64',
   '--max-semi-space-size=64',
+  '--initial-old-space-size=1000',
   '--single-threaded-gc',
   '--no-flush-bytecode',
+  // Half of the time is spent in Node's own code, which runs faster from large pages.
+  '--use-largepages=silent',
 ];
 
 /**
