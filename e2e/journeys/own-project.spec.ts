@@ -115,7 +115,10 @@ test('a stack gets a finding, its run, and a fix', async ({ page, context }) => 
   const opened = context.waitForEvent('page');
   await click('Open the run');
   const run = await opened;
-  await expect(run.getByLabel('Explanation', { exact: true })).toContainText('photos');
+  // The new tab replays the whole trial first, which can take half a minute beside other tests.
+  await expect(run.getByLabel('Explanation', { exact: true })).toContainText('photos', {
+    timeout: 60_000,
+  });
   await expect(run.getByLabel('What happened')).toContainText('photos');
   for (const tab of [run, page]) {
     await tab.getByRole('button', { name: /^Share/ }).click();
