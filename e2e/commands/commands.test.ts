@@ -48,6 +48,7 @@ const TOOLS: readonly Command[] = [
   ['npm run typecheck', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
   ['npx playwright test --config e2e/pictures/playwright.config.ts --list', /the animation/],
+  [`${DRYDOCK} labs src/sim/loop/demos/content/01-leader-crash.md`, /^1 proved, 0 failed$/m],
   ['npm run gen -- rehearsals --check 01-first-container', UP_TO_DATE],
   ['npm run gen -- stills --check leader-crash', UP_TO_DATE],
   [
@@ -99,7 +100,6 @@ const COMMANDS: readonly Command[] = [
   [`${DRYDOCK} grade ${CLASS}/assignment.json ${CLASS}/ann.json --today`, /^Ann +3\/3 /m],
   [`${DRYDOCK} grades e2e/golden/samples/gradebook.jsonl`, /^Ana Núñez +8 /m],
   [`${DRYDOCK} labs ${GOLDEN}/own-lab --read`, /^2 read, 0 failed$/m],
-  [`${DRYDOCK} labs src/sim/loop/demos/content/01-leader-crash.md`, /^1 proved, 0 failed$/m],
   [
     `${SITE} --course ${COURSE} --repo=ann/shop=${COURSE} && ${SITE}`,
     /^(?=[^]*\d+ files)[^]*Removed the course my-course.*\nRemoved the repository \S+ann\/shop /,

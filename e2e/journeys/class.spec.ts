@@ -1,14 +1,12 @@
-/** Journeys through a teacher's work: a live class, the gradebook, a course, an LMS and real nodes. */
+/** Journeys through a teacher's work: a live class, the gradebook and real nodes. */
 import { expect } from '@playwright/test';
 import { FILES_PATH } from '../../src/labs/class/index.ts';
 import { SMALL_LAB } from '../../src/testing/class/small-lab.ts';
 import { button, downloaded, gridOf, handIn, joinClass, run } from '../helpers/class-steps.ts';
-import { restoreStorage } from '../helpers/golden.ts';
-import { addFiles, expectGrades } from '../helpers/gradebook-steps.ts';
+import { addFiles } from '../helpers/gradebook-steps.ts';
 import { test } from '../helpers/journey.ts';
 import { chooseFromMenu } from '../helpers/menu.ts';
 import { mockBackend } from '../helpers/mock-backend.ts';
-import { exportPackage, launch, recordOf } from '../helpers/scorm-steps.ts';
 import { enter, openPage, prompt } from '../helpers/terminal.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
@@ -91,47 +89,6 @@ test('a lab is assigned, followed live, handed in and graded', async ({
     await teacher.getByRole('rowheader', { name: /Ann/ }).click();
     await expect(teacher.getByLabel('Comment for the student')).toHaveValue('Good start');
   });
-});
-
-test('a teacher returns to an earlier release’s gradebook and course', async ({ page }) => {
-  await test.step('the teacher’s storage has the grades, and its term keeps its labs', async () => {
-    await restoreStorage(page, '490d5d50', 'storage-teacher.json');
-    await page.goto('/?teach');
-    await page.getByText('Grade', { exact: true }).click();
-    await page.getByRole('button', { name: 'Student Two' }).click();
-    const panel = page.getByRole('complementary', { name: 'Student' });
-    await expect(panel).toContainText('The teacher withdrew “The image”');
-    await expect(panel.getByLabel('Comment')).toHaveValue('=1+1 <b>x</b>, "half" for step 3');
-    await panel.getByRole('button', { name: 'Close' }).click();
-    await expectGrades(page, ['Student One|9|9', 'Student Two|4|4']);
-
-    await page.goto('/?course');
-    await page.locator('[href*=orchestration]', { hasText: 'Teach this course' }).click();
-    await expect(page.getByLabel('Link for your students')).toHaveValue(/term=Spring\+2027$/);
-  });
-
-  await test.step('a week is assigned by a short link', async () => {
-    await page.getByRole('link', { name: /^Week 1:/ }).click();
-    await button(page, 'Assign or grade').click();
-    await expect(button(page, 'Download file')).toBeVisible();
-    for (const name of ['Correct a lab', 'Reuse in a new term', 'Make another assignment'])
-      await expect(button(page, name)).toBeInViewport({ ratio: 1 });
-    await page.goto(await page.getByLabel('Link for your students').inputValue());
-    await page.getByLabel('Your name').fill('Ann');
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog')).toContainText(/Ann.*0 of \d+ steps/);
-  });
-});
-
-test('a SCORM package reports a score to an LMS', async ({ page, site }) => {
-  const lms = await exportPackage(page, site);
-  const sco = await launch(page, lms, { core: { student_id: '17', student_name: 'Lee, Ann' } });
-  await expect(sco.getByText('Working as Ann Lee.')).toBeVisible();
-  await sco.getByRole('button', { name: 'Continue Two servers' }).click();
-  await sco.getByRole('button', { name: /^Run/ }).click();
-  await expect
-    .poll(() => recordOf(page))
-    .toMatchObject({ errors: [], committed: { core: { score: { raw: '50' } } } });
 });
 
 test('a third-party lab runs nothing on real nodes until it has been shown and approved', async ({

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { confirmation, confirmWith } from '../helpers/confirm.ts';
 import { ownLab } from '../../src/testing/own-labs.ts';
 import { accessible } from '../helpers/accessible.ts';
-import { arriveAt, expectCalmSteps, expectFewControls } from '../helpers/calm.ts';
+import { arriveAt, expectFewControls } from '../helpers/calm.ts';
 import { button, shot } from '../helpers/class-steps.ts';
 import { start, test } from '../helpers/journey.ts';
 import { expectFirstStep } from '../helpers/language-steps.ts';
@@ -313,9 +313,6 @@ test('a setting with a consequence is explained, compared and undone', async ({ 
   await expect(step).not.toContainText('With the lab’s command');
   await expect(adviser).toHaveCount(0);
 });
-
-test('each step of the first lab is calm, also after a slip', ({ page }) =>
-  expectCalmSteps(page, '01-first-container'));
 
 test('three Swarm steps have at most 16 controls', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });

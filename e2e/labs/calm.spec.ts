@@ -3,7 +3,7 @@ import { ownLab, pathLabIds } from '../../src/testing/own-labs.ts';
 import { expectCalmArrivals, expectCalmSteps } from '../helpers/calm.ts';
 import { test } from '../helpers/journey.ts';
 
-for (const id of ['01-environment', '04-volumes'] as const)
+for (const id of ['01-first-container', '01-environment', '04-volumes'] as const)
   test(`each step of ${id} is calm, also after a slip`, ({ page }) => expectCalmSteps(page, id));
 
 for (const lab of pathLabIds().map(ownLab))

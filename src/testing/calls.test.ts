@@ -80,7 +80,7 @@ function play({ files, start, stop = 'true', prefix = '', calls = 1 }: Caller) {
   return { ...parentsOf(log, since), total: calls * REQUESTS };
 }
 
-test.each(sample(CALLERS, 8))('$name', (caller) => {
+test.each(sample(CALLERS, CALLERS.length))('$name', (caller) => {
   const { right, unknown, wrong, total } = play(caller);
   expect(wrong).toBe(0);
   if (caller.isNested) expect({ right, unknown }).toEqual({ right: total, unknown: 0 });

@@ -22,7 +22,7 @@ describe('the built-in article', () => {
   const talk = readArticle(ARTICLE_FILE);
 
   test.each(
-    sample(figuresOf(talk), 3).map((block) => [block.figure.attributes['id'], block] as const),
+    sample(figuresOf(talk), 7).map((block) => [block.figure.attributes['id'], block] as const),
   )('the figure %s does what the text says', async (_id, block) => {
     const problems = new Problems('');
     await verifyFigure(block, problems, IS_GATE ? [] : [1, 2, 3]);

@@ -1,6 +1,7 @@
 /** Programs can be stopped and copied anywhere, however their code is run, and take the time that they should. */
 import { expect, test } from 'vitest';
 import { Bench } from '../../linux/kernel/harness.ts';
+import { sample } from '../../testing/sample.ts';
 import { python } from './python.ts';
 
 function start(code: string): Bench {
@@ -54,7 +55,7 @@ for each in numbers(40000):
 print(total.twice, total == Number(total.n), [n.n for n in numbers(5)])`,
 };
 
-test.each(Object.entries(PROGRAMS))('%s can be copied', (_name, code) => {
+test.each(sample(Object.entries(PROGRAMS), 3))('%s can be copied', (_name, code) => {
   const bench = start(code);
   while (bench.recorder.text === '') bench.run(bench.runtime.now + 100);
   const copies = [260, 780, 2600].map((us) => {

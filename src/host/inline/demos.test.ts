@@ -41,7 +41,7 @@ describe('a built-in demo', () => {
     }
   });
 
-  it.each(sample(DEMOS, 6))('goes as scripted: $name', (demo) => {
+  it.each(sample(DEMOS, 12))('goes as scripted: $name', (demo) => {
     resetSafetyChecks();
     const broken = new Set<string>();
     const onTick = (cluster: InlineCluster) => {

@@ -40,7 +40,7 @@ test.each(labs)('the experiment of $id has a caption, a label and a reason', ({ 
   expect(Object.keys(words)).toEqual(['caption', 'slider', 'why']);
 });
 
-test.each(sample(labs, 10))('the experiment of $id teaches its lesson', async (lab) => {
+test.each(sample(labs, 20))('the experiment of $id teaches its lesson', async (lab) => {
   const results = await playExperiment(lab, versionNamed(lab.engine)!);
   const holds = LESSONS[lab.id]!(
     results.map(({ left }) => left),

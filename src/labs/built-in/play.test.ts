@@ -10,9 +10,13 @@ import { LABS, MAIN_LABS, expectAsRehearsed, expectSolvable } from '../testdata/
 // main-labs.test.ts plays the main labs, and ui/guide/challenge/count.test.ts the challenges.
 const OTHERS = LABS.filter(({ id, path }) => !MAIN_LABS.includes(id) && path !== 'challenges');
 
-it.each(OTHERS.map((lab) => [lab.id, lab] as const))('%s plays as rehearsed', (_id, lab) =>
-  expectAsRehearsed(lab),
-);
+/** Together, these take a third as long as all the others. */
+const SLOW = ['12-scale', 'replicate-it-yourself'];
+
+for (const lab of OTHERS)
+  it(`${lab.id} plays as rehearsed`, { tags: SLOW.includes(lab.id) ? ['slow'] : [] }, () =>
+    expectAsRehearsed(lab),
+  );
 
 /** Appends the steps of the follow-up lab, as if a learner continued with it on the same cluster. */
 function withSequel(lab: Lab): Lab {

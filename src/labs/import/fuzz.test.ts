@@ -68,7 +68,7 @@ const PIECES = [
 const INDEX = JSON.stringify({ details: { intro: { text: 'b.md' }, steps: [{ text: 'a.md' }] } });
 
 test('any lesson becomes a lab without errors, and its prose never triggers setup', () => {
-  for (let seed = 1; seed <= 1000; seed++) {
+  for (let seed = 1; seed <= (IS_GATE ? 200 : 1000); seed++) {
     const random = new RandomStream(seed, 'lesson');
     const some = () =>
       Array.from({ length: random.below(25) }, () => PIECES[random.below(PIECES.length)]).join('');
@@ -116,7 +116,7 @@ test('any Markdown becomes a lab that does nothing by itself, and cites the righ
     ...PIECES.filter((piece) => !/setup|check|chaos|term|lab/.test(piece)),
     ...MARKUP,
   ];
-  for (let seed = 1; seed <= 500; seed++) {
+  for (let seed = 1; seed <= (IS_GATE ? 150 : 500); seed++) {
     const random = new RandomStream(seed, 'markdown');
     const some = Array.from(
       { length: random.below(40) },

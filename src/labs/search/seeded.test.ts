@@ -1,6 +1,7 @@
 /** Tests that seeded trials find flaws. No other test depends on them, because the labs have stored trials. */
 import { expect, it } from 'vitest';
 import type { Trial, TrialOrder } from '../../api/index.ts';
+import { sample } from '../../testing/sample.ts';
 import { PORT, deployStore, durable, searchOn, trialOf } from '../../testing/stores/deploy.ts';
 import { DURABLE, FLAWS, FRESH } from '../../testing/stores/flaws.ts';
 import { lostWrite } from '../../testing/stores/failure.ts';
@@ -8,7 +9,7 @@ import { storeCheck } from '../checks/store-sentence.ts';
 import { SEARCH_TRIALS, breakStore, checkStore, type StoreGoal } from './index.ts';
 import { losesWrites } from './trial-text.ts';
 
-it.each(['stale-read.py', 'send-once.js', 'split-brain.go'])(
+it.each(sample(['stale-read.py', 'send-once.js', 'split-brain.go'], 3))(
   'the first seeded trial breaks %s',
   async (file) => {
     const goal = { port: PORT, promise: FLAWS[file]!.breaks, trials: [] };

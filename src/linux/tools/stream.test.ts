@@ -104,7 +104,7 @@ const ANSWERS: readonly (readonly [script: string, answer: string])[] = [
   ],
 ];
 
-test.each(sample(ANSWERS, 3))('%s', (script, answer) => {
+test.each(sample(ANSWERS, 5))('%s', (script, answer) => {
   expect(runShell('bash', ['-c', script], FILES).text).toBe(answer);
 });
 
