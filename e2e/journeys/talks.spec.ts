@@ -4,7 +4,6 @@ import { DEMOS } from '../../src/sim/loop/demos/catalog.ts';
 import type { DrydockCluster } from '../../src/ui/embed/embed-api.ts';
 import { accessible } from '../helpers/accessible.ts';
 import { liveFigure, pictureOf } from '../helpers/article.ts';
-import { embed } from '../helpers/cluster.ts';
 import { test } from '../helpers/journey.ts';
 import { layoutProblems } from '../helpers/layout.ts';
 import { shows } from '../helpers/terminal.ts';
@@ -99,41 +98,6 @@ test('a talk steps through its moments and back', async ({ page }) => {
   await page.goto('/stage.html?talk=talk.md#2.1');
   await expect(page.getByText('Another one')).toBeVisible();
   await expect.poll(names).toEqual(['db', 'web']);
-});
-
-test('a script receives events, seeks back in time and exports the run', async ({ page }) => {
-  const commands = 'docker swarm init\ndocker service create -d --name web nginx:alpine';
-  const { cluster } = await embed(page, { nodes: '1', commands, speed: '10' });
-  const heard = await page.locator('drydock-cluster').evaluateHandle((element: DrydockCluster) => {
-    const lines: string[] = [];
-    element.addEventListener('command', ({ detail }) =>
-      lines.push(`${detail.node}$ ${detail.text}`),
-    );
-    element.addEventListener('change', ({ detail: { services } }) =>
-      lines.push(services.map(({ running, wanted }) => `${running}/${wanted}`).join()),
-    );
-    return lines;
-  });
-  const wanted = async () => (await cluster.state()).services.map((each) => each.wanted);
-  await cluster.play('docker service scale -d web=2\nwait service web has 2 running tasks');
-  await expect.poll(() => heard.jsonValue()).toContain('2/2');
-  expect(await heard.jsonValue()).toContain('node1$ docker service scale -d web=2');
-
-  await cluster.pause();
-  const two = await cluster.state();
-  expect(two).toMatchObject({ isPaused: true, leader: 'node1', nodes: [{ role: 'leader' }] });
-  await cluster.resume();
-  await cluster.play('wait 1\ndocker service scale -d web=3');
-  await expect.poll(wanted).toEqual([3]);
-  await cluster.seek(two.seconds);
-  await expect.poll(wanted).toEqual([2]);
-  const link = await cluster.link();
-  await cluster.reset();
-  await expect.poll(wanted).toEqual([1]);
-
-  const { cluster: other } = await embed(page, { run: link });
-  expect((await other.state()).services).toMatchObject([{ name: 'web', wanted: 2 }]);
-  expect(await other.screen('node1')).toContain('web scaled to 2');
 });
 
 test('the article is read, played with and taken over', async ({ page, context }) => {

@@ -49,7 +49,7 @@ test('operators do what they do in the host', () => {
   expect(bench.recorder.text.split('\n')).toEqual(real.split('\n'));
 });
 
-test('a program can be copied in the middle of a sort', () => {
+test('a program can be copied in the middle of a sort', { tags: ['slow'] }, () => {
   const code = `
     let h = 1, calls = 0;
     const items = Array.from({ length: 30000 }, () => (h = (h * 16807) % 2147483647));

@@ -10,8 +10,8 @@ import { LABS, MAIN_LABS, expectAsRehearsed, expectSolvable } from '../testdata/
 // main-labs.test.ts plays the main labs, and ui/guide/challenge/count.test.ts the challenges.
 const OTHERS = LABS.filter(({ id, path }) => !MAIN_LABS.includes(id) && path !== 'challenges');
 
-/** Together, these take a third as long as all the others. */
-const SLOW = ['12-scale', 'replicate-it-yourself'];
+/** These take a third of the time of all labs. */
+const SLOW = ['12-scale', 'replicate-it-yourself', '08-what-would-break', '10-one-port'];
 
 for (const lab of OTHERS)
   it(`${lab.id} plays as rehearsed`, { tags: SLOW.includes(lab.id) ? ['slow'] : [] }, () =>

@@ -62,7 +62,7 @@ test('a dead node holds requests, and three detectors count', () => {
   expect(watcher.after(30)).toMatchObject({ timers: [], inFlight: { waiting: [], failures: [] } });
 });
 
-test('each countdown ends in its action, and watching changes nothing', () => {
+test('each countdown ends in its action, and watching changes nothing', SLOW, () => {
   const cluster = busySwarm(1);
   const unwatched = cluster.clone();
   const audit = new Audit(new Watcher(cluster));

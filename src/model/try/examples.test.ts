@@ -19,7 +19,7 @@ const EXAMPLES = [
 /** All failures of an example take up to a minute, so the gate plays only those that show the weaknesses. */
 const PLAYED = IS_GATE ? /killed|lost|update$|500/ : /./;
 
-it.each(IS_GATE ? EXAMPLES.slice(1, 2) : EXAMPLES)(
+it.each(IS_GATE ? EXAMPLES.filter(([name]) => name === 'one-node') : EXAMPLES)(
   'gives %s the verdict %s, and removes a weakness with its advice',
   async (name, verdict, service, kind, changes) => {
     const trial = new StackTrial(planOf(exampleStack(name)), inlinePool());

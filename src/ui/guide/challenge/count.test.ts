@@ -8,11 +8,17 @@ import { BUILT_IN_COUNTS } from './solution-count.ts';
 
 const challenges = allLabs().filter(({ path }) => path === 'challenges');
 
-test.each(challenges)('the solution of $id has its stated count', async (lab) => {
-  const cluster = new InlineCluster(scenarioOf(lab));
-  const count = await countSolution(lab, inlineMachines(cluster), () => cluster.commands());
-  expect(count).toBe(BUILT_IN_COUNTS.get(lab.id));
-});
+/** These take two thirds of the time of all challenges. */
+const SLOW = ['diverging-replicas', 'autoscaler'];
+
+for (const lab of challenges) {
+  const tags = SLOW.includes(lab.id) ? ['slow'] : [];
+  test(`the solution of ${lab.id} has its stated count`, { tags }, async () => {
+    const cluster = new InlineCluster(scenarioOf(lab));
+    const count = await countSolution(lab, inlineMachines(cluster), () => cluster.commands());
+    expect(count).toBe(BUILT_IN_COUNTS.get(lab.id));
+  });
+}
 
 test('each challenge has a picture, hints, no command, and a count to beat', () => {
   expect(challenges).not.toHaveLength(0);

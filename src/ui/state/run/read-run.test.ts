@@ -24,10 +24,16 @@ test('repairs a link that an email client has wrapped', () => {
   expect(readRun(wrapped)).toEqual(shared);
 });
 
-test('a file with two drops of 25 MB, as 332bc3f9 wrote it, opens', () => {
-  const shared = readRun(readFileSync(new URL('testdata/two-drops.txt', import.meta.url), 'utf8'));
-  expect((shared as SharedRun).run?.length).toBeGreaterThan(64_000_000);
-}, 60_000);
+test(
+  'a file with two drops of 25 MB, as 332bc3f9 wrote it, opens',
+  { tags: ['slow'], timeout: 60_000 },
+  () => {
+    const shared = readRun(
+      readFileSync(new URL('testdata/two-drops.txt', import.meta.url), 'utf8'),
+    );
+    expect((shared as SharedRun).run?.length).toBeGreaterThan(64_000_000);
+  },
+);
 
 test('commands from an abandoned branch are not attached to other inputs', () => {
   const { run, lines } = readRun(link) as SharedRun;
